@@ -12,7 +12,7 @@ public final class Level {
     public static final int FIRST = 0;
 
     /** The level of this release. */
-    public static final int CURRENT = 2;
+    public static final int CURRENT = 3;
 
     private Level() {}
 }

@@ -32,8 +32,7 @@ final class Drains {
 
     private Optional<String> problem(WorkersDrained wanted) {
         if (state.level() < wanted.level()) {
-            return Optional.of("some process runs an older release, or was not heard of late: upgrade all of them, and"
-                    + " try again in some seconds");
+            return Optional.of(ClusterState.LEVEL_TOO_LOW);
         }
         Optional<String> unknown = wanted.workers().stream()
                 .filter(id -> state.worker(id).isEmpty())
