@@ -37,6 +37,7 @@ import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -68,6 +69,7 @@ final class ActiveController {
     private final Upgrades upgrades;
     private final AccessRequests accessRequests;
     private final Drains drains;
+    private final Salvage salvage;
     private final FirstConfigurations firstConfigurations;
     private final Balancer balancer;
     private final MapSender mapSender;
@@ -94,6 +96,7 @@ final class ActiveController {
             SortedMap<String, Software> controllers,
             MapCache maps,
             ControllerRules rules,
+            OptionalLong survivedMillis,
             Now now) {
         this.settings = settings;
         this.state = state;
@@ -101,11 +104,14 @@ final class ActiveController {
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
         this.partitions = new Partitions(state, workers, rules, now);
-        this.admission = new Admission(state, workers, settings);
+        this.upgrades = new Upgrades(state, workers, controllers);
+        this.salvage = new Salvage(
+                state, workers, partitions, upgrades, survivedMillis, settings.heartbeatTimeoutMillis(), now);
+        this.admission = new Admission(state, workers, settings, salvage::hearing);
         this.registration = new Registration(state, admission);
         this.reports = new Reports(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
-        this.upgrades = new Upgrades(state, workers, controllers);
+
         this.accessRequests = new AccessRequests(state, upgrades::uncertified);
         this.drains = new Drains(state, workers);
         this.firstConfigurations =
@@ -128,6 +134,10 @@ final class ActiveController {
 
     Workers workers() {
         return workers;
+    }
+
+    Salvage salvage() {
+        return salvage;
     }
 
     Partitions partitions() {
@@ -162,7 +172,7 @@ final class ActiveController {
                         state.cluster().orElseThrow(),
                         heartbeat.sequence(),
                         !watch.fullReport,
-                        mapSender.ifWanted(watch, now),
+                        salvage.hearing() ? Optional.empty() : mapSender.ifWanted(watch, now),
                         access(heartbeat))));
     }
 
@@ -170,6 +180,7 @@ final class ActiveController {
     private Optional<AccessRules> access(Heartbeat heartbeat) {
         AccessRules rules = state.access();
         return rules.version() == heartbeat.accessVersion()
+                        || (salvage.hearing() && rules.version() < heartbeat.accessVersion())
                 ? Optional.empty()
                 : Optional.of(rules.security() == Security.OFF ? rules.withoutSecrets() : rules);
     }
@@ -244,7 +255,7 @@ final class ActiveController {
     }
 
     private List<Request> requests() {
-        return List.of(upgrades.request(), accessRequests.request(), drains.request());
+        return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request());
     }
 
     /** Takes in what a command changed. */
@@ -300,9 +311,11 @@ final class ActiveController {
 
     /** Does what there is to be done after an input. */
     void settle(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
-        partitions.order(now, outbox);
-        outbox.flush(effects);
-        mapSender.send(now, effects);
+        if (!salvage.hearing()) {
+            partitions.order(now, outbox);
+            outbox.flush(effects);
+            mapSender.send(now, effects);
+        }
         if (inFlight.isEmpty() && proposing.due(now)) {
             decide(nextProposal, now, effects);
         }
@@ -310,7 +323,12 @@ final class ActiveController {
 
     private void decide(long proposal, Now now, Consumer<ControllerEffect> effects) {
         DecisionBatch batch = new DecisionBatch();
-        if (state.cluster().isEmpty()) {
+        if (salvage.request().record().isPresent()) {
+            salvage.decide(batch);
+        } else if (salvage.hearing()) {
+            registration.decide(now, batch, effects);
+            settingRequests.decide(batch, effects);
+        } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
         } else {
             registration.decide(now, batch, effects);

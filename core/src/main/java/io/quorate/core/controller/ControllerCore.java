@@ -26,13 +26,16 @@ import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.HeartbeatAnswer.NotActive;
+import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.core.port.SalvagePlan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -51,6 +54,10 @@ public final class ControllerCore {
     /** How often it comes while every worker rests and every partition is as it should be. */
     public static final long RESTING_TICK_MILLIS = 500;
 
+    /** What a person is told who asks for a change while the controller is {@link #hearing}. */
+    public static final String HEARING =
+            "this controller has outlived its group and only listens: run \"quorate salvage\" first";
+
     private final ControllerSettings settings;
     private final UUID newCluster;
     private final ControllerRules rules;
@@ -62,6 +69,7 @@ public final class ControllerCore {
     private Optional<ActiveController> active = Optional.empty();
     private Optional<String> activeController = Optional.empty();
     private long proposals;
+    private OptionalLong survivedMillis = OptionalLong.empty();
     private Optional<Long> lastTickNanos = Optional.empty();
 
     /** How long after the last tick the next one was to come. */
@@ -108,7 +116,7 @@ public final class ControllerCore {
                 active.ifPresent(on -> on.proposalDecided(decided.proposal(), decided.outcome(), now, effects));
             case LinkChanged changed -> link(changed, now, effects);
             case SettingRequested requested ->
-                ofActive(
+                evenWhileHearing(
                         requested.ticket(),
                         effects,
                         on -> on.configure(requested.ticket(), requested.change(), effects));
@@ -119,6 +127,12 @@ public final class ControllerCore {
                 ofActive(requested.ticket(), effects, on -> on.drain(requested.ticket(), requested.wanted(), effects));
             case AccessRequested requested ->
                 ofActive(requested.ticket(), effects, on -> on.access(requested.ticket(), requested.rules(), effects));
+            case ControllerInput.Survived survived -> survivedMillis = OptionalLong.of(survived.atMillis());
+            case ControllerInput.SalvageRequested requested ->
+                evenWhileHearing(
+                        requested.ticket(),
+                        effects,
+                        on -> on.salvage().confirm(requested.ticket(), requested.gone(), now, effects));
             case ControllersHeard heard -> {
                 controllers.clear();
                 controllers.putAll(heard.controllers());
@@ -200,8 +214,8 @@ public final class ControllerCore {
         }
         active.ifPresent(on -> on.end(activeController, effects));
         active = changed.activity().active()
-                ? Optional.of(
-                        new ActiveController(settings, state, newCluster, epoch, links, controllers, maps, rules, now))
+                ? Optional.of(new ActiveController(
+                        settings, state, newCluster, epoch, links, controllers, maps, rules, survivedMillis, now))
                 : Optional.empty();
         active.ifPresent(on -> effects.accept(new ControllerEffect.Connect(on.addresses())));
     }
@@ -212,6 +226,14 @@ public final class ControllerCore {
     }
 
     private void ofActive(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
+        if (hearing()) {
+            effects.accept(new AnswerSetting(ticket, Optional.of(HEARING)));
+        } else {
+            evenWhileHearing(ticket, effects, request);
+        }
+    }
+
+    private void evenWhileHearing(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
         active.ifPresentOrElse(
                 request,
                 () -> effects.accept(
@@ -256,6 +278,21 @@ public final class ControllerCore {
     /** How far the partitions have taken the cluster's settings over. */
     public SettingsProgress settingsProgress() {
         return new TakenOver(state, active).progress();
+    }
+
+    /** Whether it has outlived its group, and orders nothing until a person confirms a salvage. */
+    public boolean hearing() {
+        return active.filter(on -> on.salvage().hearing()).isPresent();
+    }
+
+    /** What a salvage would give up now; empty while this controller is not active. */
+    public Optional<SalvagePlan> salvagePlan(Now now) {
+        return active.map(on -> on.salvage().plan(now));
+    }
+
+    /** What would follow from a change; empty while this controller is not active. */
+    public Optional<ChangePlan> plan(ChangePlan.Question question, Now now) {
+        return active.map(on -> new Forecast(state, on, question, now).plan());
     }
 
     /** How many workers are up. */

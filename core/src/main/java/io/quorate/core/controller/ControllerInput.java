@@ -57,6 +57,21 @@ public sealed interface ControllerInput {
     /** A person wants workers to leave, or to stay after all; answered with the ticket, like a setting. */
     record DrainRequested(long ticket, WorkersDrained wanted) implements ControllerInput {}
 
+    /**
+     * This controller was made the only one of its group, so its state may lack decisions. Comes at every start, before
+     * the controller is active; it has no effect once a salvage has followed.
+     *
+     * @param atMillis when that was, the same at every start
+     */
+    record Survived(long atMillis) implements ControllerInput {}
+
+    /** A person confirms the salvage that gives these workers up; answered with the ticket, like a setting. */
+    record SalvageRequested(long ticket, List<String> gone) implements ControllerInput {
+        public SalvageRequested {
+            gone = List.copyOf(gone);
+        }
+    }
+
     /** A person wants workers forgotten that are gone for good; answered with the ticket, like a setting. */
     record ForgetRequested(long ticket, List<String> workers) implements ControllerInput {
         public ForgetRequested {

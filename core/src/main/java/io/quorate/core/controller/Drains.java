@@ -25,12 +25,12 @@ final class Drains {
         request.add(
                 ticket,
                 wanted,
-                problem(wanted),
+                problem(state, wanted),
                 () -> wanted.workers().stream().allMatch(id -> state.drained().contains(id) == wanted.leave()),
                 effects);
     }
 
-    private Optional<String> problem(WorkersDrained wanted) {
+    static Optional<String> problem(ClusterState state, WorkersDrained wanted) {
         if (state.level() < wanted.level()) {
             return Optional.of(ClusterState.LEVEL_TOO_LOW);
         }

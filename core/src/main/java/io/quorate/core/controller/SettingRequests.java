@@ -45,7 +45,7 @@ final class SettingRequests {
                 effects.accept(new ControllerEffect.AnswerSetting(next.ticket, problem));
             } else {
                 proposed = Optional.of(next);
-                batch.add(new SettingsChanged(replicas(next.change), writeQuorum(next.change)));
+                batch.add(record(next.change));
             }
         }
     }
@@ -66,7 +66,7 @@ final class SettingRequests {
         waiting.clear();
     }
 
-    private Optional<String> problem(SettingChange change) {
+    Optional<String> problem(SettingChange change) {
         if (state.settings().isEmpty()) {
             return Optional.of("there is no cluster yet");
         }
@@ -78,6 +78,10 @@ final class SettingRequests {
         return ClusterSettings.isValid(replicas, writeQuorum)
                 ? Optional.empty()
                 : Optional.of("WRITE_QUORUM must be 1 to REPLICAS, which is " + replicas + ", not " + writeQuorum);
+    }
+
+    SettingsChanged record(SettingChange change) {
+        return new SettingsChanged(replicas(change), writeQuorum(change));
     }
 
     private boolean changesNothing(SettingChange change) {

@@ -39,8 +39,8 @@ final class TakenOver {
         SortedMap<Configuration, Integer> inForce = new TreeMap<>(BY_SETTINGS);
         List<PartitionState> behind = new ArrayList<>();
         for (PartitionState partition : state.partitions().values()) {
-            inForce.merge(inForce(partition), 1, Integer::sum);
-            if (!isMet(inForce(partition)) || !isMet(partition.configuration())) {
+            inForce.merge(partition.inForce(), 1, Integer::sum);
+            if (!isMet(partition.inForce()) || !isMet(partition.configuration())) {
                 behind.add(partition);
             }
         }
@@ -48,12 +48,6 @@ final class TakenOver {
                 inForce.entrySet().stream().map(TakenOver::counted).toList(),
                 behind.size(),
                 active.map(on -> waitsFor(behind, on)).orElse(""));
-    }
-
-    private static Configuration inForce(PartitionState partition) {
-        return partition.kept().isEmpty()
-                ? partition.configuration()
-                : partition.kept().getFirst().configuration();
     }
 
     private boolean isMet(Configuration configuration) {

@@ -92,7 +92,8 @@ final class Upgrades {
                 + String.join(", ", others.keySet()) + "; upgrade them first, and name absent workers in one request");
     }
 
-    private int lowest(List<String> leaving) {
+    /** The lowest level of all processes but these workers. */
+    int lowest(List<String> leaving) {
         return software(leaving).values().stream()
                 .mapToInt(Software::level)
                 .min()

@@ -12,7 +12,7 @@ import java.util.List;
  * @param last the end of its log
  * @param commitIndex the last index that it knows to be committed
  * @param appliedIndex the last index that it has applied
- * @param sizeBytes estimate of the bytes of its memory tables
+ * @param sizeBytes estimate of the bytes in the store and on their way there
  * @param damaged whether part of its state does not read back and waits to be replaced by the leader's
  * @param peers what a leader knows of the other replicas; empty for other roles
  */

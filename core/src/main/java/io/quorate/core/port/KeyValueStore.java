@@ -64,6 +64,13 @@ public interface KeyValueStore extends AutoCloseable {
     /** The partition's state at this moment, unaffected by later writes. The caller closes it. */
     SnapshotSource openSnapshot(int partition);
 
+    /** About how much room the current generation takes. */
+    default long sizeBytes(int partition) {
+        try (SnapshotSource source = openSnapshot(partition)) {
+            return source.estimatedBytes();
+        }
+    }
+
     /** Receives a snapshot, which stays apart from the current state until it is installed or abandoned. */
     SnapshotSink stageSnapshot(int partition);
 

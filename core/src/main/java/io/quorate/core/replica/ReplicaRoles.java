@@ -36,6 +36,7 @@ public final class ReplicaRoles implements Replica.Role {
     private final SnapshotReceiver receiver;
     private final Damage damage;
     private @Nullable Leader leader;
+    private long storedBytes;
 
     public ReplicaRoles(RecoveredReplica recovered, WorkerContext context, Answers answers) {
         this.partition = recovered.partition();
@@ -197,6 +198,14 @@ public final class ReplicaRoles implements Replica.Role {
         }
     }
 
+    /** Notes about how much the store has, which the next report tells. */
+    public void measured(long sizeBytes) {
+        if (sizeBytes != storedBytes) {
+            storedBytes = sizeBytes;
+            context.progressed.set(partition);
+        }
+    }
+
     public PartitionReport report() {
         return new PartitionReport(
                 partition,
@@ -206,7 +215,7 @@ public final class ReplicaRoles implements Replica.Role {
                 replica.log().last(),
                 replica.commitIndex(),
                 replica.table().applied().index(),
-                replica.table().bytes(),
+                storedBytes + replica.table().unflushedBytes(),
                 replica.isDamaged(),
                 leader == null ? List.of() : leader.peers());
     }

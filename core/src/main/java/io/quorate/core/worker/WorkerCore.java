@@ -191,6 +191,11 @@ public final class WorkerCore {
         checkpoint.flushed(partition, table);
     }
 
+    /** The store has about so much of a replica. */
+    public void measured(int partition, long sizeBytes) {
+        replicas.find(partition).ifPresent(replica -> replica.measured(sizeBytes));
+    }
+
     /** A piece of a snapshot was read; {@code last} says whether it was the last one. */
     public void pieceRead(int partition, long transfer, Bytes piece, boolean last, long estimatedBytes, Now now) {
         context.at(now);

@@ -44,7 +44,7 @@ class AdmissionTest {
                 false,
                 0);
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
-        return new Admission(stage.state(), workers, stage.settings).judge(heartbeat, stage.now());
+        return new Admission(stage.state(), workers, stage.settings, () -> false).judge(heartbeat, stage.now());
     }
 
     @Test

@@ -2,10 +2,6 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.Level;
-import io.quorate.core.cluster.Software;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +16,7 @@ class DrainScenarioTest {
     }
 
     private static Stage cluster(int workers, int replicas, int writeQuorum) {
-        Stage stage = Stage.of(PARTITIONS, workers, replicas, writeQuorum);
-        stage.input(
-                new ControllerInput.ControllersHeard(new TreeMap<>(Map.of("c1", new Software("2", Level.CURRENT)))));
-        return stage.run(1_000);
+        return Stage.of(PARTITIONS, workers, replicas, writeQuorum).upgraded();
     }
 
     private static long replicas(Stage stage, String worker) {

@@ -41,6 +41,8 @@ final class FakeWorker {
         }
     }
 
+    static final long REPLICA_BYTES = 100_000_000;
+
     final String id;
     UUID disk;
     long incarnation = 1;
@@ -144,7 +146,7 @@ final class FakeWorker {
                 replica.last,
                 replica.last.index(),
                 replica.last.index(),
-                0,
+                REPLICA_BYTES,
                 replica.damaged,
                 replica.leading == null ? List.of() : peers(partition, replica, replica.leading, stage))));
         return reports;

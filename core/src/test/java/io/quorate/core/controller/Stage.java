@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.liveness.Link;
@@ -27,10 +29,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /** One controller, its metadata log and fake workers under virtual time: the scenario tests play on it. */
@@ -173,31 +177,36 @@ final class Stage {
     }
 
     Optional<String> configure(Optional<Integer> replicas, Optional<Integer> writeQuorum) {
-        long ticket = ++tickets;
-        input(new ControllerInput.SettingRequested(ticket, new SettingChange(replicas, writeQuorum)));
-        run(100);
-        return Optional.ofNullable(settingAnswers.get(ticket)).orElseThrow();
+        return ask(ticket -> new ControllerInput.SettingRequested(ticket, new SettingChange(replicas, writeQuorum)));
     }
 
     Optional<String> forget(String... ids) {
-        long ticket = ++tickets;
-        input(new ControllerInput.ForgetRequested(ticket, List.of(ids)));
-        run(100);
-        return Optional.ofNullable(settingAnswers.get(ticket)).orElseThrow();
+        return ask(ticket -> new ControllerInput.ForgetRequested(ticket, List.of(ids)));
     }
 
     Optional<String> drain(boolean leave, String... ids) {
-        long ticket = ++tickets;
-        input(new ControllerInput.DrainRequested(ticket, new WorkersDrained(List.of(ids), leave)));
+        return ask(ticket -> new ControllerInput.DrainRequested(ticket, new WorkersDrained(List.of(ids), leave)));
+    }
+
+    Optional<String> salvage(List<String> gone) {
+        return ask(ticket -> new ControllerInput.SalvageRequested(ticket, gone));
+    }
+
+    private Optional<String> ask(LongFunction<ControllerInput> request) {
+        long asked = ++tickets;
+        input(request.apply(asked));
         run(100);
-        return Optional.ofNullable(settingAnswers.get(ticket)).orElseThrow();
+        return Optional.ofNullable(settingAnswers.get(asked)).orElseThrow();
+    }
+
+    /** The controller hears that it runs this release, so that the level rises. */
+    Stage upgraded() {
+        input(new ControllerInput.ControllersHeard(new TreeMap<>(Map.of("c1", new Software("2", Level.CURRENT)))));
+        return run(1_000);
     }
 
     Optional<String> access(AccessRules rules) {
-        long ticket = ++tickets;
-        input(new ControllerInput.AccessRequested(ticket, rules));
-        run(100);
-        return Optional.ofNullable(settingAnswers.get(ticket)).orElseThrow();
+        return ask(ticket -> new ControllerInput.AccessRequested(ticket, rules));
     }
 
     void link(String worker, Link link) {

@@ -144,6 +144,7 @@ public final class Election {
     /** A kept configuration with a holder, one that can work if there is one, the latest of those. */
     private Optional<Configuration> configurationOf(List<Member> holders, PartitionState partition) {
         List<Configuration> theirs = partition.kept().reversed().stream()
+                .filter(KeptConfiguration::wasLed)
                 .map(KeptConfiguration::configuration)
                 .filter(each -> holders.stream().anyMatch(each::contains))
                 .toList();
@@ -166,6 +167,7 @@ public final class Election {
             return Optional.empty();
         }
         return partition.kept().reversed().stream()
+                .filter(KeptConfiguration::wasLed)
                 .map(KeptConfiguration::configuration)
                 .filter(each -> !each.equals(partition.configuration()) && workers.canWork(each))
                 .findFirst();

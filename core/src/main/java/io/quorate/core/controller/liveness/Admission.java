@@ -15,6 +15,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer.Refused;
 import io.quorate.core.message.HeartbeatAnswer.Refused.Kind;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Judges whether the process that sends a heartbeat is the worker that it says it is. */
 public final class Admission {
@@ -42,9 +43,12 @@ public final class Admission {
     private final ClusterState state;
     private final Workers workers;
     private final ControllerSettings settings;
+    private final BooleanSupplier stale;
     private final Doubts doubts = new Doubts();
 
-    public Admission(ClusterState state, Workers workers, ControllerSettings settings) {
+    /** @param stale whether the state may lack decisions, so that a worker is not refused for contradicting it */
+    public Admission(ClusterState state, Workers workers, ControllerSettings settings, BooleanSupplier stale) {
+        this.stale = stale;
         this.state = state;
         this.workers = workers;
         this.settings = settings;
@@ -63,6 +67,12 @@ public final class Admission {
                     + ", which cannot read what the cluster writes by now: start it with"
                     + " the release that the other processes run"));
         }
+        if (isGivenUp(heartbeat)) {
+            return new Refuse(new Refused(
+                    Kind.OLD_COPY,
+                    "the cluster was salvaged without this disk of " + heartbeat.worker()
+                            + "; what it holds has no vote any more, and may be the only copy of some writes"));
+        }
         Optional<RegisteredWorker> registered = state.worker(heartbeat.worker());
         Verdict verdict = registered
                 .map(known -> known.disk().equals(heartbeat.disk())
@@ -73,6 +83,13 @@ public final class Admission {
             doubts.settled(heartbeat);
         }
         return verdict;
+    }
+
+    /** A disk that has a past and was never heard of belongs to decisions that were lost with their controllers. */
+    private boolean isGivenUp(Heartbeat heartbeat) {
+        boolean hasPast = !heartbeat.full() || !heartbeat.reports().isEmpty();
+        boolean salvaged = !state.salvages().isEmpty() && !stale.getAsBoolean();
+        return state.gaveUp(member(heartbeat)) || (salvaged && hasPast && state.incarnationOf(member(heartbeat)) == 0);
     }
 
     /** Whether another process claims to be the one that is registered with this incarnation. */
@@ -145,7 +162,7 @@ public final class Admission {
     private Verdict register(Heartbeat heartbeat) {
         ClusterSettings cluster = state.settings().orElseThrow();
         Optional<Integer> wanted = heartbeat.writeQuorum();
-        if (wanted.isPresent()) {
+        if (wanted.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();
             if (stored.isPresent() && !stored.equals(wanted)) {
                 return new Refuse(otherSettings("WRITE_QUORUM is " + wanted.get()

@@ -78,7 +78,8 @@ public final class WorkerWatch {
     public boolean fullReport;
 
     public final SuspicionBudget budget = new SuspicionBudget();
-    long mapVersion;
+    public long accessVersion;
+    public long mapVersion;
     long mapSentVersion;
     long mapSentNanos;
 
@@ -106,6 +107,7 @@ public final class WorkerWatch {
         diskLow = heartbeat.diskLow();
         skewMillis = heartbeat.wallMillis() - now.wallMillis();
         mapVersion = heartbeat.mapVersion();
+        accessVersion = heartbeat.accessVersion();
     }
 
     /** Forgets what was known of the process before, as another was started, perhaps on another disk. */

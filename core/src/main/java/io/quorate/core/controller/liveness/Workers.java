@@ -46,6 +46,20 @@ public final class Workers {
         state.workers().keySet().forEach(id -> watch(id, now).link = links.getOrDefault(id, Link.DISCONNECTED));
     }
 
+    /** The workers as they are, in a state that is only thought of, and with some of them down. */
+    public Workers supposing(ClusterState supposed, Predicate<RegisteredWorker> down, Now now) {
+        Workers copy = new Workers(settings, supposed, Map.of(), now);
+        supposed.workers().forEach((id, worker) -> {
+            WorkerWatch real = watch(id, now);
+            WorkerWatch watch = copy.watch(id, now);
+            watch.condition = down.test(worker) ? Condition.DOWN : real.condition;
+            watch.draining = real.draining;
+            watch.diskLow = real.diskLow;
+            watch.skewMillis = real.skewMillis;
+        });
+        return copy;
+    }
+
     /** Forgives silence of a time in which this controller did not run. */
     public void late(long lateNanos, Now now) {
         graceStartNanos = now.monotonicNanos();
@@ -137,14 +151,12 @@ public final class Workers {
 
     /** Whether the worker's present disk is the member's. */
     public boolean onItsDisk(Member member) {
-        return state.worker(member.worker())
-                .map(worker -> worker.member().equals(member))
-                .orElse(false);
+        return memberOf(member.worker()).filter(member::equals).isPresent();
     }
 
-    /** The member that the worker is on its present disk. */
+    /** The member that the worker is on its present disk, unless that was given up. */
     public Optional<Member> memberOf(String worker) {
-        return state.worker(worker).map(RegisteredWorker::member);
+        return state.worker(worker).map(RegisteredWorker::member).filter(member -> !state.gaveUp(member));
     }
 
     /** Whether the process that was elected still is the worker's present one. */

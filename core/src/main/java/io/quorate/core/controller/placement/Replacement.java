@@ -1,5 +1,6 @@
 package io.quorate.core.controller.placement;
 
+import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -207,7 +208,7 @@ public final class Replacement {
      * The configuration that the partition should have, as far as it can have it and work now; empty for none. Where
      * the cluster's write quorum cannot work yet, replicas are replaced under the present one.
      */
-    private Optional<Configuration> desired(PartitionState partition, DecisionBatch batch) {
+    public Optional<Configuration> desired(PartitionState partition, DecisionBatch batch) {
         if (asItShouldBe(partition)) {
             return Optional.empty();
         }
@@ -215,7 +216,7 @@ public final class Replacement {
         List<Member> members = new ArrayList<>(present.members());
         leaveOut(members, partition);
         replaceThoseToGo(members, partition, batch);
-        fill(members, partition, batch);
+        fill(members, partition.partition(), batch);
         addHeir(members, partition, batch);
         int wanted = settings().effectiveWriteQuorum();
         int kept = Math.min(present.writeQuorum(), members.size());
@@ -254,7 +255,7 @@ public final class Replacement {
             int at = place;
             if (isToGo(member, partition)) {
                 sameWorker(member)
-                        .or(() -> spare(partition, members, batch))
+                        .or(() -> spare(partition.partition(), members, batch))
                         .ifPresent(spare -> members.set(at, spare));
             }
         }
@@ -267,7 +268,8 @@ public final class Replacement {
                 .filter(member -> !member.equals(lost) && workers.good(member));
     }
 
-    private void fill(List<Member> members, PartitionState partition, DecisionBatch batch) {
+    /** Adds workers without a replica until there are REPLICAS members, as far as there are any. */
+    public void fill(List<Member> members, int partition, DecisionBatch batch) {
         while (members.size() < replicas()) {
             Optional<Member> spare = spare(partition, members, batch);
             if (spare.isEmpty()) {
@@ -281,18 +283,15 @@ public final class Replacement {
     private void addHeir(List<Member> members, PartitionState partition, DecisionBatch batch) {
         boolean needsOne = members.stream().anyMatch(member -> partition.isLedBy(member) && workers.drained(member))
                 && members.stream().noneMatch(workers::good);
-        if (needsOne) {
-            spare(partition, members, batch).ifPresent(members::add);
+        if (needsOne && members.size() < Limits.MAX_REPLICAS) {
+            spare(partition.partition(), members, batch).ifPresent(members::add);
         }
     }
 
     /** A worker without a replica. */
-    private Optional<Member> spare(PartitionState partition, List<Member> members, DecisionBatch batch) {
+    private Optional<Member> spare(int partition, List<Member> members, DecisionBatch batch) {
         return placement()
-                .spare(
-                        partition.partition(),
-                        members,
-                        worker -> index.replicas(worker.id()) + batch.planned(worker.id()));
+                .spare(partition, members, worker -> index.replicas(worker.id()) + batch.planned(worker.id()));
     }
 
     private int replicas() {

@@ -4,17 +4,20 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
 import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
 import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,12 @@ public final class ClusterState {
     public static final String LEVEL_TOO_LOW =
             "some process runs an older release, or was not heard of late: upgrade all of them, and try again in some seconds";
 
+    /** How many marks of each kind are kept: the latest ones. */
+    static final int MAX_MARKS_OF_KIND = 8;
+
+    /** The incarnation of a disk that was given up: no start is later. */
+    private static final long GIVEN_UP = Long.MAX_VALUE;
+
     private Optional<UUID> cluster = Optional.empty();
     private Optional<ClusterSettings> settings = Optional.empty();
     private final SortedMap<String, RegisteredWorker> workers = new TreeMap<>();
@@ -44,6 +53,7 @@ public final class ClusterState {
     private int level = Level.FIRST;
     private AccessRules access = AccessRules.NONE;
     private final SortedSet<String> drained = new TreeSet<>();
+    private List<SalvageMark> salvages = List.of();
 
     /** A state in which nothing was decided. */
     public ClusterState() {}
@@ -64,6 +74,7 @@ public final class ClusterState {
         mapVersion = contents.mapVersion();
         level = contents.level();
         access = contents.access();
+        salvages = contents.salvages();
         drained.clear();
         drained.addAll(contents.drained());
         workers.clear();
@@ -84,7 +95,8 @@ public final class ClusterState {
             long mapVersion,
             int level,
             AccessRules access,
-            SortedSet<String> drained) {}
+            SortedSet<String> drained,
+            List<SalvageMark> salvages) {}
 
     Contents contents() {
         return new Contents(
@@ -96,7 +108,8 @@ public final class ClusterState {
                 mapVersion,
                 level,
                 access,
-                new TreeSet<>(drained));
+                new TreeSet<>(drained),
+                salvages);
     }
 
     /** The cluster's UUID, empty before it was created. */
@@ -154,6 +167,16 @@ public final class ClusterState {
         return Collections.unmodifiableSortedSet(drained);
     }
 
+    /** When the cluster went on after a loss that it could not heal, the oldest first. */
+    public List<SalvageMark> salvages() {
+        return salvages;
+    }
+
+    /** Whether the cluster went on without this disk, so that what it holds may contradict what was written since. */
+    public boolean gaveUp(Member member) {
+        return !salvages.isEmpty() && incarnationOf(member) == GIVEN_UP;
+    }
+
     /** Whether some partition needs what the worker holds on its present disk, or is to be kept there soon. */
     public boolean needs(String worker) {
         return partitions.values().stream()
@@ -191,6 +214,7 @@ public final class ClusterState {
             case WorkersForgotten forgotten -> forgotten.workers().forEach(worker -> forget(worker, changes));
             case AccessChanged changed -> change(changed.rules(), changes);
             case WorkersDrained wanted -> drain(wanted, changes);
+            case Salvaged salvaged -> salvage(salvaged, changes);
         }
     }
 
@@ -246,6 +270,28 @@ public final class ClusterState {
                 changes.settings();
             }
         }
+    }
+
+    private void salvage(Salvaged salvaged, Changes changes) {
+        if (salvaged.basedOn() != mapVersion || level < salvaged.level()) {
+            return;
+        }
+        incarnations.replaceAll((member, last) -> salvaged.heard().contains(member) ? last : GIVEN_UP);
+        salvaged.partitions().forEach(partition -> put(partition, changes));
+        mapVersion = salvaged.mapVersion();
+        access = new AccessRules(
+                salvaged.accessVersion(), access.security(), access.roles(), access.users(), access.tokens());
+        List<SalvageMark> marks = new ArrayList<>(salvages);
+        List<SalvageMark> alike = marks.stream()
+                .filter(mark -> mark.kind() == salvaged.mark().kind())
+                .toList();
+        if (alike.size() == MAX_MARKS_OF_KIND) {
+            marks.remove(alike.getFirst());
+        }
+        marks.add(salvaged.mark());
+        salvages = List.copyOf(marks);
+        changes.settings();
+        changes.access();
     }
 
     /** The starts of its disks stay known, so that an old copy of one is not taken for the worker later. */

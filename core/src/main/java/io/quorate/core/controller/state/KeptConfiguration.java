@@ -1,6 +1,9 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * A configuration in which writes may have been acknowledged, so that every later election has to fence it.
@@ -8,4 +11,16 @@ import io.quorate.core.cluster.Configuration;
  * @param term the term that had it
  * @param elected the leader elected in that term
  */
-public record KeptConfiguration(long term, Configuration configuration, Elected elected) {}
+public record KeptConfiguration(long term, Configuration configuration, Elected elected) {
+    private static final Elected NOBODY = new Elected(new Member("-", new UUID(0, 0)), 0);
+
+    /** The replicas that are left after a loss. Any one may have the only copy of a write, so a fence needs them all. */
+    public static KeptConfiguration ofSurvivors(long term, List<Member> survivors) {
+        return new KeptConfiguration(term, new Configuration(survivors, 1), NOBODY);
+    }
+
+    /** Whether a term had this configuration; one of survivors is only fenced, and never returned to. */
+    public boolean wasLed() {
+        return !elected.equals(NOBODY);
+    }
+}

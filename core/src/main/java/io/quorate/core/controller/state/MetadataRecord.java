@@ -4,6 +4,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.SalvageMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -107,6 +108,36 @@ public sealed interface MetadataRecord {
         @Override
         public int level() {
             return 2;
+        }
+    }
+
+    /**
+     * The cluster goes on with what is left; it counts only while the map has the version {@code basedOn}.
+     *
+     * @param heard the disks that stay; every other one is given up
+     * @param partitions those that begin again, each in a greater term
+     * @param mapVersion no less than that of any map that a worker has
+     * @param accessVersion the version that the rules of access take
+     */
+    record Salvaged(
+            long basedOn,
+            SalvageMark mark,
+            List<Member> heard,
+            List<PartitionState> partitions,
+            long mapVersion,
+            long accessVersion)
+            implements MetadataRecord {
+        /** The level from which a cluster can be salvaged. */
+        public static final int LEVEL = 3;
+
+        public Salvaged {
+            heard = List.copyOf(heard);
+            partitions = List.copyOf(partitions);
+        }
+
+        @Override
+        public int level() {
+            return LEVEL;
         }
     }
 

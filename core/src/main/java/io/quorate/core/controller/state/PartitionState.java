@@ -95,6 +95,15 @@ public record PartitionState(
         return new PartitionState(partition, term, configuration, elected, establishedTerm, kept, newLearners, newMove);
     }
 
+    /** The configuration by which writes may still be taken: the oldest that is kept. */
+    public Configuration inForce() {
+        return kept.stream()
+                .filter(KeptConfiguration::wasLed)
+                .map(KeptConfiguration::configuration)
+                .findFirst()
+                .orElse(configuration);
+    }
+
     /** Whether the member was elected in the greatest term. */
     public boolean isLedBy(Member member) {
         return elected.filter(has -> has.leader().equals(member)).isPresent();

@@ -7,6 +7,7 @@ import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
 import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
@@ -39,6 +40,14 @@ final class RecordReader {
             case RecordWriter.LEVEL_RAISED -> new LevelRaised(in.nonNegativeInt());
             case RecordWriter.WORKERS_FORGOTTEN -> new WorkersForgotten(pieces.workers());
             case RecordWriter.ACCESS_CHANGED -> new AccessChanged(AccessRulesCodec.read(in));
+            case RecordWriter.SALVAGED ->
+                new Salvaged(
+                        in.nonNegative(),
+                        pieces.mark(),
+                        pieces.members(),
+                        batch(pieces::partition),
+                        in.nonNegative(),
+                        in.nonNegative());
             case RecordWriter.WORKERS_DRAINED -> new WorkersDrained(pieces.workers(), in.flag());
             default -> throw in.unknown("kind of record", code);
         };

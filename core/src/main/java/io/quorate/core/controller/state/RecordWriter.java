@@ -7,6 +7,7 @@ import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
 import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
@@ -27,6 +28,7 @@ final class RecordWriter {
     static final int WORKERS_FORGOTTEN = 9;
     static final int ACCESS_CHANGED = 10;
     static final int WORKERS_DRAINED = 11;
+    static final int SALVAGED = 12;
 
     private final StateWriter pieces;
     private final ByteWriter out;
@@ -80,12 +82,23 @@ final class RecordWriter {
                 out.u8(ACCESS_CHANGED);
                 AccessRulesCodec.write(out, changed.rules());
             }
+            case Salvaged salvaged -> salvage(salvaged);
             case WorkersDrained drained -> {
                 out.u8(WORKERS_DRAINED);
                 pieces.workers(drained.workers());
                 out.flag(drained.leave());
             }
         }
+    }
+
+    private void salvage(Salvaged salvaged) {
+        out.u8(SALVAGED);
+        out.nonNegative(salvaged.basedOn());
+        pieces.mark(salvaged.mark());
+        out.list(salvaged.heard(), StateWriter.MAX_MEMBERS_OF_PARTITION, (to, member) -> pieces.member(member));
+        out.list(salvaged.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> pieces.partition(partition));
+        out.nonNegative(salvaged.mapVersion());
+        out.nonNegative(salvaged.accessVersion());
     }
 
     private void start(TermsStarted.Start start) {

@@ -5,7 +5,9 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.WireLimits;
 import java.util.List;
@@ -78,6 +80,14 @@ final class StateReader {
                 optional(this::move));
     }
 
+    SalvageMark mark() {
+        return new SalvageMark(
+                in.flag() ? SalvageMark.Kind.CONTROLLERS : SalvageMark.Kind.REPLICAS,
+                in.nonNegative(),
+                workers(),
+                in.list(Limits.MAX_PARTITIONS, 1, ByteReader::nonNegativeInt));
+    }
+
     List<String> workers() {
         return in.list(StateWriter.MAX_WORKERS, 1, from -> name());
     }
@@ -98,8 +108,10 @@ final class StateReader {
         int level = levelled ? in.nonNegativeInt() : Level.FIRST;
         AccessRules access = level >= AccessRulesCodec.LEVEL ? AccessRulesCodec.read(in) : AccessRules.NONE;
         SortedSet<String> drained = new TreeSet<>(level >= AccessRulesCodec.LEVEL ? workers() : List.of());
+        List<SalvageMark> salvages =
+                level >= Salvaged.LEVEL ? in.list(StateWriter.MAX_MARKS, 1, from -> mark()) : List.of();
         return new ClusterState.Contents(
-                cluster, settings, workers, incarnations, partitions, mapVersion, level, access, drained);
+                cluster, settings, workers, incarnations, partitions, mapVersion, level, access, drained, salvages);
     }
 
     <T> Optional<T> optional(Supplier<T> reader) {

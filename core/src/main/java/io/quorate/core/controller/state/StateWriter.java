@@ -4,6 +4,8 @@ import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.WireLimits;
 import java.util.Collection;
@@ -17,6 +19,7 @@ final class StateWriter {
     static final int MAX_WORKERS = 65_536;
     static final int MAX_MEMBERS_OF_PARTITION = 1_024;
     static final int MAX_KEPT = 1 << 20;
+    static final int MAX_MARKS = 2 * ClusterState.MAX_MARKS_OF_KIND;
 
     private final MemberTable members;
     final ByteWriter out;
@@ -87,6 +90,13 @@ final class StateWriter {
         out.list(ids, MAX_WORKERS, (to, id) -> to.text(id, WireLimits.MAX_NAME_BYTES));
     }
 
+    void mark(SalvageMark mark) {
+        out.flag(mark.kind() == SalvageMark.Kind.CONTROLLERS);
+        out.nonNegative(mark.atMillis());
+        workers(mark.gone());
+        out.list(mark.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> to.varint(partition));
+    }
+
     void state(ClusterState.Contents state) {
         out.nonNegative(state.mapVersion());
         optional(state.cluster(), out::uuid);
@@ -100,6 +110,9 @@ final class StateWriter {
         if (state.level() >= AccessRulesCodec.LEVEL) {
             AccessRulesCodec.write(out, state.access());
             workers(state.drained());
+        }
+        if (state.level() >= Salvaged.LEVEL) {
+            out.list(state.salvages(), MAX_MARKS, (to, mark) -> mark(mark));
         }
     }
 

@@ -12,6 +12,7 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
@@ -19,6 +20,7 @@ import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
 import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished;
 import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
+import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
@@ -121,6 +123,33 @@ class MetadataCodecTest {
         assertThat(state.access().users()).containsOnlyKeys("ann");
         assertThat(hex(MetadataCodec.encode(state))).isEqualTo(GOLDEN_STATE_WITH_ACCESS);
         assertThat(MetadataCodec.decodeState(bytes(GOLDEN_STATE_WITH_ACCESS)).contents())
+                .isEqualTo(state.contents());
+    }
+
+    @Test
+    void theBytesOfASalvageNeverChange() {
+        PartitionState anew = new PartitionState(
+                5,
+                9,
+                AC,
+                Optional.empty(),
+                1,
+                List.of(KeptConfiguration.ofSurvivors(1, List.of(C))),
+                List.of(),
+                Optional.empty());
+        SalvageMark mark = new SalvageMark(SalvageMark.Kind.CONTROLLERS, 99, List.of("w2"), List.of(5));
+        MetadataCommand command = new MetadataCommand(
+                8, List.of(new LevelRaised(3), new Salvaged(0, mark, List.of(A, C), List.of(anew), 20, 30)));
+        String golden =
+                "0401030277310000000000000001000000000000000202773300000000000000050000000000000006012d00000000000000000000000000000000080208030c000163010277320105020001010509020001010001010101010102000000141efd0b4612";
+        assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
+        assertThat(MetadataCodec.decodeCommand(bytes(golden))).isEqualTo(command);
+
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+        state.apply(command, 8);
+        assertThat(state.salvages()).as("the second was overtaken").containsExactly(mark);
+        assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).contents())
                 .isEqualTo(state.contents());
     }
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonReplica {
     private static final long MAX_CHUNK_BYTES = 1 << 20;
+    private static final long BLOCK_BYTES = 4_096;
 
     /** Files that are written and synced together. */
     static final int CHUNK = 256;
@@ -231,6 +232,11 @@ final class JsonReplica {
         } finally {
             names.readLock().unlock();
         }
+    }
+
+    /** A block for each file, as asking every file would take too long. */
+    synchronized long sizeBytes() {
+        return files.keys().size() * BLOCK_BYTES;
     }
 
     long digest() {

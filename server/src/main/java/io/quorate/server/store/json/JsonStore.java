@@ -144,6 +144,11 @@ public final class JsonStore implements KeyValueStore {
     }
 
     @Override
+    public long sizeBytes(int partition) {
+        return replica(partition).sizeBytes();
+    }
+
+    @Override
     public SnapshotSink stageSnapshot(int partition) {
         return inside("staging a snapshot", () -> {
             Path folder = folders.staged().resolve(partition + "-" + lastFolder.incrementAndGet());

@@ -148,6 +148,7 @@ final class StoreDesk {
                     damaged.remove(partition);
                 }
                 core.act(running -> running.flushed(partition, flush.table(), clock.now()));
+                measure(partition);
             }
             case Effect.OpenSnapshot open -> {
                 sources.put(open.transfer(), new OpenSource(store.openSnapshot(partition)));
@@ -168,6 +169,7 @@ final class StoreDesk {
                     mended(partition);
                     upkeep();
                     core.act(running -> running.snapshotInstalled(partition, install.transfer(), clock.now()));
+                    measure(partition);
                 }
             }
             case Effect.AbandonSnapshot _ -> abandon(partition);
@@ -181,6 +183,11 @@ final class StoreDesk {
                         running.digested(partition, digest.comparison(), digest.index(), value, clock.now()));
             }
         }
+    }
+
+    private void measure(int partition) {
+        long sizeBytes = store.sizeBytes(partition);
+        core.act(running -> running.measured(partition, sizeBytes));
     }
 
     private void readPiece(int partition, long transfer) {

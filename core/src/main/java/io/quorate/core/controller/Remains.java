@@ -1,0 +1,160 @@
+package io.quorate.core.controller;
+
+import io.quorate.api.Limits;
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.leadership.PartitionWatch;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.placement.Replacement;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.KeptConfiguration;
+import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.port.SalvagePlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What is left of one partition on the workers that are heard, and how it goes on from there. */
+final class Remains {
+    private final int partition;
+    private final Optional<PartitionState> decided;
+    private final PartitionWatch watch;
+    private final Workers workers;
+    private final SortedMap<Member, PartitionReport> held = new TreeMap<>(Members.ORDER);
+    private final boolean whole;
+
+    /** @param stale whether later decisions than those of the state may have been made */
+    Remains(int partition, ClusterState state, PartitionWatch watch, Workers workers, boolean stale) {
+        this.partition = partition;
+        this.decided = state.partition(partition);
+        this.watch = watch;
+        this.workers = workers;
+        watch.reports.forEach((id, report) ->
+                workers.memberOf(id).filter(workers::alive).ifPresent(member -> held.put(member, report)));
+        this.whole = stale ? nobodyWentOn() : decided.map(this::canBeFenced).orElse(true);
+    }
+
+    /** Whether every acknowledged write is certain to be in the greatest log that is left. */
+    boolean isWhole() {
+        return whole;
+    }
+
+    private boolean canBeFenced(PartitionState known) {
+        Set<Member> alive = known.fenced().stream().filter(workers::alive).collect(Collectors.toSet());
+        return ControllerRules.STANDARD.fenceIsComplete(known, alive, workers::lost);
+    }
+
+    /**
+     * Whether no leader can have been elected after the last one that is known. That takes a fence of this leader, or of F
+     * members, which meet any W; and a replica that was fenced has a greater term, or is gone.
+     */
+    private boolean nobodyWentOn() {
+        Optional<PartitionState> current = decided.filter(known -> known.term() == term() && known.established());
+        if (current.isEmpty()) {
+            return !reportedMembers().isEmpty() && held.keySet().containsAll(reportedMembers());
+        }
+        Configuration configuration = current.get().configuration();
+        return held.keySet().stream().anyMatch(current.get()::isLedBy)
+                && ControllerRules.count(configuration, held.keySet()) >= configuration.writeQuorum();
+    }
+
+    private long term() {
+        return held.values().stream()
+                .mapToLong(PartitionReport::term)
+                .reduce(decided.map(PartitionState::term).orElse(0L), Math::max);
+    }
+
+    /** The members of the greatest term as its leader, the first of them, reports them; none if no leader does. */
+    private List<Member> reportedMembers() {
+        List<Member> members = new ArrayList<>();
+        held.forEach((member, report) -> {
+            if (report.established() && report.term() == term()) {
+                members.add(member);
+                report.peers().stream().filter(peer -> !peer.learner()).forEach(peer -> members.add(peer.member()));
+            }
+        });
+        return members;
+    }
+
+    /** The workers of members that are not there. */
+    Stream<String> missed() {
+        Stream<Member> members = reportedMembers().isEmpty()
+                ? decided.stream().flatMap(known -> known.fenced().stream())
+                : reportedMembers().stream();
+        return members.filter(member -> !workers.alive(member)).map(Member::worker);
+    }
+
+    /** The replicas to go on with, the best first. */
+    private List<Member> survivors() {
+        Comparator<PartitionReport> better =
+                Comparator.comparing(PartitionReport::last).thenComparing(PartitionReport::established);
+        return held.entrySet().stream()
+                .filter(each -> whole || !mayContradict(each.getValue()))
+                .sorted(Map.Entry.comparingByValue(better.reversed()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Whether the log may end in an abandoned term, and lack what another survivor has applied under a later leader. A
+     * complete fence would find a greater log; among survivors this one could win, and nothing applied can be undone.
+     */
+    private boolean mayContradict(PartitionReport report) {
+        long lastTerm = report.last().term();
+        return held.values().stream()
+                .anyMatch(other -> other.commitIndex() > report.commitIndex()
+                        && other.last().term() < lastTerm
+                        && lastTerm < other.term());
+    }
+
+    SalvagePlan.Loss loss() {
+        long committed = watch.reports.values().stream()
+                .mapToLong(PartitionReport::commitIndex)
+                .reduce(0, Math::max);
+        return new SalvagePlan.Loss(
+                partition,
+                committed,
+                survivors().stream()
+                        .map(member -> new SalvagePlan.Survivor(
+                                member.worker(),
+                                Objects.requireNonNull(held.get(member)).last(),
+                                watch.isDamaged(member)))
+                        .filter(survivor -> survivor.last().index() > 0)
+                        .toList());
+    }
+
+    /**
+     * The partition in a term whose election hears every survivor; empty if there are too few workers for the write quorum.
+     *
+     * @param leap how far the term lies above any that is known
+     */
+    Optional<PartitionState> anew(long leap, int writeQuorum, Replacement replacement) {
+        List<Member> survivors = survivors();
+        List<Member> members = new ArrayList<>(survivors.subList(0, Math.min(survivors.size(), Limits.MAX_REPLICAS)));
+        replacement.fill(members, partition, new DecisionBatch());
+        if (members.size() < writeQuorum) {
+            return Optional.empty();
+        }
+        return Optional.of(new PartitionState(
+                partition,
+                term() + leap,
+                new Configuration(members, writeQuorum),
+                Optional.empty(),
+                decided.map(PartitionState::establishedTerm).orElse(0L),
+                survivors.isEmpty() ? List.of() : List.of(KeptConfiguration.ofSurvivors(term(), survivors)),
+                List.of(),
+                Optional.empty()));
+    }
+}
