@@ -103,6 +103,7 @@ public final class PartOptions {
                 settings.text(Setting.HOST),
                 port,
                 group.map(PartOptions::peers).orElse(List.of(alone(id, port))),
+                settings.isYes(Setting.JOIN),
                 expectedWorkers(),
                 settings.givenNumber(Setting.PARTITIONS),
                 settings.givenNumber(Setting.REPLICAS),
@@ -144,7 +145,9 @@ public final class PartOptions {
     private ControllerOptions.Peer alone(String id, int port) throws SettingsRefusedException {
         String host = reachable(settings.text(Setting.HOST));
         String http = advertisedHttp().orElse("http://" + host + ":" + port);
-        return new ControllerOptions.Peer(id, http, host, peerPort(port));
+        boolean everywhere = EVERYWHERE.contains(settings.text(Setting.HOST));
+        return new ControllerOptions.Peer(
+                id, http, everywhere ? URI.create(http).getHost() : host, peerPort(port));
     }
 
     private int port(int fallback) {

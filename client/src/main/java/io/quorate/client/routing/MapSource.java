@@ -11,12 +11,21 @@ import io.quorate.client.timing.Deadline;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Fetches the whole map from whoever answers first; thread-safe. */
 final class MapSource {
     /** How long one process may take to answer its map, in milliseconds. */
     static final long LIMIT_MILLIS = 1_000;
+
+    /** A failure that takes so long is worth avoiding. */
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS / 2);
+
+    /** How long an address that failed slowly is asked last: machines that are gone would use up all the time. */
+    static final long SHUNNED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final WireRequest WHOLE_MAP = WireRequest.get("/map");
 
@@ -24,6 +33,7 @@ final class MapSource {
     private final CallTiming timing;
     private final List<Address> start;
     private final int maxMapBytes;
+    private final Map<Address, Long> failedNanos = new ConcurrentHashMap<>();
 
     /** @param start controllers or workers, asked in this order */
     MapSource(Transport transport, CallTiming timing, List<Address> start, int maxMapBytes) {
@@ -46,10 +56,15 @@ final class MapSource {
         record Nothing(String detail, boolean hopeful) implements Fetched {}
     }
 
-    /** Asks the addresses given at the start, then the workers. */
+    /** Asks the addresses given at the start, then the workers, then those of both that were silent of late. */
     Fetched fetch(Iterable<KnownWorker> workers, Deadline deadline) throws InterruptedException {
         Set<Address> addresses = new LinkedHashSet<>(start);
         workers.forEach(worker -> addresses.add(worker.address()));
+        failedNanos.values().removeIf(failed -> timing.nanoTime() - failed > SHUNNED_NANOS);
+        List<Address> shunned =
+                addresses.stream().filter(failedNanos::containsKey).toList();
+        shunned.forEach(addresses::remove);
+        addresses.addAll(shunned);
         List<String> failures = new ArrayList<>();
         boolean hopeful = false;
         for (Address address : addresses) {
@@ -58,9 +73,14 @@ final class MapSource {
                 failures.add("no time was left to ask " + address);
                 break;
             }
+            long askedNanos = timing.nanoTime();
             Fetched fetched = table(address, Math.min(LIMIT_MILLIS, leftMillis));
             if (!(fetched instanceof Fetched.Nothing nothing)) {
+                failedNanos.remove(address);
                 return fetched;
+            }
+            if (timing.nanoTime() - askedNanos >= SLOW_NANOS) {
+                failedNanos.put(address, timing.nanoTime());
             }
             failures.add(nothing.detail());
             hopeful |= nothing.hopeful();

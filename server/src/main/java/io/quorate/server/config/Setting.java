@@ -18,7 +18,7 @@ public enum Setting {
     /** Whom a worker's heartbeats go to. */
     CONTROLLER_ADDRESSES(
             "CONTROLLER",
-            new Form.ListOf(new Form.HttpAddress(true), 5),
+            new Form.ListOf(new Form.HttpAddress(true), 6),
             "http://127.0.0.1:8000",
             "HTTP addresses of the controllers, with commas between them. With https they are never asked in plain.",
             WORKER),
@@ -26,8 +26,14 @@ public enum Setting {
     CONTROLLERS(
             new Form.ListOf(new Form.Controller(), 5),
             "",
-            "All 3 or 5 controllers of the cluster, this one included, as id@host:http-port:peer-port with commas between"
+            "The 3 or 5 controllers that a cluster begins with, this one included, as id@host:http-port:peer-port with commas between"
                     + " them. Unset: this controller alone.",
+            CONTROLLER),
+    /** Whether a controller is for a group that runs already. */
+    JOIN(
+            new Form.YesOrNo(),
+            "no",
+            "With yes, a controller on an empty folder begins no cluster and waits for 'quorate controller add'.",
             CONTROLLER),
     /** Who a process is. */
     ID(

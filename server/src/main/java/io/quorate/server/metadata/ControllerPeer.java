@@ -1,6 +1,8 @@
 package io.quorate.server.metadata;
 
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.apache.ratis.protocol.RaftPeer;
 
 /**
  * A member of the group of controllers.
@@ -32,8 +34,32 @@ public record ControllerPeer(String id, String http, String host, int port) {
     }
 
     /** Host and port as one address, an IPv6 address in brackets. */
-    String address() {
+    public String address() {
         boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return (bareIpv6 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /**
+     * A controller with host and port as one address.
+     *
+     * @throws IllegalArgumentException when id or address have another form
+     */
+    public static ControllerPeer at(String id, String http, String address) {
+        int colon = address.lastIndexOf(':');
+        return new ControllerPeer(
+                id, http, address.substring(0, Math.max(0, colon)), Integer.parseInt(address.substring(colon + 1)));
+    }
+
+    static ControllerPeer of(RaftPeer peer) {
+        return at(peer.getId().toString(), Objects.requireNonNullElse(peer.getClientAddress(), ""), peer.getAddress());
+    }
+
+    /** As the log names it once the group has changed; the group that a log begins with has no HTTP addresses. */
+    RaftPeer inLog() {
+        return RaftPeer.newBuilder()
+                .setId(id)
+                .setAddress(address())
+                .setClientAddress(http)
+                .build();
     }
 }

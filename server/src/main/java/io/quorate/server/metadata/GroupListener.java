@@ -55,7 +55,7 @@ final class GroupListener {
 
     private final RaftServer server;
     private final GroupTls tls;
-    private final Consumer<RaftRpcRequestProto> asksForVote;
+    private final Consumer<RaftRpcRequestProto> whenHeard;
     private final InetSocketAddress address;
     private final EventLoopGroup accepting = new NioEventLoopGroup(1);
 
@@ -64,13 +64,12 @@ final class GroupListener {
 
     private Optional<Channel> channel = Optional.empty();
 
-    /** @param asksForVote told of each controller that does */
-    GroupListener(
-            RaftServer server, GroupTls tls, InetSocketAddress address, Consumer<RaftRpcRequestProto> asksForVote) {
+    /** @param whenHeard told of each request that is taken */
+    GroupListener(RaftServer server, GroupTls tls, InetSocketAddress address, Consumer<RaftRpcRequestProto> whenHeard) {
         this.server = server;
         this.tls = tls;
         this.address = address;
-        this.asksForVote = asksForVote;
+        this.whenHeard = whenHeard;
     }
 
     InetSocketAddress address() {
@@ -197,14 +196,25 @@ final class GroupListener {
         };
     }
 
+    private static long epoch(RaftNettyServerRequestProto request) {
+        return switch (request.getRaftNettyServerRequestCase()) {
+            case REQUESTVOTEREQUEST -> request.getRequestVoteRequest().getCandidateTerm();
+            case APPENDENTRIESREQUEST -> request.getAppendEntriesRequest().getLeaderTerm();
+            case INSTALLSNAPSHOTREQUEST -> request.getInstallSnapshotRequest().getLeaderTerm();
+            default ->
+                request.getStartLeaderElectionRequest().getLeaderLastEntry().getTerm();
+        };
+    }
+
     private RaftNettyServerReplyProto answer(RaftNettyServerRequestProto request, RaftRpcRequestProto head) {
         RaftNettyServerReplyProto.Builder reply = RaftNettyServerReplyProto.newBuilder();
         try {
+            RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+            Era.check(epoch(request), own.getInfo().getCurrentTerm());
+            whenHeard.accept(head);
             switch (request.getRaftNettyServerRequestCase()) {
-                case REQUESTVOTEREQUEST -> {
-                    asksForVote.accept(head);
+                case REQUESTVOTEREQUEST ->
                     reply.setRequestVoteReply(server.requestVote(request.getRequestVoteRequest()));
-                }
                 case APPENDENTRIESREQUEST ->
                     reply.setAppendEntriesReply(server.appendEntries(request.getAppendEntriesRequest()));
                 case INSTALLSNAPSHOTREQUEST ->

@@ -3,9 +3,9 @@ package io.quorate.server.metadata;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -23,6 +24,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -71,10 +73,14 @@ final class GroupMember {
      * @param clientId under which commands are submitted; no two servers, nor two runs of one, have the same
      */
     static GroupMember start(
-            MetadataLogSettings settings, GroupTls tls, Path storage, StateMachine stateMachine, ClientId clientId)
+            MetadataLogSettings settings,
+            GroupTls tls,
+            MetadataFolder folder,
+            StateMachine stateMachine,
+            ClientId clientId)
             throws IOException {
         FutureTask<GroupMember> start =
-                new FutureTask<>(() -> startHere(settings, tls, storage, stateMachine, clientId));
+                new FutureTask<>(() -> startHere(settings, tls, folder, stateMachine, clientId));
         Thread.ofPlatform()
                 .daemon()
                 .name("metadata-start-" + settings.controllerId())
@@ -90,16 +96,24 @@ final class GroupMember {
     }
 
     private static GroupMember startHere(
-            MetadataLogSettings settings, GroupTls tls, Path storage, StateMachine stateMachine, ClientId clientId)
+            MetadataLogSettings settings,
+            GroupTls tls,
+            MetadataFolder folder,
+            StateMachine stateMachine,
+            ClientId clientId)
             throws IOException, InterruptedException {
-        RaftGroup group = groupOf(settings);
+        RaftGroup group = groupOf(settings.groupName(), folder.hasChanged() ? List.of() : settings.peers());
+        RaftProperties properties = RatisSettings.of(settings, folder.storage());
         Whereabouts whereabouts = new Whereabouts(settings);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.controllerId()))
                 .setGroup(group)
-                .setStateMachine(stateMachine)
+                .setStateMachineRegistry(_ -> {
+                    RatisSettings.forDivision(properties);
+                    return stateMachine;
+                })
                 .setOption(RaftStorage.StartupOption.RECOVER)
-                .setProperties(RatisSettings.of(settings, storage))
+                .setProperties(properties)
                 .setParameters(GroupTransport.parameters(whereabouts, tls))
                 .build();
         GroupMember member =
@@ -114,11 +128,11 @@ final class GroupMember {
     }
 
     /** All controllers agree on the group before the cluster has an identity of its own: it follows from the name. */
-    private static RaftGroup groupOf(MetadataLogSettings settings) {
-        String seed = "quorate controllers of " + settings.groupName();
+    static RaftGroup groupOf(String name, List<ControllerPeer> peers) {
+        String seed = "quorate controllers of " + name;
         return RaftGroup.valueOf(
                 RaftGroupId.valueOf(UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))),
-                settings.peers().stream()
+                peers.stream()
                         .map(peer -> RaftPeer.newBuilder()
                                 .setId(peer.id())
                                 .setAddress(peer.address())
@@ -126,8 +140,34 @@ final class GroupMember {
                         .toList());
     }
 
-    ControllerPeer peer(String id) {
-        return whereabouts.of(id);
+    Optional<ControllerPeer> peer(String id) {
+        return whereabouts.find(id);
+    }
+
+    /** The members by id, one that is joining or leaving included; none once the server is closed. */
+    List<ControllerPeer> members() {
+        try {
+            return server.getDivision(groupId).getRaftConf().getAllPeers().stream()
+                    .map(peer -> peer(peer.getId().toString()).orElseGet(() -> ControllerPeer.of(peer)))
+                    .sorted(Comparator.comparing(ControllerPeer::id))
+                    .toList();
+        } catch (IOException closed) {
+            return List.of();
+        }
+    }
+
+    /** Has the group consist of others, if it still consists of those before. Waits for the server's lock. */
+    CompletableFuture<RaftClientReply> change(List<ControllerPeer> before, List<ControllerPeer> after)
+            throws IOException {
+        after.stream().filter(peer -> !before.contains(peer)).forEach(whereabouts::heard);
+        SetConfigurationRequest.Arguments change = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(
+                        before.stream().map(ControllerPeer::inLog).toList())
+                .setServersInNewConf(after.stream().map(ControllerPeer::inLog).toList())
+                .build();
+        return server.setConfigurationAsync(
+                new SetConfigurationRequest(ClientId.randomId(), server.getId(), groupId, 0, change));
     }
 
     DivisionInfo info() throws IOException {

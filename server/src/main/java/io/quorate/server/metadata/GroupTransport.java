@@ -3,6 +3,7 @@ package io.quorate.server.metadata;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -20,11 +21,13 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.SpanContextProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -34,14 +37,15 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ratis's Netty transport, except that it follows controllers to new addresses, and knows who they are by certificates.
  *
- * <p>Ratis keeps the addresses that the group began with, for good. So a controller that asks for votes, as one does
- * that is not found by the leader, says with that where it is. Whoever answers must be the one who was asked: an
+ * <p>Ratis keeps the address that a controller joined with. So the leader says where it is, and so does a controller
+ * that asks for votes, as one does that is not found by the leader. Whoever answers must be the one who was asked: an
  * address may be another controller's by now, whose acknowledgement would count twice.
  */
 final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerProxyMap<NettyRpcProxy>> {
@@ -52,6 +56,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private static final String WHEREABOUTS = "quorate.whereabouts";
     private static final String TLS = "quorate.tls";
 
+    private final RaftServer server;
     private final GroupListener listener;
     private final Whereabouts whereabouts;
     private final GroupCalls calls;
@@ -67,6 +72,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         this.listener = new GroupListener(server, tls, address, this::hear);
         this.whereabouts = whereabouts;
         this.calls = calls;
+        this.server = server;
     }
 
     /** The type that Ratis instantiates by its name. */
@@ -122,6 +128,16 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         }
     }
 
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        peers.forEach(peer -> whereabouts.logged(ControllerPeer.of(peer)));
+        super.addRaftPeers(peers);
+    }
+
+    private RaftRpcRequestProto withAddress(RaftRpcRequestProto head) {
+        return head.toBuilder().setSpanContext(whereThisIs()).build();
+    }
+
     private SpanContextProto whereThisIs() {
         ControllerPeer self = whereabouts.self();
         return SpanContextProto.newBuilder()
@@ -155,9 +171,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        RaftRpcRequestProto head = request.getServerRequest().toBuilder()
-                .setSpanContext(whereThisIs())
-                .build();
+        RaftRpcRequestProto head = withAddress(request.getServerRequest());
         return ask(
                         head,
                         message -> message.setRequestVoteRequest(
@@ -168,9 +182,11 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        RaftRpcRequestProto head = withAddress(request.getServerRequest());
         return ask(
-                        request.getServerRequest(),
-                        message -> message.setAppendEntriesRequest(request),
+                        head,
+                        message -> message.setAppendEntriesRequest(
+                                request.toBuilder().setServerRequest(head)),
                         reply -> reply.getAppendEntriesReply().getServerReply())
                 .getAppendEntriesReply();
     }
@@ -213,6 +229,10 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
             }
             return reply;
         } catch (IOException | RuntimeException failed) {
+            if (Era.isRefusal(failed)) {
+                RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+                own.getStateMachine().event().notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
+            }
             // A handshake that failed is the cause of an exception that says what to do.
             boolean refused = failed instanceof ConnectException && failed.getCause() instanceof SSLException;
             sayAway(asked, refused ? " (" + failed.getMessage() + ")" : "");

@@ -13,10 +13,21 @@ import java.util.stream.Collectors;
 
 /** One controller's folder, held against other processes and checked to belong to the group that it is opened for. */
 final class MetadataFolder implements AutoCloseable {
+    /** Where Ratis keeps its files. */
+    static final String STORAGE = "raft";
+
+    /** What a recovery puts in its place; it is whole once the former is set aside. */
+    static final String NEXT_STORAGE = "raft-next";
+
+    /** A file that is there once the controller has heard that it is no member. */
+    static final String REMOVED = "removed";
+
     private final Path folder;
     private final FileChannel lockFile;
+    private Membership membership;
 
-    private MetadataFolder(Path folder, FileChannel lockFile) {
+    private MetadataFolder(Path folder, FileChannel lockFile, Membership membership) {
+        this.membership = membership;
         this.folder = folder;
         this.lockFile = lockFile;
     }
@@ -28,11 +39,18 @@ final class MetadataFolder implements AutoCloseable {
                 FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             lock(folder, lockFile);
-            check(folder, Membership.of(settings));
-            return new MetadataFolder(folder, lockFile);
+            finishRecovery(folder);
+            return new MetadataFolder(folder, lockFile, check(folder, Membership.of(settings), settings.joins()));
         } catch (IOException | MetadataLogRefused | RuntimeException refused) {
             lockFile.close();
             throw refused;
+        }
+    }
+
+    static void finishRecovery(Path folder) throws IOException {
+        if (Files.exists(folder.resolve(NEXT_STORAGE)) && !Files.exists(folder.resolve(STORAGE))) {
+            Files.move(folder.resolve(NEXT_STORAGE), folder.resolve(STORAGE));
+            SnapshotFiles.syncFolder(folder);
         }
     }
 
@@ -49,39 +67,72 @@ final class MetadataFolder implements AutoCloseable {
         }
     }
 
-    private static void check(Path folder, Membership wanted) throws IOException, MetadataLogRefused {
+    private static Membership check(Path folder, Membership wanted, boolean joins)
+            throws IOException, MetadataLogRefused {
         Optional<Membership> found = PeersFile.read(folder);
         if (found.isPresent() && !compatible(found.get(), wanted)) {
-            throw new MetadataLogRefused("Folder " + folder + " was created for " + describe(found.get()) + ", not for "
-                    + describe(wanted) + "; nothing was changed: start with the former, or with another folder");
+            throw new MetadataLogRefused(
+                    "Folder " + folder + " was created for " + describe(found.get()) + ", not for " + describe(wanted)
+                            + "; nothing was changed: start with the former, or with another folder; a group is changed with 'quorate controller add'");
         }
-        if (found.isEmpty() && Files.exists(folder.resolve("raft"))) {
+        if (Files.exists(folder.resolve(REMOVED))) {
+            throw new MetadataLogRefused(noMember(wanted.controllerId()));
+        }
+        if (found.isEmpty() && Files.exists(folder.resolve(STORAGE))) {
             throw new MetadataLogRefused("Folder " + folder + " holds a metadata log but its file '"
                     + PeersFile.in(folder).getFileName() + "' is missing; nothing was changed: restore the folder");
         }
-        if (!found.equals(Optional.of(wanted))) {
-            PeersFile.write(folder, wanted);
+        Membership kept = found.map(Membership::hasChanged).orElse(joins) ? wanted.changed() : wanted;
+        if (!found.equals(Optional.of(kept))) {
+            PeersFile.write(folder, kept);
+        }
+        return kept;
+    }
+
+    private static String noMember(String id) {
+        return "Controller " + id
+                + " was removed from the group, or never added to it. To have it take part, start it on an"
+                + " empty folder with JOIN=yes and run 'quorate controller add'.";
+    }
+
+    /** Whether the members are those that the log names, whatever the settings say. */
+    synchronized boolean hasChanged() {
+        return membership.hasChanged();
+    }
+
+    synchronized void noteChanged() throws IOException {
+        if (!hasChanged()) {
+            membership = membership.changed();
+            PeersFile.write(folder, membership);
         }
     }
 
-    /** Controllers may move, but a group consists of the same ones for good. */
+    /** Keeps the controller from starting on this folder again; answers the line that it ends with. */
+    synchronized MetadataLogRefused noteRemoved() throws IOException {
+        Files.write(folder.resolve(REMOVED), new byte[0]);
+        SnapshotFiles.syncFolder(folder);
+        return new MetadataLogRefused(noMember(membership.controllerId()));
+    }
+
+    /** Controllers may move, but settings do not change who they are. */
     private static boolean compatible(Membership found, Membership wanted) {
         return found.groupName().equals(wanted.groupName())
                 && found.controllerId().equals(wanted.controllerId())
-                && found.ids().equals(wanted.ids());
+                && (found.hasChanged() || found.ids().equals(wanted.ids()));
     }
 
     private static String describe(Membership membership) {
         String peers = membership.peers().stream()
                 .map(peer -> peer.id() + "=" + peer.address())
                 .collect(Collectors.joining(","));
-        return "controller " + membership.controllerId() + " of "
-                + membership.peers().size() + " (" + peers + ") in cluster '" + membership.groupName() + "'";
+        String group =
+                membership.hasChanged() ? "" : " of " + membership.peers().size() + " (" + peers + ")";
+        return "controller " + membership.controllerId() + group + " in cluster '" + membership.groupName() + "'";
     }
 
     /** The folder in which Ratis keeps its files. */
     Path storage() {
-        return folder.resolve("raft");
+        return folder.resolve(STORAGE);
     }
 
     /** Releases the lock on the folder. */

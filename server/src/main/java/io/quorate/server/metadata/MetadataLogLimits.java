@@ -59,8 +59,14 @@ public final class MetadataLogLimits {
     /** How long a controller that is alone waits before it elects itself. */
     static final int ALONE_ELECTION_TIMEOUT_MILLIS = 10;
 
-    /** How often a controller that is alone looks at those who follow it, of whom there are none. */
-    static final int ALONE_LOOK_MILLIS = 30_000;
+    /** How long a controller that is being added may be silent before the change is given up. */
+    static final int JOIN_SILENCE_MILLIS = 10_000;
+
+    /** How long a change of the group is waited for. */
+    static final int CHANGE_TIMEOUT_MILLIS = 30_000;
+
+    /** Of how many controllers, former ones included, it is kept where they say that they are. */
+    static final int MAX_ADDRESSES = 1_024;
 
     /** How long a leader that lost the others leaves the election to them. */
     static final int STEP_DOWN_WAIT_MILLIS = 1_000;

@@ -3,7 +3,7 @@ package io.quorate.server.metadata;
 import java.net.BindException;
 import java.util.stream.Stream;
 
-/** The metadata log cannot be opened; the message is one line that says why and what to do. */
+/** The metadata log cannot be opened, or the controller has no part in it; the message is one line that says why and what to do. */
 public final class MetadataLogRefused extends Exception {
     private static final long serialVersionUID = 1L;
 

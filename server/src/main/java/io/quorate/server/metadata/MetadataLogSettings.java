@@ -7,13 +7,15 @@ import java.util.List;
  * What a controller needs to know to take part in the metadata log.
  *
  * @param controllerId this controller's id, one of the peers'
- * @param peers all controllers of the group, this one included: 1, 3 or 5, the same on each of them
+ * @param peers all controllers of the group, this one included: 1, 3 or 5, the same on each of them; once the
+ *     group has changed they only say where controllers are
  * @param groupName the cluster's name; controllers with the same name and peers form one group
  * @param folder where this controller keeps its part of the log; no other process may use it
  * @param bindHost the address this controller listens on for the others
  * @param snapshotEveryEntries after how many entries a snapshot is taken and the log before it dropped, at least 1
  * @param electionTimeoutMillis how long a group that has not heard of its leader waits before it elects another, at
  *     least 100; each controller draws from one to two times this
+ * @param joins whether a new folder waits to be added to a running group, instead of beginning one with the peers
  */
 public record MetadataLogSettings(
         String controllerId,
@@ -22,7 +24,8 @@ public record MetadataLogSettings(
         Path folder,
         String bindHost,
         long snapshotEveryEntries,
-        int electionTimeoutMillis) {
+        int electionTimeoutMillis,
+        boolean joins) {
 
     private static final int MIN_ELECTION_TIMEOUT_MILLIS = 100;
 
@@ -48,7 +51,12 @@ public record MetadataLogSettings(
 
     /** Settings with the usual distance between snapshots and the usual election timeout. */
     public MetadataLogSettings(
-            String controllerId, List<ControllerPeer> peers, String groupName, Path folder, String bindHost) {
+            String controllerId,
+            List<ControllerPeer> peers,
+            String groupName,
+            Path folder,
+            String bindHost,
+            boolean joins) {
         this(
                 controllerId,
                 peers,
@@ -56,7 +64,8 @@ public record MetadataLogSettings(
                 folder,
                 bindHost,
                 MetadataLogLimits.SNAPSHOT_EVERY_ENTRIES,
-                MetadataLogLimits.ELECTION_TIMEOUT_MILLIS);
+                MetadataLogLimits.ELECTION_TIMEOUT_MILLIS,
+                joins);
     }
 
     /** This controller among the peers. */

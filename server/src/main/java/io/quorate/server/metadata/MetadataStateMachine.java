@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -40,6 +41,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     private final OpenProposals openProposals;
     private final ClientId ownProposals;
     private final LeaderAnnouncements announcements;
+    private final MetadataFolder folder;
     private final Consumer<Throwable> onFailure;
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final Object snapshotLock = new Object();
@@ -52,12 +54,14 @@ final class MetadataStateMachine extends BaseStateMachine {
             OpenProposals openProposals,
             ClientId ownProposals,
             LeaderAnnouncements announcements,
+            MetadataFolder folder,
             Consumer<Throwable> onFailure) {
         this.listener = listener;
         this.listenerThread = listenerThread;
         this.openProposals = openProposals;
         this.ownProposals = ownProposals;
         this.announcements = announcements;
+        this.folder = folder;
         this.onFailure = onFailure;
     }
 
@@ -166,6 +170,27 @@ final class MetadataStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         lastConfigurationTerm = term;
+        try {
+            if (configuration.getOldPeersCount() > 0
+                    || configuration.getPeersList().stream()
+                            .anyMatch(peer -> !peer.getClientAddress().isEmpty())) {
+                folder.noteChanged();
+            }
+        } catch (IOException failed) {
+            onFailure.accept(failed);
+        }
+    }
+
+    /** A part of the server ends by itself when the others say that it is no member. */
+    @Override
+    public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
+        try {
+            if (!wholeServer) {
+                onFailure.accept(folder.noteRemoved());
+            }
+        } catch (IOException failed) {
+            onFailure.accept(failed);
+        }
     }
 
     @Override

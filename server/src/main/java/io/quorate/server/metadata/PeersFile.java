@@ -19,12 +19,14 @@ import java.util.zip.CRC32C;
  * The file that says for which group of controllers a folder was created.
  *
  * <p>Text, so that a person can look: a line with the format's name and version, one with the group's name, one with
- * this controller's id, one for each controller (id, host, port), and the CRC32C of all before.
+ * this controller's id, one for each controller (id, host, port), and the CRC32C of all before. Version 2 names no
+ * controllers: it is for a group that has changed, whose members only the log knows.
  */
 final class PeersFile {
     private static final String NAME = "peers";
     private static final String FORMAT = "quorate-controllers ";
     private static final String VERSION = "1";
+    private static final String VERSION_OF_CHANGED = "2";
     private static final String CHECKSUM = "crc32c ";
     private static final int MAX_BYTES = 16 << 10;
 
@@ -42,6 +44,15 @@ final class PeersFile {
             return new Membership(settings.groupName(), settings.controllerId(), settings.peers());
         }
 
+        /** The same controller in a group whose members are those that the log names. */
+        Membership changed() {
+            return new Membership(groupName, controllerId, List.of());
+        }
+
+        boolean hasChanged() {
+            return peers.isEmpty();
+        }
+
         Set<String> ids() {
             return peers.stream().map(ControllerPeer::id).collect(Collectors.toSet());
         }
@@ -53,7 +64,9 @@ final class PeersFile {
 
     static String encode(Membership membership) {
         StringBuilder text = new StringBuilder();
-        text.append(FORMAT).append(VERSION).append('\n');
+        text.append(FORMAT)
+                .append(membership.hasChanged() ? VERSION_OF_CHANGED : VERSION)
+                .append('\n');
         text.append("group ").append(membership.groupName()).append('\n');
         text.append("self ").append(membership.controllerId()).append('\n');
         for (ControllerPeer peer : membership.peers()) {
@@ -100,13 +113,14 @@ final class PeersFile {
         List<String> lines = text.lines().toList();
         if (!lines.isEmpty() && lines.getFirst().startsWith(FORMAT)) {
             String version = lines.getFirst().substring(FORMAT.length());
-            if (!version.equals(VERSION)) {
-                throw new MetadataLogRefused("File " + file + " has format version " + version
-                        + ", this program reads version " + VERSION + ": start the version that wrote it");
+            if (!version.equals(VERSION) && !version.equals(VERSION_OF_CHANGED)) {
+                throw new MetadataLogRefused(
+                        "File " + file + " has format version " + version + ", this program reads up to version "
+                                + VERSION_OF_CHANGED + ": start the version that wrote it");
             }
         }
         int end = text.lastIndexOf(CHECKSUM);
-        if (lines.size() < 5
+        if (lines.size() < 4
                 || end < 0
                 || !text.substring(end).strip().equals(CHECKSUM + checksum(text.substring(0, end)))) {
             throw damaged(file);

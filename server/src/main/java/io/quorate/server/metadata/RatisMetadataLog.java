@@ -4,10 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +50,8 @@ public final class RatisMetadataLog implements MetadataLog {
                 new OpenProposals(MetadataLogLimits.MAX_OPEN_PROPOSALS, MetadataLogLimits.MAX_OPEN_PROPOSAL_BYTES);
         ClientId clientId = ClientId.randomId();
         MetadataStateMachine stateMachine =
-                new MetadataStateMachine(listener, listenerThread, open, clientId, announcements, this::fail);
-        this.member = GroupMember.start(settings, tls, folder.storage(), stateMachine, clientId);
+                new MetadataStateMachine(listener, listenerThread, open, clientId, announcements, folder, this::fail);
+        this.member = GroupMember.start(settings, tls, folder, stateMachine, clientId);
         this.proposer = new Proposer(
                 settings.controllerId(),
                 open,
@@ -64,7 +68,7 @@ public final class RatisMetadataLog implements MetadataLog {
      * leadership follow.
      *
      * @param onFailure called once, on any thread, if the log cannot go on (the disk failed, the listener threw): the
-     *     process should end
+     *     process should end. A {@link MetadataLogRefused} says that the controller was removed from the group
      * @throws MetadataLogRefused when the folder belongs to another group, is in use or damaged, or the port is taken
      */
     public static RatisMetadataLog open(
@@ -99,9 +103,36 @@ public final class RatisMetadataLog implements MetadataLog {
         }
     }
 
-    /** The present addresses of the controller with that id, which must be one of the group's. */
-    public ControllerPeer peer(String id) {
+    /** The present addresses of the controller with that id, if they are known. */
+    public Optional<ControllerPeer> peer(String id) {
         return member.peer(id);
+    }
+
+    /** The group as far as this controller knows, by id; it is not among them while it waits to be added. */
+    public List<ControllerPeer> members() {
+        return member.members();
+    }
+
+    /**
+     * Adds or removes one controller other than this, the active one, and waits until that is committed. A new one is
+     * given the log before it counts.
+     *
+     * @param before the members that the change was decided on
+     * @return false if it was not seen through; it may still take effect
+     */
+    public boolean change(List<ControllerPeer> before, List<ControllerPeer> after) {
+        try {
+            RaftClientReply reply = member.change(before, after)
+                    .orTimeout(MetadataLogLimits.CHANGE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+            if (!reply.isSuccess()) {
+                throw reply.getException();
+            }
+            return true;
+        } catch (IOException | CompletionException failed) {
+            LOG.info("A change of the group was not seen through: {}", failed.getMessage());
+            return false;
+        }
     }
 
     @Override
@@ -121,14 +152,16 @@ public final class RatisMetadataLog implements MetadataLog {
 
     @Override
     public void stepDown() {
-        if (!settings.alone() && activity().active()) {
+        if (members().size() > 1 && activity().active()) {
             member.handOver();
         }
     }
 
     private void fail(Throwable cause) {
         if (!closed.get() && failed.compareAndSet(false, true)) {
-            LOG.error("The metadata log of controller {} cannot go on", settings.controllerId(), cause);
+            if (!(cause instanceof MetadataLogRefused)) {
+                LOG.error("The metadata log of controller {} cannot go on", settings.controllerId(), cause);
+            }
             onFailure.accept(cause);
         }
     }

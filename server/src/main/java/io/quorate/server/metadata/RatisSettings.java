@@ -44,11 +44,10 @@ final class RatisSettings {
     }
 
     /**
-     * A controller that is alone elects itself at once and does not step down after a pause, since nobody could take
-     * over; nor has it to look often whether others still follow. No pause, however long, ends the server.
+     * A controller that is alone elects itself at once. Its other times are those of a group, since they cannot
+     * change when a second one joins. No pause, however long, ends the server or its leadership.
      */
-    private static void elect(RaftProperties properties, boolean alone, int electionTimeoutMillis) {
-        int timeoutMillis = alone ? MetadataLogLimits.ALONE_LOOK_MILLIS : electionTimeoutMillis;
+    private static void elect(RaftProperties properties, boolean alone, int timeoutMillis) {
         Rpc.setTimeoutMin(properties, millis(timeoutMillis));
         Rpc.setTimeoutMax(properties, millis(2 * timeoutMillis));
         int firstMillis = alone
@@ -58,9 +57,18 @@ final class RatisSettings {
         Rpc.setFirstElectionTimeoutMax(properties, millis(2 * firstMillis));
         Rpc.setSleepTime(properties, millis(MetadataLogLimits.RETRY_PAUSE_MILLIS));
         Rpc.setRequestTimeout(properties, millis(MetadataLogLimits.REQUEST_TIMEOUT_MILLIS));
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                properties, alone ? NEVER : millis(MetadataLogLimits.STEP_DOWN_WAIT_MILLIS));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+        RaftServerConfigKeys.setStagingTimeout(properties, millis(MetadataLogLimits.JOIN_SILENCE_MILLIS));
+    }
+
+    /**
+     * Called when the server is made and its part in the group is not yet. Ratis reads one setting for two things: first
+     * for the pause after which a leader steps down, then for how long one that lost the others stands back.
+     */
+    static void forDivision(RaftProperties properties) {
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, millis(MetadataLogLimits.STEP_DOWN_WAIT_MILLIS));
     }
 
     private static void log(RaftProperties properties) {

@@ -75,7 +75,7 @@ final class SnapshotFiles {
         return Optional.of(snapshot);
     }
 
-    private static Snapshot read(Path file) throws IOException {
+    static Snapshot read(Path file) throws IOException {
         if (Files.size(file) > MetadataLogLimits.MAX_SNAPSHOT_BYTES + 1_024L) {
             throw new IOException("Snapshot " + file + " is larger than a snapshot can be");
         }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -93,6 +94,17 @@ final class TornTail {
             throw new IOException("the entry at " + offset + " of " + segment + " is damaged");
         }
         return offset;
+    }
+
+    /** The whole entries of a segment, each with its length in front. */
+    static List<byte[]> entries(Path segment) throws IOException {
+        byte[] file = Files.readAllBytes(segment);
+        int end = wholeUpTo(segment, file);
+        List<byte[]> entries = new ArrayList<>();
+        for (int offset = HEADER.length; offset < end && isEntry(file, offset); offset = statedEnd(file, offset)) {
+            entries.add(Arrays.copyOfRange(file, offset, statedEnd(file, offset) - CHECKSUM_BYTES));
+        }
+        return entries;
     }
 
     private static boolean isEntry(byte[] file, int offset) {

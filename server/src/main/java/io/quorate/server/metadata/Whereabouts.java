@@ -1,12 +1,14 @@
 package io.quorate.server.metadata;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The addresses of the group's controllers: those of the settings, until a controller says that it has moved. */
+/** The addresses of the group's controllers: what they said last, else what the settings say, else what the log does. */
 final class Whereabouts {
     private final String self;
     private final Map<String, ControllerPeer> peers = new ConcurrentHashMap<>();
+    private final Map<String, ControllerPeer> logged = new ConcurrentHashMap<>();
 
     Whereabouts(MetadataLogSettings settings) {
         self = settings.controllerId();
@@ -19,15 +21,25 @@ final class Whereabouts {
 
     /** The controller with that id, which is one of the group's. */
     ControllerPeer of(String id) {
-        ControllerPeer peer = peers.get(id);
-        if (peer == null) {
-            throw new IllegalArgumentException("No controller of the group: " + id);
-        }
-        return peer;
+        return find(id).orElseThrow(() -> new IllegalArgumentException("No controller of the group: " + id));
     }
 
-    /** Takes in what a controller says of itself; answers whether that is new. */
+    Optional<ControllerPeer> find(String id) {
+        return Optional.ofNullable(peers.getOrDefault(id, logged.get(id)));
+    }
+
+    /** Takes in what the log says of a controller. */
+    void logged(ControllerPeer peer) {
+        logged.put(peer.id(), peer);
+    }
+
+    /** Takes in what a controller says of itself; answers whether it has moved. */
     boolean heard(ControllerPeer peer) {
-        return !peer.id().equals(self) && peers.containsKey(peer.id()) && !peer.equals(peers.put(peer.id(), peer));
+        Optional<ControllerPeer> before = find(peer.id());
+        if (peer.id().equals(self) || (before.isEmpty() && peers.size() >= MetadataLogLimits.MAX_ADDRESSES)) {
+            return false;
+        }
+        peers.put(peer.id(), peer);
+        return before.isPresent() && !before.get().equals(peer);
     }
 }

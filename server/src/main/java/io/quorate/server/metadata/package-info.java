@@ -1,5 +1,5 @@
 /**
- * The controllers' metadata log, kept by one Apache Ratis group of 1, 3 or 5 controllers.
+ * The controllers' metadata log, kept by one Apache Ratis group, whose members change one at a time.
  *
  * <p>{@link io.quorate.server.metadata.RatisMetadataLog#open} takes part in the group and {@code propose} hands it a
  * command; the listener hears, on one thread, what the group commits and who is active. Ratis calls

@@ -20,6 +20,9 @@ public final class DataFolder implements AutoCloseable {
     /** Who did what; older files have a number behind it. */
     public static final String AUDIT = "audit.log";
 
+    /** A controller's part of the metadata log. */
+    public static final String METADATA = "metadata";
+
     private final Path root;
     private final FileChannel lockFile;
     private final FileLock lock;

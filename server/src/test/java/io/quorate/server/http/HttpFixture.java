@@ -75,6 +75,7 @@ final class HttpFixture implements AutoCloseable {
                 vertx,
                 context,
                 fake,
+                new FakeGroupService(),
                 Dialling.PLAIN,
                 (_, worker) -> !worker.equals(STRANGER),
                 settings,

@@ -38,6 +38,15 @@ class PeersFileTest {
     }
 
     @Test
+    void theTextOfVersion2StaysAsItIs() throws IOException, MetadataLogRefused {
+        PeersFile.write(folder, MEMBERSHIP.changed());
+
+        assertThat(PeersFile.in(folder))
+                .hasContent("quorate-controllers 2\ngroup my cluster\nself c2\ncrc32c 66c2c5da\n");
+        assertThat(PeersFile.read(folder)).contains(MEMBERSHIP.changed());
+    }
+
+    @Test
     void whatWasWrittenIsRead() throws IOException, MetadataLogRefused {
         assertThat(PeersFile.read(folder)).isEmpty();
         PeersFile.write(folder, MEMBERSHIP);
@@ -56,9 +65,9 @@ class PeersFileTest {
 
     @Test
     void aNewerVersionIsNamed() throws IOException {
-        Files.writeString(PeersFile.in(folder), "quorate-controllers 2\nsomething else\n");
+        Files.writeString(PeersFile.in(folder), "quorate-controllers 3\nsomething else\n");
         assertThatExceptionOfType(MetadataLogRefused.class)
                 .isThrownBy(() -> PeersFile.read(folder))
-                .withMessageContaining("format version 2");
+                .withMessageContaining("format version 3");
     }
 }

@@ -53,7 +53,7 @@ class RatisMetadataFolderTest {
         keepSomething(peers.subList(0, 1), 1, 10, RARELY);
         isRefused(alone(peers), "controller c1 of 1", "controller c1 of 3", "nothing was changed");
         MetadataLogSettings renamed =
-                new MetadataLogSettings("c1", peers.subList(0, 1), "other", folder.resolve("c1"), "127.0.0.1");
+                new MetadataLogSettings("c1", peers.subList(0, 1), "other", folder.resolve("c1"), "127.0.0.1", false);
         isRefused(renamed, "cluster 'test'", "cluster 'other'");
     }
 

@@ -17,7 +17,8 @@ class RatisSettingsTest {
                 .mapToObj(number -> new ControllerPeer("c" + number, "127.0.0.1", 9_000 + number))
                 .toList();
         RaftProperties properties = RatisSettings.of(
-                new MetadataLogSettings("c1", peers, "group", Path.of("unused"), "127.0.0.1"), Path.of("unused"));
+                new MetadataLogSettings("c1", peers, "group", Path.of("unused"), "127.0.0.1", false),
+                Path.of("unused"));
 
         assertThat(Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS)).isGreaterThanOrEqualTo(1_000);
         assertThat(Rpc.firstElectionTimeoutMax(properties).toLong(TimeUnit.MILLISECONDS))

@@ -4,6 +4,7 @@ import io.quorate.cli.part.ControllerPart;
 import io.quorate.cli.part.EventLoops;
 import io.quorate.cli.part.PartOptions;
 import io.quorate.cli.verb.Output;
+import io.quorate.cli.verb.look.GroupVerbs;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
 import io.quorate.server.config.SettingsRefusedException;
@@ -20,6 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "controller",
         description = "Runs one controller in this process until it is told to stop (SIGTERM, Ctrl-C).",
+        subcommands = {GroupVerbs.Members.class, GroupVerbs.Add.class, GroupVerbs.Remove.class, GroupVerbs.Replace.class
+        },
         footer = "%nExample, with one worker to come:%n  WRITE_QUORUM=1 quorate controller")
 public final class ControllerVerb implements Callable<Integer> {
     @Mixin

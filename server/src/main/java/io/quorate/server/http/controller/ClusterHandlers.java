@@ -16,9 +16,11 @@ import tools.jackson.core.JsonGenerator;
 /** The controller's {@code /health}, {@code /workers} and {@code /partitions}. */
 final class ClusterHandlers {
     private final ControllerService service;
+    private final GroupService group;
 
-    ClusterHandlers(ControllerService service) {
+    ClusterHandlers(ControllerService service, GroupService group) {
         this.service = service;
+        this.group = group;
     }
 
     void health(Exchange exchange) {
@@ -28,6 +30,9 @@ final class ClusterHandlers {
             json.writeNumberProperty("workers_count", status.workersUp());
             json.writeNumberProperty("workers_registered", status.workersRegistered());
             json.writeStringProperty("id", status.controller());
+            json.writeStringProperty("address", group.self().address());
+            json.writeStringProperty("peer", group.self().peer());
+            json.writeBooleanProperty("member", group.members().contains(group.self()));
             json.writeBooleanProperty("active", status.active());
             AnswerJson.orNull(json, "activeController", status.activeController());
             AnswerJson.orNull(json, "cluster", status.cluster());

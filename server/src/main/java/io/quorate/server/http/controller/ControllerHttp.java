@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public final class ControllerHttp {
     private static final String PATHS =
             "/, /health, /map, /workers, /partitions, /heartbeat, /admin/settings, /admin/drain, /admin/forget,"
-                    + " /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
+                    + " /admin/controllers, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
     private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
 
@@ -38,6 +38,7 @@ public final class ControllerHttp {
     private final MapHandler map;
     private final HeartbeatHandler heartbeat;
     private final AdminHandler admin;
+    private final GroupHandler group;
     private final AccessHandler access;
     private final PageSignIn signIn;
     private final ClusterDocument document;
@@ -62,12 +63,14 @@ public final class ControllerHttp {
             Vertx vertx,
             Context context,
             ControllerService service,
+            GroupService controllers,
             Dialling dialling,
             BiPredicate<ChannelPipeline, String> mayReport,
             HttpSettings settings,
             Supplier<String> scrape,
             RequestMeter meter) {
-        this.cluster = new ClusterHandlers(service);
+        this.cluster = new ClusterHandlers(service, controllers);
+        this.group = new GroupHandler(controllers);
         this.map = new MapHandler(service::map);
         this.heartbeat = new HeartbeatHandler(service, mayReport);
         this.admin = new AdminHandler(service);
@@ -107,7 +110,8 @@ public final class ControllerHttp {
             case "/ui/api/kv", "/ui/api/watch", "/ui/api/keys", "/ui/api/whoami", "/ui/api/sign-out", "/admin/whoami" ->
                 Need.SIGN_IN;
             case "/workers", "/partitions", "/metrics", "/ui/api/cluster" -> Need.MONITOR;
-            case "/admin/settings" -> exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
+            case "/admin/settings", "/admin/controllers" ->
+                exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
             default -> files.has(path) ? Need.NOTHING : Need.ADMIN;
         };
     }
@@ -121,6 +125,7 @@ public final class ControllerHttp {
             case "/workers" -> Routes.get(exchange, get -> active.activeOnly(get, cluster::workers));
             case "/partitions" -> Routes.get(exchange, get -> active.activeOnly(get, cluster::partitions));
             case "/admin/settings" -> active.activeOnly(exchange.at(path), admin::settings);
+            case "/admin/controllers" -> active.activeOnly(exchange.at(path), group::handle);
             case "/admin/drain" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::drain));
             case "/admin/forget" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::forget));
             case "/admin/access" -> Routes.get(exchange, get -> active.activeOnly(get, access::all));

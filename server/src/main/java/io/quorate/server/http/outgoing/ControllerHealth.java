@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Software;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -13,7 +14,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the other controllers which release they run; used on one event loop. */
+/** Asks the other controllers who they are and which release they run; used on one event loop. */
 public final class ControllerHealth {
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -36,33 +37,60 @@ public final class ControllerHealth {
         if (others.isEmpty()) {
             whenDone.accept(heard);
         }
-        others.forEach((id, address) -> upstream.ask(
+        others.forEach((id, address) -> ask(address, said -> {
+            heard.put(
+                    id,
+                    said.filter(one -> one.id().equals(id)).map(Said::software).orElse(Software.UNKNOWN));
+            if (heard.size() == others.size()) {
+                whenDone.accept(heard);
+            }
+        }));
+    }
+
+    /** Asks whoever is at an HTTP address; the answer is empty unless that is a controller. */
+    public void ask(String address, Consumer<Optional<Said>> whenDone) {
+        upstream.ask(
                 new Upstream.Request(
                         "GET", address, "/health", Map.of(Upstream.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
-                answer -> {
-                    heard.put(id, software(answer));
-                    if (heard.size() == others.size()) {
-                        whenDone.accept(heard);
-                    }
-                }));
+                answer -> whenDone.accept(read(answer)));
+    }
+
+    /**
+     * What a controller says of itself; texts that it does not tell are empty.
+     *
+     * @param address for HTTP
+     * @param peer host and port for the other controllers
+     * @param member whether it is in any group
+     */
+    public record Said(String id, Software software, String address, String peer, boolean member, String cluster) {}
+
+    private static Optional<Said> read(Upstream.Answer answer) {
+        if (!(answer instanceof Upstream.Answer.Answered answered)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(MAPPER.readTree(answered.body().toArray()))
+                    .filter(health -> health.has("workers_count"))
+                    .map(health -> new Said(
+                            health.path("id").asString(""),
+                            software(health),
+                            health.path("address").asString(""),
+                            health.path("peer").asString(""),
+                            health.path("member").asBoolean(true),
+                            health.path("cluster").asString("")));
+        } catch (JacksonException malformed) {
+            return Optional.empty();
+        }
     }
 
     /** The first release tells neither its version nor its level. */
-    private static Software software(Upstream.Answer answer) {
-        if (!(answer instanceof Upstream.Answer.Answered answered)) {
-            return Software.UNKNOWN;
-        }
-        try {
-            JsonNode health = MAPPER.readTree(answered.body().toArray());
-            return health.has("level")
-                    ? new Software(
-                            health.path("version").asString(""),
-                            health.path("level").asInt(Level.FIRST),
-                            health.path("certified").asBoolean(false))
-                    : Software.FIRST_RELEASE;
-        } catch (JacksonException malformed) {
-            return Software.UNKNOWN;
-        }
+    private static Software software(JsonNode health) {
+        return health.has("level")
+                ? new Software(
+                        health.path("version").asString(""),
+                        health.path("level").asInt(Level.FIRST),
+                        health.path("certified").asBoolean(false))
+                : Software.FIRST_RELEASE;
     }
 
     public Future<Void> close() {

@@ -43,14 +43,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +71,8 @@ public final class ControllerNode {
     private final Entrance entrance;
     private final SecureLinks secure;
     private final ControllerHealth health;
-    private @Nullable RatisMetadataLog metadata;
+    private final GroupDesk group;
+    private volatile @Nullable RatisMetadataLog metadata;
     private @Nullable PeerLinks links;
     private @Nullable ControllerFrontDoor door;
     private @Nullable ControllerHttp http;
@@ -110,6 +108,12 @@ public final class ControllerNode {
                 Clock.SYSTEM,
                 whenEnded,
                 this::accessIs);
+        this.group = new GroupDesk(
+                loop,
+                health,
+                secure::software,
+                () -> inGroup(self().orElseThrow()),
+                () -> Optional.ofNullable(metadata));
         if (secure.isRequired()) {
             entrance.closeUntilTold();
         }
@@ -190,6 +194,7 @@ public final class ControllerNode {
                 vertx,
                 context,
                 opened,
+                group,
                 secure.processes(),
                 secure::mayReport,
                 settings,
@@ -220,15 +225,11 @@ public final class ControllerNode {
         }
         return log == null
                 ? peer(id).map(ControllerOptions.Peer::http)
-                : Optional.of(log.peer(id).http());
+                : log.peer(id).map(ControllerPeer::http);
     }
 
-    /** The HTTP addresses of the other controllers by id. */
-    private Map<String, String> others() {
-        return options.group().stream()
-                .map(ControllerOptions.Peer::id)
-                .filter(id -> !id.equals(options.id()))
-                .collect(Collectors.toMap(id -> id, id -> httpOf(id).orElseThrow()));
+    private static ControllerPeer inGroup(ControllerOptions.Peer peer) {
+        return new ControllerPeer(peer.id(), peer.http(), peer.peerHost(), peer.peerPort());
     }
 
     private Optional<String> activeController() {
@@ -238,20 +239,21 @@ public final class ControllerNode {
     }
 
     private void openMetadata(Consumer<String> whenEnded) throws StartRefusedException {
-        List<ControllerPeer> peers = options.group().stream()
-                .map(peer -> new ControllerPeer(peer.id(), peer.http(), peer.peerHost(), peer.peerPort()))
-                .toList();
+        List<ControllerPeer> peers =
+                options.group().stream().map(ControllerNode::inGroup).toList();
         try {
-            MetadataLogSettings settings =
-                    new MetadataLogSettings(options.id(), peers, GROUP_NAME, folder.own("metadata"), options.host());
+            MetadataLogSettings settings = new MetadataLogSettings(
+                    options.id(), peers, GROUP_NAME, folder.own(DataFolder.METADATA), options.host(), options.joins());
             RatisMetadataLog log = RatisMetadataLog.open(
                     settings,
                     secure.group(),
                     new MetadataRelay(loop::post, this::httpOf),
-                    failure -> whenEnded.accept("The metadata log cannot go on: " + failure.getMessage()));
+                    failure -> whenEnded.accept(
+                            (failure instanceof MetadataLogRefused ? "" : "The metadata log cannot go on: ")
+                                    + failure.getMessage()));
             metadata = log;
             context.runOnContext(_ -> {
-                loop.begin(log, java.util.Objects.requireNonNull(links), this::controllers);
+                loop.begin(log, java.util.Objects.requireNonNull(links), group::addresses);
                 askTimer = vertx.setPeriodic(FIRST_ASK_MILLIS, ASK_CONTROLLERS_MILLIS, _ -> {
                     askControllers();
                     if (log.caughtUp()) {
@@ -261,25 +263,32 @@ public final class ControllerNode {
                 });
             });
             LOG.info("Controller {} answers at {}", options.id(), httpAddress);
+            sayGroup(log.members().stream().map(ControllerPeer::id).toList());
         } catch (MetadataLogRefused | IllegalArgumentException e) {
             abort();
             throw new StartRefusedException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private Message.Controllers controllers() {
-        return new Message.Controllers(Stream.concat(Stream.of(httpAddress), others().values().stream())
-                .toList());
+    private void sayGroup(List<String> members) {
+        List<String> named = options.group().stream()
+                .map(ControllerOptions.Peer::id)
+                .sorted()
+                .toList();
+        if (!members.contains(options.id())) {
+            LOG.info("Controller {} waits to be added: quorate controller add {}", options.id(), httpAddress);
+        } else if (!options.joins() && !members.equals(named)) {
+            LOG.warn(
+                    "The group has changed to {}, and that counts: set ADDRESS and JOIN=yes in place of CONTROLLERS",
+                    String.join(", ", members));
+        }
     }
 
     /** Asks the other controllers for their releases, which the active one has to know. */
     private void askControllers() {
         if (loop.core().active()) {
             adminPassword.ifPresent(password -> password.give(java.util.Objects.requireNonNull(door)));
-            health.ask(others(), heard -> {
-                heard.put(options.id(), secure.software());
-                loop.input(new ControllerInput.ControllersHeard(heard));
-            });
+            group.lookAround();
         }
     }
 
@@ -313,7 +322,7 @@ public final class ControllerNode {
             };
             loop.input(new ControllerInput.LinkChanged(peerId, link));
             if (link == Link.CONNECTED && loop.core().state().level() > Level.FIRST) {
-                loop.send(peerId, controllers());
+                loop.send(peerId, group.addresses());
             }
         }
     }

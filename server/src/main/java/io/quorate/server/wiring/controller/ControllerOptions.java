@@ -15,6 +15,7 @@ import java.util.Set;
  * @param host the address that it binds to
  * @param httpPort for clients and heartbeats; 0 takes a free one
  * @param group all controllers of the cluster, this one included: 1, 3 or 5
+ * @param joins whether on an empty folder it waits to be added to a running group
  * @param expectedWorkers how many workers the first configurations wait for; 0 when that is not known
  * @param partitions PARTITIONS of a new cluster, empty for the default
  * @param replicas REPLICAS of a new cluster, empty for the default
@@ -34,6 +35,7 @@ public record ControllerOptions(
         String host,
         int httpPort,
         List<Peer> group,
+        boolean joins,
         int expectedWorkers,
         Optional<Integer> partitions,
         Optional<Integer> replicas,

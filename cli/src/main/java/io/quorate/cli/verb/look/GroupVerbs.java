@@ -1,0 +1,143 @@
+package io.quorate.cli.verb.look;
+
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.Pause;
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.verb.ClientVerb;
+import io.quorate.cli.verb.Output;
+import io.quorate.cli.verb.Table;
+import io.quorate.server.http.outgoing.HttpAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code quorate controller list|add|remove|replace}: the group of controllers changes while it runs. */
+public final class GroupVerbs {
+    private static final String PATH = "/admin/controllers";
+    private static final String NEW_ONE =
+            "The HTTP address of a controller that was started on an empty folder with JOIN=yes.";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final long PAUSE_MILLIS = 250;
+
+    private GroupVerbs() {}
+
+    /** Shows the members. */
+    @Command(name = "list", description = "Shows the group of controllers.")
+    public static final class Members extends ClientVerb {
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
+            print(client.controller(PATH), out);
+        }
+    }
+
+    /** Adds a member. */
+    @Command(name = "add", description = "Adds a controller to the group.")
+    public static final class Add extends ClientVerb {
+        @Parameters(paramLabel = "URL", description = NEW_ONE)
+        private String address = "";
+
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            print(add(client, address), out);
+        }
+    }
+
+    /** Removes a member. */
+    @Command(name = "remove", description = "Removes a controller from the group; if it runs, it ends.")
+    public static final class Remove extends ClientVerb {
+        @Parameters(paramLabel = "ID", description = "The controller.")
+        private String id = "";
+
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            sizeWith(client, id);
+            print(change(client, Map.of("remove", id)), out);
+        }
+    }
+
+    /** Adds before it removes, so that there are never fewer copies of the log. */
+    @Command(name = "replace", description = "Adds a controller to the group, then removes another.")
+    public static final class Replace extends ClientVerb {
+        @Parameters(index = "0", paramLabel = "ID", description = "The controller that leaves.")
+        private String id = "";
+
+        @Parameters(index = "1", paramLabel = "URL", description = NEW_ONE)
+        private String address = "";
+
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            int before = sizeWith(client, id);
+            String rest = "'quorate controller remove " + id + "' does the rest.";
+            if (add(client, address).path("controllers").size() == before) {
+                throw CommandRefusedException.usage(
+                        "The controller at " + address + " is a member already. If it is the new one, " + rest);
+            }
+            try {
+                print(change(client, Map.of("remove", id)), out);
+            } catch (AnswerRefusedException refused) {
+                throw refused.advising("The new controller was added: " + rest);
+            }
+        }
+    }
+
+    /** The size of the group, which must have that member. */
+    private static int sizeWith(ClusterClient client, String id)
+            throws AnswerRefusedException, CommandRefusedException {
+        List<String> ids = client.controller(PATH).findValuesAsString("id");
+        if (!ids.contains(id)) {
+            throw CommandRefusedException.usage(
+                    "There is no controller " + id + ": the group is " + String.join(", ", ids) + ".");
+        }
+        return ids.size();
+    }
+
+    private static JsonNode add(ClusterClient client, String address)
+            throws AnswerRefusedException, CommandRefusedException {
+        if (HttpAddress.parse(address).isEmpty()) {
+            throw CommandRefusedException.usage(
+                    "'" + address + "' is not the address of a controller, such as http://10.0.0.4:8000.");
+        }
+        return change(client, Map.of("add", address));
+    }
+
+    /** Repeats a change, which does no harm, while another controller takes over or the change is under way. */
+    private static JsonNode change(ClusterClient client, Map<String, String> change) throws AnswerRefusedException {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        Optional<AnswerRefusedException> undecided = Optional.empty();
+        while (true) {
+            try {
+                return client.post(PATH, change);
+            } catch (AnswerRefusedException refused) {
+                if (refused.isUnknown()) {
+                    undecided = Optional.of(refused);
+                } else if (refused.exitCode() != Problem.NOT_READY.exitCode()) {
+                    throw refused;
+                }
+                if (refused.isUnreached() || System.nanoTime() - deadlineNanos > 0) {
+                    throw undecided.orElse(refused);
+                }
+                Pause.millis(PAUSE_MILLIS);
+            }
+        }
+    }
+
+    private static void print(JsonNode group, Output out) {
+        Table table = new Table("CONTROLLER", "ADDRESS", "PEER");
+        JsonNode members = group.path("controllers");
+        members.forEach(member -> table.row(
+                member.path("id").asString(""),
+                member.path("address").asString(""),
+                member.path("peer").asString("")));
+        out.print(table.toString(), group);
+        if (members.size() % 2 == 0 && !out.isJson()) {
+            out.note(members.size() + " controllers survive no more failures than " + (members.size() - 1)
+                    + ": add or remove one more.");
+        }
+    }
+}

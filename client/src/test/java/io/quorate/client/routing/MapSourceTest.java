@@ -1,0 +1,46 @@
+package io.quorate.client.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.http.Address;
+import io.quorate.client.http.Transport;
+import io.quorate.client.http.WireReply;
+import io.quorate.client.http.WireRequest;
+import io.quorate.client.timing.Deadline;
+import io.quorate.client.timing.VirtualTiming;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MapSourceTest {
+    private final VirtualTiming timing = new VirtualTiming();
+    private final List<Address> asked = new ArrayList<>();
+    private final Transport silence = new Transport() {
+        @Override
+        public WireReply send(Address address, WireRequest request, long limitMillis, int maxBodyBytes) {
+            asked.add(address);
+            timing.pass(limitMillis);
+            return new WireReply.Lost("no answer");
+        }
+
+        @Override
+        public void close() {}
+    };
+
+    @Test
+    void machinesThatAreGoneDoNotUseUpTheTimeAgainAndAgain() throws InterruptedException {
+        Address gone = Address.parse("http://127.0.0.1:1").orElseThrow();
+        Address worker = Address.parse("http://127.0.0.1:2").orElseThrow();
+        MapSource source = new MapSource(silence, timing, List.of(gone), 1_024);
+
+        for (int i = 0; i < 2; i++) {
+            source.fetch(
+                    List.of(new KnownWorker(Optional.of("w5"), worker)),
+                    Deadline.in(Duration.ofMillis(MapSource.LIMIT_MILLIS), timing.nanoTime()));
+        }
+
+        assertThat(asked).containsExactly(gone, worker);
+    }
+}

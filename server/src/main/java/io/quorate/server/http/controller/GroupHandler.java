@@ -1,0 +1,67 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Problem;
+import io.quorate.server.http.exchange.AnswerJson;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.http.outgoing.HttpAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+
+/** {@code /admin/controllers}: shows and changes the group of controllers. */
+final class GroupHandler {
+    private static final int MAX_BODY_BYTES = 4_096;
+    private static final String FORM =
+            "The body is {\"add\": \"http://10.0.0.4:8000\"}, with the address of a controller, or {\"remove\": \"c1\"}.";
+
+    private final GroupService group;
+
+    GroupHandler(GroupService group) {
+        this.group = group;
+    }
+
+    void handle(Exchange exchange) {
+        switch (exchange.method()) {
+            case "GET", "HEAD" -> answer(exchange);
+            case "POST" -> AdminHandler.readJson(exchange, MAX_BODY_BYTES, body -> change(exchange, body));
+            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, POST");
+        }
+    }
+
+    private void change(Exchange exchange, JsonNode body) {
+        Consumer<Optional<GroupService.Obstacle>> whenDone = exchange.guarded(
+                obstacle -> obstacle.ifPresentOrElse(found -> refuse(exchange, found), () -> answer(exchange)));
+        String address = body.path("add").asString("");
+        if (body.size() != 1
+                || !(body.path("remove").isString()
+                        || HttpAddress.parse(address).isPresent())) {
+            throw ProblemException.badRequest(FORM);
+        }
+        exchange.about(body);
+        if (body.has("add")) {
+            group.add(address, whenDone);
+        } else {
+            group.remove(body.path("remove").stringValue(), whenDone);
+        }
+    }
+
+    private static void refuse(Exchange exchange, GroupService.Obstacle obstacle) {
+        exchange.refuse(
+                ProblemException.of(obstacle.problem(), obstacle.line() + "."),
+                obstacle.problem() == Problem.DEADLINE ? Problems.UNKNOWN : Problems.NOT_APPLIED,
+                _ -> {});
+    }
+
+    private void answer(Exchange exchange) {
+        exchange.json(
+                200,
+                json -> AnswerJson.objects(json, "controllers", group.members(), member -> {
+                    json.writeStringProperty("id", member.id());
+                    json.writeStringProperty("address", member.address());
+                    json.writeStringProperty("peer", member.peer());
+                }));
+    }
+}

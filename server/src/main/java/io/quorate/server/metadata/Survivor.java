@@ -1,0 +1,180 @@
+package io.quorate.server.metadata;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.controller.MetadataLog;
+import io.quorate.server.metadata.PeersFile.Membership;
+import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
+import io.quorate.server.store.DurableFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * The folder of a stopped controller whose group has lost its majority for good. The caller holds the folder's lock.
+ *
+ * <p>Every entry of its log counts, committed or not, as it would if this controller were elected.
+ */
+public final class Survivor {
+    private static final String LOG = "current";
+    private static final String SNAPSHOTS = "sm";
+    private static final String CONFIGURATION = "raft-meta.conf";
+
+    private final Path folder;
+    private final Membership membership;
+    private List<RaftPeerProto> logged = List.of();
+    private long epoch;
+    private long index = -1;
+
+    private Survivor(Path folder, Membership membership) {
+        this.folder = folder;
+        this.membership = membership;
+    }
+
+    /**
+     * Tells the listener the newest snapshot and all commands after it; changes nothing.
+     *
+     * @throws MetadataLogRefused when the folder is not that of a member
+     * @throws IOException when it is damaged
+     */
+    public static Survivor read(Path folder, MetadataLog.Listener listener) throws IOException, MetadataLogRefused {
+        Optional<Membership> membership = PeersFile.read(folder);
+        if (membership.isEmpty() || Files.exists(folder.resolve(MetadataFolder.REMOVED))) {
+            throw new MetadataLogRefused(
+                    "Folder " + folder + " is not that of a member of the group: take that of another controller.");
+        }
+        Survivor survivor = new Survivor(folder, membership.get());
+        survivor.readSnapshot(listener);
+        survivor.readLog(listener);
+        return survivor;
+    }
+
+    private Path in(String storage, String part) {
+        UUID group = GroupMember.groupOf(membership.groupName(), List.of())
+                .getGroupId()
+                .getUuid();
+        return folder.resolve(storage).resolve(group.toString()).resolve(part);
+    }
+
+    private void readSnapshot(MetadataLog.Listener listener) throws IOException {
+        TreeMap<Long, Path> files = new TreeMap<>();
+        for (Path file : DurableFiles.list(in(MetadataFolder.STORAGE, SNAPSHOTS))) {
+            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                files.put(Long.parseLong(name.group(2)), file);
+            }
+        }
+        if (!files.isEmpty()) {
+            Snapshot snapshot = SnapshotFiles.read(files.lastEntry().getValue());
+            epoch = snapshot.epoch();
+            index = snapshot.index();
+            listener.restored(index, snapshot.state());
+        }
+    }
+
+    private void readLog(MetadataLog.Listener listener) throws IOException {
+        TreeMap<Long, LogEntryProto> entries = new TreeMap<>();
+        for (Path file : DurableFiles.list(in(MetadataFolder.STORAGE, LOG))) {
+            if (file.endsWith(CONFIGURATION)) {
+                logged = LogEntryProto.parseFrom(Files.readAllBytes(file))
+                        .getConfigurationEntry()
+                        .getPeersList();
+            } else if (String.valueOf(file.getFileName()).startsWith("log_")) {
+                for (byte[] written : TornTail.entries(file)) {
+                    LogEntryProto entry = LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(written));
+                    entries.put(entry.getIndex(), entry);
+                }
+            }
+        }
+        for (LogEntryProto entry : entries.tailMap(index, false).values()) {
+            if (entry.getIndex() != ++index) {
+                throw new IOException("entry " + index + " of the log is missing");
+            }
+            epoch = entry.getTerm();
+            Bytes command =
+                    Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
+            if (entry.hasConfigurationEntry()) {
+                logged = entry.getConfigurationEntry().getPeersList();
+            } else if (!command.isEmpty()) {
+                listener.applied(index, epoch, command);
+            }
+        }
+    }
+
+    public String id() {
+        return membership.controllerId();
+    }
+
+    /** The epoch of the last entry. Of two survivors that with the greater one knows more, then that with the greater index. */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** The index of the last entry. */
+    public long index() {
+        return index;
+    }
+
+    /** The group as this controller knew it last. */
+    public List<ControllerPeer> members() {
+        return membership.hasChanged()
+                ? ProtoUtils.toRaftPeers(logged).stream()
+                        .map(ControllerPeer::of)
+                        .toList()
+                : membership.peers();
+    }
+
+    /**
+     * Makes this controller, which must be among the members, a group of its own that begins with a state. Wherever it is cut off, the folder opens with
+     * either the former log or the new one.
+     *
+     * @return where the former log is kept
+     */
+    public Path goOnAlone(Bytes state) throws IOException {
+        prepare(new Snapshot(Era.next(epoch), index + 1, state));
+        Path aside = Files.createDirectories(folder.resolveSibling("aside-metadata-" + index));
+        if (!Files.exists(PeersFile.in(aside))) {
+            PeersFile.write(aside, membership);
+        }
+        SnapshotFiles.syncFolder(aside.resolve(".."));
+        PeersFile.write(folder, membership.changed());
+        Files.move(folder.resolve(MetadataFolder.STORAGE), aside.resolve(MetadataFolder.STORAGE));
+        SnapshotFiles.syncFolder(aside);
+        MetadataFolder.finishRecovery(folder);
+        return aside;
+    }
+
+    /** Writes the files that Ratis would have after it was sent this snapshot. */
+    private void prepare(Snapshot snapshot) throws IOException {
+        ControllerPeer self = members().stream()
+                .filter(peer -> peer.id().equals(id()))
+                .findFirst()
+                .orElseThrow();
+        LogEntryProto alone = LogEntryProto.newBuilder()
+                .setTerm(snapshot.epoch())
+                .setIndex(snapshot.index())
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                        .addPeers(self.inLog().getRaftPeerProto()))
+                .build();
+        Path log = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, LOG));
+        Path snapshots = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, SNAPSHOTS));
+        DurableFiles.replace(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
+        DurableFiles.replace(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
+        DurableFiles.replace(
+                snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
+                Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
+        for (Path made : List.of(log, snapshots, log.resolve(".."), folder.resolve(MetadataFolder.NEXT_STORAGE))) {
+            SnapshotFiles.syncFolder(made);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.server.http;
+
+import io.quorate.api.Problem;
+import io.quorate.server.http.controller.GroupService;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A group of one that takes no change. */
+final class FakeGroupService implements GroupService {
+    @Override
+    public Controller self() {
+        return new Controller("c1", "http://127.0.0.1:8000", "127.0.0.1:9000");
+    }
+
+    @Override
+    public List<Controller> members() {
+        return List.of(self());
+    }
+
+    @Override
+    public void add(String address, Consumer<Optional<Obstacle>> whenDone) {
+        whenDone.accept(Optional.of(new Obstacle(Problem.DEADLINE, "not seen through")));
+    }
+
+    @Override
+    public void remove(String id, Consumer<Optional<Obstacle>> whenDone) {
+        whenDone.accept(Optional.of(new Obstacle(Problem.BAD_REQUEST, "the last one")));
+    }
+}
