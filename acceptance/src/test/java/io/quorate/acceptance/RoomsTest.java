@@ -30,8 +30,8 @@ class RoomsTest {
             Map.entry("client", "json http timing protocol routing call stream"),
             Map.entry(
                     "core",
-                    "access cluster log scan message port wire watch controller.state "
-                            + "controller.liveness controller.leadership controller.placement controller "
+                    "access cluster log backup scan message port wire watch controller.state "
+                            + "controller.backup controller.liveness controller.leadership controller.placement controller "
                             + "replica.rules replica.table replica.state replica.evaluation replica.follow "
                             + "replica.catchup replica.lease replica.lead replica worker"),
             Map.entry("server.http", "exchange kv outgoing watch controller worker"),
@@ -41,7 +41,7 @@ class RoomsTest {
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
             Map.entry("simulation", "history machine cluster check client fault ."),
-            Map.entry("cli.verb", ". key look run trust"),
+            Map.entry("cli.verb", ". key backup look run trust"),
             Map.entry("acceptance.torture", "machine cluster client strike ."));
 
     private static final Map<String, Set<String>> USES = uses();

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.backup.BackupException;
 import io.quorate.server.config.SettingsRefusedException;
 import io.quorate.server.tls.CertificateRefusedException;
 import io.quorate.server.wiring.Release;
@@ -97,7 +98,7 @@ public final class Main implements Runnable {
     private static int refused(Exception failure, CommandLine verb, CommandLine.ParseResult parsed) throws Exception {
         int code = switch (failure) {
             case SettingsRefusedException _, CertificateRefusedException _ -> ExitCode.USAGE;
-            case StartRefusedException _ -> ExitCode.REFUSED;
+            case StartRefusedException _, BackupException _ -> ExitCode.REFUSED;
             case CommandRefusedException refused -> refused.exitCode();
             default -> throw failure;
         };

@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.cli.verb.backup.BackupVerbs;
+import io.quorate.cli.verb.backup.HistoryVerb;
+import io.quorate.cli.verb.backup.RestoreVerb;
 import io.quorate.cli.verb.key.BatchVerb;
 import io.quorate.cli.verb.key.DeletePrefix;
 import io.quorate.cli.verb.key.Export;
@@ -56,6 +59,9 @@ enum Verb {
     WATCH(WatchVerb.class),
     EXPORT(Export.class),
     IMPORT(Import.class),
+    BACKUP(BackupVerbs.class),
+    RESTORE(RestoreVerb.class),
+    HISTORY(HistoryVerb.class),
     MAP(MapVerb.class),
     STATUS(Status.class),
     CONFIG(Config.class),

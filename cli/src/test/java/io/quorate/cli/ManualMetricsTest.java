@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
+import io.quorate.core.port.BackupService;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.controller.ControllerFigures;
 import io.quorate.server.wiring.controller.ControllerMeters;
@@ -40,7 +41,8 @@ class ManualMetricsTest {
     @Test
     void everyMetricOfTheManualIsAnswered() throws IOException {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
-            new ControllerMeters(telemetry.registry()).take(new ControllerFigures(true, 4, 4, 64, 0, 0, 0));
+            new ControllerMeters(telemetry.registry())
+                    .take(new ControllerFigures(true, 4, 4, 64, 0, 0, 0, BackupService.Standing.NONE));
             WorkerMeters.bind(telemetry.registry(), () -> WorkerFigures.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

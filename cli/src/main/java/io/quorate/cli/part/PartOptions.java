@@ -1,6 +1,7 @@
 package io.quorate.cli.part;
 
 import io.quorate.server.access.AuditLog;
+import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.MemoryShare;
 import io.quorate.server.config.Setting;
@@ -86,7 +87,9 @@ public final class PartOptions {
                 allowedHosts(),
                 encryption(settings.given(Setting.ID)),
                 audit(),
-                settings.millis(Setting.ACCESS_LIFETIME));
+                settings.millis(Setting.ACCESS_LIFETIME),
+                backupSecrets(),
+                settings.bytes(Setting.BACKUP_SPOOL));
     }
 
     /** A controller's options. */
@@ -115,7 +118,14 @@ public final class PartOptions {
                 allowedHosts(group),
                 encryption(Optional.of(id)),
                 audit(),
-                settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of));
+                settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of),
+                backupSecrets());
+    }
+
+    private BackupSecrets backupSecrets() {
+        return new BackupSecrets(
+                settings.given(Setting.BACKUP_KEY_FILE).map(Path::of),
+                settings.given(Setting.BACKUP_S3_FILE).map(Path::of));
     }
 
     private AuditLog.Extent audit() {

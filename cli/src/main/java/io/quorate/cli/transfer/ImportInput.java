@@ -1,5 +1,6 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.KeyedRecord;
 import io.quorate.server.store.json.RecordFolder;
 import io.quorate.server.text.WrittenText;
 import java.io.BufferedInputStream;
@@ -9,6 +10,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -19,10 +21,14 @@ public sealed interface ImportInput {
     RecordSource open(RecordSource.Place begin) throws IOException;
 
     /** The file or folder beside which the progress is kept; empty when it cannot be gone on with. */
-    Optional<Path> path();
+    default Optional<Path> path() {
+        return Optional.empty();
+    }
 
     /** What is before a place, so that it can be told whether the same still is; empty when that need not be told. */
-    String before(RecordSource.Place place) throws IOException;
+    default String before(RecordSource.Place place) throws IOException {
+        return "";
+    }
 
     /** Lines of JSON or other documents, packed with gzip or not. */
     private static RecordSource source(InputStream in, RecordSource.Place begin) throws IOException {
@@ -42,16 +48,6 @@ public sealed interface ImportInput {
         @Override
         public RecordSource open(RecordSource.Place begin) throws IOException {
             return source(in, begin);
-        }
-
-        @Override
-        public Optional<Path> path() {
-            return Optional.empty();
-        }
-
-        @Override
-        public String before(RecordSource.Place place) {
-            return "";
         }
     }
 
@@ -99,6 +95,25 @@ public sealed interface ImportInput {
         }
     }
 
+    /** Records that somebody else reads. */
+    record Records(Iterator<KeyedRecord> records) implements ImportInput, RecordSource {
+        @Override
+        public RecordSource open(Place begin) {
+            return this;
+        }
+
+        @Override
+        public Optional<Read> next() {
+            return Optional.of(records)
+                    .filter(Iterator::hasNext)
+                    .map(Iterator::next)
+                    .map(each -> new Read("key " + each.key(), new Reading.Found(each), Place.START));
+        }
+
+        @Override
+        public void close() {}
+    }
+
     /** A folder with one JSON file per key. */
     record Folder(Path folder) implements ImportInput {
         @Override
@@ -109,11 +124,6 @@ public sealed interface ImportInput {
         @Override
         public Optional<Path> path() {
             return Optional.of(folder);
-        }
-
-        @Override
-        public String before(RecordSource.Place place) {
-            return "";
         }
     }
 }

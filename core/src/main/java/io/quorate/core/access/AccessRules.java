@@ -135,6 +135,15 @@ public record AccessRules(
         return rules(security, roles, others, left);
     }
 
+    /** Adds the roles of other rules, and their users. A user who is here stays as they are, so nobody is locked out. */
+    public AccessRules withUsersOf(AccessRules other) {
+        SortedMap<String, List<Grant>> allRoles = new TreeMap<>(roles);
+        allRoles.putAll(other.roles);
+        SortedMap<String, User> allUsers = new TreeMap<>(other.users);
+        allUsers.putAll(users);
+        return rules(security, allRoles, allUsers, tokens);
+    }
+
     /** Removes the user with all their tokens. */
     public AccessRules withoutUser(String name) {
         SortedMap<String, User> others = new TreeMap<>(users);

@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
+import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -69,6 +70,7 @@ final class ActiveController {
     private final Upgrades upgrades;
     private final AccessRequests accessRequests;
     private final Drains drains;
+    private final Request backup = new Request();
     private final Salvage salvage;
     private final FirstConfigurations firstConfigurations;
     private final Balancer balancer;
@@ -254,8 +256,14 @@ final class ActiveController {
         drains.add(ticket, wanted, effects);
     }
 
+    void backup(long ticket, BackupState next, Consumer<ControllerEffect> effects) {
+        Optional<String> problem =
+                Optional.of(ClusterState.LEVEL_TOO_LOW).filter(_ -> state.level() < BackupState.LEVEL);
+        backup.add(ticket, new MetadataRecord.BackupChanged(next), problem, () -> next.equals(state.backup()), effects);
+    }
+
     private List<Request> requests() {
-        return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request());
+        return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request(), backup);
     }
 
     /** Takes in what a command changed. */
@@ -337,8 +345,11 @@ final class ActiveController {
             accessRequests.request().decide(batch);
             drains.decide(batch);
             firstConfigurations.decide(now, batch);
-            partitions.decide(now, batch);
-            balance(now, batch);
+            backup.decide(batch);
+            if (!state.backup().fences()) {
+                partitions.decide(now, batch);
+                balance(now, batch);
+            }
         }
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {

@@ -125,6 +125,8 @@ public final class ControllerCore {
                         requested.ticket(), effects, on -> on.forget(requested.ticket(), requested.workers(), effects));
             case DrainRequested requested ->
                 ofActive(requested.ticket(), effects, on -> on.drain(requested.ticket(), requested.wanted(), effects));
+            case ControllerInput.BackupRequested requested ->
+                ofActive(requested.ticket(), effects, on -> on.backup(requested.ticket(), requested.next(), effects));
             case AccessRequested requested ->
                 ofActive(requested.ticket(), effects, on -> on.access(requested.ticket(), requested.rules(), effects));
             case ControllerInput.Survived survived -> survivedMillis = OptionalLong.of(survived.atMillis());

@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
@@ -86,4 +87,7 @@ public sealed interface ControllerInput {
      * What every controller of the group runs, this one included, by id; {@link Software#UNKNOWN} when one did not answer.
      */
     record ControllersHeard(SortedMap<String, Software> controllers) implements ControllerInput {}
+
+    /** A backup or a restore is to change; answered with the ticket, like a setting. */
+    record BackupRequested(long ticket, BackupState next) implements ControllerInput {}
 }

@@ -2,11 +2,22 @@ package io.quorate.core.log;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import java.util.Optional;
 
 /**
  * What an entry does to a partition. It has only effects and no conditions, so that replicas apply it without reading.
  */
 public sealed interface Change {
+    /** The client's key that it concerns, if any. */
+    default Optional<Bytes> clientKey() {
+        return switch (this) {
+            case Put put -> Optional.of(put.key());
+            case Delete delete -> Optional.of(delete.key());
+            case Expire expire -> expire.space() == Space.KEYS ? Optional.of(expire.key()) : Optional.empty();
+            case Remember _, Renew _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
+        };
+    }
+
     /**
      * Gives the key this record. An entry changes a key at most once.
      *

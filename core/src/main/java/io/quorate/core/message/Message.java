@@ -74,4 +74,7 @@ public sealed interface Message {
 
     /** Leader → the worker that forwarded the request: the reply. */
     record ForwardReply(ForwardedReply reply) implements Message {}
+
+    /** Between the active controller and a worker, on the link that the controller dialled. */
+    record Backup(BackupMessage content) implements Message {}
 }

@@ -24,6 +24,7 @@ public final class MessageCodecV1 {
     private static final int HEARD = 9;
     private static final int CONTROLLERS = 10;
     private static final int FORWARD_FOR = 11;
+    private static final int BACKUP = 12;
     private static final int MAX_CONTROLLERS = 16;
 
     private MessageCodecV1() {}
@@ -79,6 +80,10 @@ public final class MessageCodecV1 {
                 writer.nonNegative(resting.mapVersion());
                 writer.nonNegative(resting.quietMillis());
             }
+            case Message.Backup backup -> {
+                writer.u8(BACKUP);
+                BackupMessageCodecV1.write(writer, backup.content());
+            }
             case Message.Heard heard -> {
                 writer.u8(HEARD);
                 writer.nonNegative(heard.sequence());
@@ -119,6 +124,7 @@ public final class MessageCodecV1 {
             case FORWARD_REPLY -> new Message.ForwardReply(ForwardCodecV1.readReply(reader));
             case RESTING ->
                 new Message.Resting(reader.nonNegative(), reader.fixed64(), reader.nonNegative(), reader.nonNegative());
+            case BACKUP -> new Message.Backup(BackupMessageCodecV1.read(reader));
             case HEARD -> new Message.Heard(reader.nonNegative(), reader.flag());
             case CONTROLLERS ->
                 new Message.Controllers(reader.list(MAX_CONTROLLERS, 1, from -> from.text(WireLimits.MAX_NAME_BYTES)));

@@ -111,6 +111,7 @@ public final class WorkerCore {
             case Message.ForwardFor forward -> requests.forwarded(from, forward.request());
             case Message.ForwardReply reply -> gateway.answered(reply.reply());
             case Message.OrderAnswers _, Message.Resting _, Message.Heard _, Message.Controllers _ -> {}
+            case Message.Backup _ -> {}
         }
     }
 
@@ -158,6 +159,12 @@ public final class WorkerCore {
         Pull pull = new Pull(context, replicas, ticket);
         pulls.put(ticket, pull);
         pull.begin();
+    }
+
+    /** The inputs of a backup or a restore, at this time. */
+    public BackupDesk backup(Now now) {
+        context.at(now);
+        return new BackupDesk(context, replicas);
     }
 
     /** The store answered a load. */

@@ -252,6 +252,7 @@ final class ScenarioWorker {
                 disk.syncStore();
                 act(running -> running.storeSynced(sync.checkpoint(), now()));
             }
+            case Effect.BackUp _, Effect.TellEnd _ -> {}
             case Effect.PullDone done ->
                 pulled = "compared %d behind %d repaired %d"
                         .formatted(done.partitions(), done.behind(), done.repaired());
@@ -306,6 +307,7 @@ final class ScenarioWorker {
                 searches++;
                 act(running -> running.expired(partition, find.logTimeMillis(), found, now()));
             }
+            case Effect.LendSnapshot _ -> {}
             case Effect.Digest digest -> {
                 long value = disk.content(partition).hashCode();
                 act(running -> running.digested(partition, digest.comparison(), digest.index(), value, now()));

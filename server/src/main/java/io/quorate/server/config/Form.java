@@ -123,7 +123,7 @@ public sealed interface Form {
             return TIME.matcher(text).matches() && millis(text) >= leastMillis && millis(text) <= mostMillis;
         }
 
-        static long millis(String text) {
+        public static long millis(String text) {
             Matcher parts = TIME.matcher(text);
             if (!parts.matches()) {
                 throw new IllegalArgumentException("no time: " + text);
@@ -161,7 +161,7 @@ public sealed interface Form {
                     && bytes(text) <= mostBytes;
         }
 
-        static long bytes(String text) {
+        public static long bytes(String text) {
             Matcher parts = SIZE.matcher(text.toLowerCase(Locale.ROOT));
             if (!parts.matches()) {
                 throw new IllegalArgumentException("no size: " + text);

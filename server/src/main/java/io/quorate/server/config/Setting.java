@@ -137,6 +137,29 @@ public enum Setting {
             "A file with a password: in a cluster without an administrator, the user admin gets it, and may do everything.",
             CONTROLLER,
             CLUSTER),
+    /** What backups are encrypted with. */
+    BACKUP_KEY_FILE(
+            new Form.Text(),
+            "",
+            "A file with the key that encrypts backups, the same for every process. Unset: they are not encrypted.",
+            CONTROLLER,
+            WORKER,
+            CLUSTER),
+    /** How a bucket is reached. */
+    BACKUP_S3_FILE(
+            new Form.Text(),
+            "",
+            "A file with the credentials for a backup's bucket, and its region or endpoint.",
+            CONTROLLER,
+            WORKER,
+            CLUSTER),
+    /** How long a target may be away. */
+    BACKUP_SPOOL(
+            new Form.Size(1L << 20, 1L << 40),
+            "1GiB",
+            "How much may wait on a worker's disk for a backup's target.",
+            WORKER,
+            CLUSTER),
     /** Where the data is. */
     DATA_DIR(
             new Form.Text(),

@@ -76,6 +76,7 @@ final class HttpFixture implements AutoCloseable {
                 context,
                 fake,
                 new FakeGroupService(),
+                new FakeBackupService(),
                 Dialling.PLAIN,
                 (_, worker) -> !worker.equals(STRANGER),
                 settings,

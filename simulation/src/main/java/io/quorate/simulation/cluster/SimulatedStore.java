@@ -128,6 +128,7 @@ final class SimulatedStore {
                 Expiries found = disk.expired(partition, find.logTimeMillis(), find.limit());
                 worker.act(core -> core.expired(partition, find.logTimeMillis(), found, worker.now()));
             }
+            case Effect.LendSnapshot _ -> {}
             case Effect.Digest digest -> {
                 long ofContent = disk.content(partition).hashCode();
                 worker.act(

@@ -351,6 +351,7 @@ public final class SimulatedWorker {
             case Effect.ReportNow _ -> heartbeats.now();
             case Effect.StoreWork work -> store.submit(work);
             case Effect.SyncStore sync -> store.sync(sync);
+            case Effect.BackUp _, Effect.TellEnd _ -> {}
             case Effect.PullDone done -> {
                 if (done.repaired() > 0) {
                     throw new Violation(

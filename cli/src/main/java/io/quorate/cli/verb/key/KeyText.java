@@ -7,9 +7,9 @@ import java.util.Base64;
 import java.util.Map;
 
 /** How keys and values are printed, which are bytes. */
-final class KeyText {
+public final class KeyText {
     /** The most characters that are shown of a value among other things. */
-    static final int MAX_VALUE_CHARS = 60;
+    public static final int MAX_VALUE_CHARS = 60;
 
     private KeyText() {}
 
@@ -24,7 +24,7 @@ final class KeyText {
     }
 
     /** On one line, whatever the bytes are, and no longer than that. */
-    static String shown(Bytes bytes, int maxChars) {
+    public static String shown(Bytes bytes, int maxChars) {
         return shown(whole(bytes), maxChars);
     }
 
@@ -38,7 +38,7 @@ final class KeyText {
     }
 
     /** Adds the members that say a value. */
-    static void putValue(Map<String, Object> json, Value value) {
+    public static void putValue(Map<String, Object> json, Value value) {
         putBytes(json, "value", value.bytes());
         if (value.form() == ValueForm.RAW) {
             json.put("contentType", value.contentType());

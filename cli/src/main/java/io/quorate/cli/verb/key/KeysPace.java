@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
  * Shows how many keys a transfer has done, and how many it does in a second: all the time on a terminal, now and then on a
  * line of its own elsewhere. If the transfer is interrupted, tells how to go on.
  */
-final class KeysPace implements LongConsumer {
+public final class KeysPace implements LongConsumer {
     private static final long SHOW_EVERY_NANOS = 250_000_000;
     private static final long TELL_EVERY_NANOS = 10_000_000_000L;
     private static final double SECOND_NANOS = 1e9;
@@ -25,7 +25,7 @@ final class KeysPace implements LongConsumer {
     /**
      * @param again how to go on
      */
-    KeysPace(Output out, String again) {
+    public KeysPace(Output out, String again) {
         this.out = out;
         this.interrupted = OrderlyEnd.telling(() -> {
             leaveLine();
@@ -51,7 +51,7 @@ final class KeysPace implements LongConsumer {
     }
 
     /** Ends the display. */
-    void end() {
+    public void end() {
         interrupted.cancel();
         leaveLine();
     }

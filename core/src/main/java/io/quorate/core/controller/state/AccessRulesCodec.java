@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Rules of access within a command or a state. */
-final class AccessRulesCodec {
+/** Rules of access within a command, a state or a backup. */
+public final class AccessRulesCodec {
     /** The level from which on they are written. */
     static final int LEVEL = 2;
 
@@ -26,7 +26,7 @@ final class AccessRulesCodec {
 
     private AccessRulesCodec() {}
 
-    static void write(ByteWriter out, AccessRules rules) {
+    public static void write(ByteWriter out, AccessRules rules) {
         out.nonNegative(rules.version());
         out.u8(code(rules.security()));
         map(
@@ -45,7 +45,7 @@ final class AccessRulesCodec {
         });
     }
 
-    static AccessRules read(ByteReader in) {
+    public static AccessRules read(ByteReader in) {
         return new AccessRules(
                 in.nonNegative(),
                 security(in),

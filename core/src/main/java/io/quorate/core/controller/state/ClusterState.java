@@ -1,6 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
@@ -54,6 +55,7 @@ public final class ClusterState {
     private AccessRules access = AccessRules.NONE;
     private final SortedSet<String> drained = new TreeSet<>();
     private List<SalvageMark> salvages = List.of();
+    private BackupState backup = BackupState.NONE;
 
     /** A state in which nothing was decided. */
     public ClusterState() {}
@@ -75,6 +77,7 @@ public final class ClusterState {
         level = contents.level();
         access = contents.access();
         salvages = contents.salvages();
+        backup = contents.backup();
         drained.clear();
         drained.addAll(contents.drained());
         workers.clear();
@@ -96,7 +99,8 @@ public final class ClusterState {
             int level,
             AccessRules access,
             SortedSet<String> drained,
-            List<SalvageMark> salvages) {}
+            List<SalvageMark> salvages,
+            BackupState backup) {}
 
     Contents contents() {
         return new Contents(
@@ -109,7 +113,8 @@ public final class ClusterState {
                 level,
                 access,
                 new TreeSet<>(drained),
-                salvages);
+                salvages,
+                backup);
     }
 
     /** The cluster's UUID, empty before it was created. */
@@ -160,6 +165,10 @@ public final class ClusterState {
     /** Who may do what. */
     public AccessRules access() {
         return access;
+    }
+
+    public BackupState backup() {
+        return backup;
     }
 
     /** The workers that give their replicas away. */
@@ -214,6 +223,7 @@ public final class ClusterState {
             case WorkersForgotten forgotten -> forgotten.workers().forEach(worker -> forget(worker, changes));
             case AccessChanged changed -> change(changed.rules(), changes);
             case WorkersDrained wanted -> drain(wanted, changes);
+            case MetadataRecord.BackupChanged changed -> change(changed.next(), changes);
             case Salvaged salvaged -> salvage(salvaged, changes);
         }
     }
@@ -242,6 +252,21 @@ public final class ClusterState {
             access = rules;
             changes.access();
         }
+    }
+
+    /** A restore fences all partitions with its term, and ends with a further one, in which leaders are elected. */
+    private void change(BackupState next, Changes changes) {
+        if (level < BackupState.LEVEL || next.version() != backup.version() + 1) {
+            return;
+        }
+        if (next.fences() || backup.fences()) {
+            long term = next.restore().orElseThrow().position().term() + (next.fences() ? 0 : 1);
+            List.copyOf(partitions.values()).stream()
+                    .filter(partition -> partition.term() < term)
+                    .forEach(partition -> put(partition.startTerm(term, partition.configuration()), changes));
+        }
+        backup = next;
+        changes.settings();
     }
 
     private void register(RegisteredWorker worker, Changes changes) {
@@ -290,6 +315,7 @@ public final class ClusterState {
         }
         marks.add(salvaged.mark());
         salvages = List.copyOf(marks);
+        backup = backup.salvaged();
         changes.settings();
         changes.access();
     }

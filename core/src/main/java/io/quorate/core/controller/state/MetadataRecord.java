@@ -1,6 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
@@ -146,6 +147,14 @@ public sealed interface MetadataRecord {
         @Override
         public int level() {
             return 2;
+        }
+    }
+
+    /** A backup or a restore has changed; it counts only if nothing else changed that meanwhile, as the version says. */
+    record BackupChanged(BackupState next) implements MetadataRecord {
+        @Override
+        public int level() {
+            return BackupState.LEVEL;
         }
     }
 }

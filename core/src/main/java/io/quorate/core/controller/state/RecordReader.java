@@ -13,6 +13,7 @@ import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteReader;
 import java.util.List;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ final class RecordReader {
             case RecordWriter.LEARNERS_CHANGED -> new LearnersChanged(batch(this::learning));
             case RecordWriter.LEVEL_RAISED -> new LevelRaised(in.nonNegativeInt());
             case RecordWriter.WORKERS_FORGOTTEN -> new WorkersForgotten(pieces.workers());
+            case RecordWriter.BACKUP_CHANGED -> new MetadataRecord.BackupChanged(BackupCodecV1.readState(in));
             case RecordWriter.ACCESS_CHANGED -> new AccessChanged(AccessRulesCodec.read(in));
             case RecordWriter.SALVAGED ->
                 new Salvaged(

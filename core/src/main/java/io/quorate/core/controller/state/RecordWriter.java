@@ -13,6 +13,7 @@ import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteWriter;
 
 /** Writes the records of a command. */
@@ -29,6 +30,8 @@ final class RecordWriter {
     static final int ACCESS_CHANGED = 10;
     static final int WORKERS_DRAINED = 11;
     static final int SALVAGED = 12;
+
+    static final int BACKUP_CHANGED = 20;
 
     private final StateWriter pieces;
     private final ByteWriter out;
@@ -77,6 +80,10 @@ final class RecordWriter {
             case WorkersForgotten forgotten -> {
                 out.u8(WORKERS_FORGOTTEN);
                 pieces.workers(forgotten.workers());
+            }
+            case MetadataRecord.BackupChanged changed -> {
+                out.u8(BACKUP_CHANGED);
+                BackupCodecV1.writeState(out, changed.next());
             }
             case AccessChanged changed -> {
                 out.u8(ACCESS_CHANGED);

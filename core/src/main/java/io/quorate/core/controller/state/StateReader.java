@@ -2,12 +2,14 @@ package io.quorate.core.controller.state;
 
 import io.quorate.api.Limits;
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
+import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.WireLimits;
 import java.util.List;
@@ -110,8 +112,19 @@ final class StateReader {
         SortedSet<String> drained = new TreeSet<>(level >= AccessRulesCodec.LEVEL ? workers() : List.of());
         List<SalvageMark> salvages =
                 level >= Salvaged.LEVEL ? in.list(StateWriter.MAX_MARKS, 1, from -> mark()) : List.of();
+        BackupState backup = level >= BackupState.LEVEL ? BackupCodecV1.readState(in) : BackupState.NONE;
         return new ClusterState.Contents(
-                cluster, settings, workers, incarnations, partitions, mapVersion, level, access, drained, salvages);
+                cluster,
+                settings,
+                workers,
+                incarnations,
+                partitions,
+                mapVersion,
+                level,
+                access,
+                drained,
+                salvages,
+                backup);
     }
 
     <T> Optional<T> optional(Supplier<T> reader) {

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
+import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.WireLimits;
 import java.util.Collection;
@@ -113,6 +114,7 @@ final class StateWriter {
         }
         if (state.level() >= Salvaged.LEVEL) {
             out.list(state.salvages(), MAX_MARKS, (to, mark) -> mark(mark));
+            BackupCodecV1.writeState(out, state.backup());
         }
     }
 

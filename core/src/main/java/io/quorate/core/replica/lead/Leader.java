@@ -48,6 +48,7 @@ public final class Leader {
     private final Scans scans;
     private final Watches watches;
     private final Sweeper sweeper;
+    private final Tap tap;
     private final WaitingRoom waitingRoom;
     private final long barrier;
     private boolean established;
@@ -68,6 +69,7 @@ public final class Leader {
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
         this.sweeper = new Sweeper(replica, context, batch);
+        this.tap = new Tap(replica, context, lease);
         this.waitingRoom = new WaitingRoom(replica, context);
         feed(order.learners());
     }
@@ -91,6 +93,10 @@ public final class Leader {
 
     public Replicator replicator() {
         return replicator;
+    }
+
+    public Tap tap() {
+        return tap;
     }
 
     public boolean isEstablished() {
@@ -168,6 +174,7 @@ public final class Leader {
     public void applied(Entry entry) {
         batch.applied(entry);
         sweeper.applied(entry);
+        tap.pass();
     }
 
     public void answer(Replication.Reply reply) {

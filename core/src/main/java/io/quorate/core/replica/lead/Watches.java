@@ -9,7 +9,6 @@ import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
@@ -201,24 +200,13 @@ final class Watches {
         long bytes = 0;
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
-            if (key(change).filter(key -> key.startsWith(prefix)).isPresent()) {
+            if (change.clientKey().filter(key -> key.startsWith(prefix)).isPresent()) {
                 KeyChange shown = shown(change, entry, item);
                 changes.add(shown);
                 bytes += shown.bytes();
             }
         }
         return bytes;
-    }
-
-    /** The client's key that a change concerns, if any. */
-    private static Optional<Bytes> key(Change change) {
-        return switch (change) {
-            case Change.Put put -> Optional.of(put.key());
-            case Change.Delete delete -> Optional.of(delete.key());
-            case Change.Expire expire -> expire.space() == Space.KEYS ? Optional.of(expire.key()) : Optional.empty();
-            case Change.Remember _, Change.Renew _, Change.Clear _ -> Optional.empty();
-            case Change.Time _, Change.Barrier _, Change.Checksum _ -> Optional.empty();
-        };
     }
 
     private static KeyChange shown(Change change, Entry entry, int item) {

@@ -2,8 +2,11 @@ package io.quorate.core.replica.state;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
+import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -45,6 +48,12 @@ public sealed interface Effect {
     /** Lay what memory knows over what the store has, on the pool, then call {@code WorkerCore.scanned}. */
     record Scan(int partition, long load, ScanRequest request, MemoryRange memory) implements Effect {}
 
+    /** Add a committed entry to the backup. */
+    record BackUp(int partition, Entry entry) implements Effect {}
+
+    /** Answer a backup's round with the partition's last committed entry. */
+    record TellEnd(BackupMessage.Round round, int partition, LogPosition end) implements Effect {}
+
     /** Send the next heartbeat at once. */
     record ReportNow() implements Effect {}
 
@@ -67,6 +76,9 @@ public sealed interface Effect {
 
     /** Close an open snapshot; no call follows. */
     record CloseSnapshot(int partition, long transfer) implements StoreWork {}
+
+    /** Open a snapshot of the stored state, which ends with that entry, for whoever called {@code BackupDesk.lend}. */
+    record LendSnapshot(int partition, long ticket, LogPosition position, long logTimeMillis) implements StoreWork {}
 
     /** Stage a piece, then call {@code WorkerCore.pieceStaged}. The first piece replaces whatever was staged before. */
     record StagePiece(int partition, long transfer, int sequence, Bytes piece) implements StoreWork {}

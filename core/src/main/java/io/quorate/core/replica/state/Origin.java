@@ -2,6 +2,9 @@ package io.quorate.core.replica.state;
 
 /** Where a client's request came from, and so where its answer goes. */
 public sealed interface Origin {
+    /** Nobody waits for an answer. */
+    Origin NOBODY = new Local(Long.MIN_VALUE);
+
     /** This worker took the request from a client. */
     record Local(long ticket) implements Origin {}
 

@@ -1,5 +1,6 @@
 package io.quorate.core.replica.state;
 
+import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.LogRecord;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What the replicas of one worker share: its identity, the time of the input being handled, and the effects so far. */
 public final class WorkerContext {
@@ -68,6 +71,9 @@ public final class WorkerContext {
     public final BitSet waiting = new BitSet();
     /** Whether a replica was deleted since the last full report. */
     public boolean fullReportDue;
+
+    /** Up to where a backup has the partitions, as far as that is known; null while none runs. */
+    public @Nullable Map<Integer, LogPosition> backedUp;
 
     private List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();

@@ -1,6 +1,7 @@
 package io.quorate.server.http.controller;
 
 import io.netty.channel.ChannelPipeline;
+import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpFront;
@@ -17,6 +18,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
@@ -30,7 +32,7 @@ import java.util.function.Supplier;
 public final class ControllerHttp {
     private static final String PATHS =
             "/, /health, /map, /workers, /partitions, /heartbeat, /admin/settings, /admin/drain, /admin/forget,"
-                    + " /admin/controllers, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
+                    + " /admin/controllers, /admin/backup, /admin/restore, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
     private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
 
@@ -39,6 +41,7 @@ public final class ControllerHttp {
     private final HeartbeatHandler heartbeat;
     private final AdminHandler admin;
     private final GroupHandler group;
+    private final BackupHandler backup;
     private final AccessHandler access;
     private final PageSignIn signIn;
     private final ClusterDocument document;
@@ -64,6 +67,7 @@ public final class ControllerHttp {
             Context context,
             ControllerService service,
             GroupService controllers,
+            BackupService backups,
             Dialling dialling,
             BiPredicate<ChannelPipeline, String> mayReport,
             HttpSettings settings,
@@ -71,6 +75,7 @@ public final class ControllerHttp {
             RequestMeter meter) {
         this.cluster = new ClusterHandlers(service, controllers);
         this.group = new GroupHandler(controllers);
+        this.backup = new BackupHandler(backups);
         this.map = new MapHandler(service::map);
         this.heartbeat = new HeartbeatHandler(service, mayReport);
         this.admin = new AdminHandler(service);
@@ -112,6 +117,7 @@ public final class ControllerHttp {
             case "/workers", "/partitions", "/metrics", "/ui/api/cluster" -> Need.MONITOR;
             case "/admin/settings", "/admin/controllers" ->
                 exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
+            case "/admin/backup" -> Set.of("GET", "HEAD").contains(exchange.method()) ? Need.MONITOR : Need.ADMIN;
             default -> files.has(path) ? Need.NOTHING : Need.ADMIN;
         };
     }
@@ -128,6 +134,8 @@ public final class ControllerHttp {
             case "/admin/controllers" -> active.activeOnly(exchange.at(path), group::handle);
             case "/admin/drain" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::drain));
             case "/admin/forget" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::forget));
+            case "/admin/backup" -> active.activeOnly(exchange.at(path), backup::backup);
+            case "/admin/restore" -> Routes.post(exchange, path, post -> active.activeOnly(post, backup::restore));
             case "/admin/access" -> Routes.get(exchange, get -> active.activeOnly(get, access::all));
             case "/admin/tokens" -> Routes.post(exchange, path, post -> active.activeOnly(post, access::newToken));
             case "/admin/whoami" -> Routes.get(exchange, access::whoAmI);

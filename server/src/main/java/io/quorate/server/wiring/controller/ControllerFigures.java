@@ -1,5 +1,6 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
@@ -22,15 +23,17 @@ public record ControllerFigures(
         int partitions,
         int underReplicated,
         int leaderless,
-        int moving) {
+        int moving,
+        BackupService.Standing backup) {
     /** The figures while the controller does not run or another one is active. */
-    public static final ControllerFigures STANDBY = new ControllerFigures(false, 0, 0, 0, 0, 0, 0);
+    public static final ControllerFigures STANDBY =
+            new ControllerFigures(false, 0, 0, 0, 0, 0, 0, BackupService.Standing.NONE);
 
     /**
      * The figures that the controller also answers at {@code /health} and {@code /partitions}. Called on its event
      * loop.
      */
-    static ControllerFigures of(ControllerService controller) {
+    static ControllerFigures of(ControllerService controller, BackupService backups) {
         ControllerStatus status = controller.status();
         if (!status.active()) {
             return STANDBY;
@@ -43,6 +46,7 @@ public record ControllerFigures(
                 view.partitions().size(),
                 view.underReplicated(),
                 view.leaderless(),
-                view.moving());
+                view.moving(),
+                backups.standing());
     }
 }

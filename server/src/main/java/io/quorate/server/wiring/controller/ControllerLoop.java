@@ -195,6 +195,13 @@ final class ControllerLoop {
         send(worker, MessageCodecV1.encode(message));
     }
 
+    /** Sends what is said again every second, and should not pile up for a worker that is away. */
+    void sendIfConnected(String worker, Message message) {
+        if (links != null && links.writable(worker)) {
+            send(worker, message);
+        }
+    }
+
     private void send(String worker, Bytes encoded) {
         if (links != null) {
             links.request(worker, encoded);

@@ -42,6 +42,22 @@ public final class ControllerMeters {
                 ControllerFigures::underReplicated);
         add("quorate.partitions.leaderless", "Partitions without a leader that serves.", ControllerFigures::leaderless);
         add("quorate.partitions.moving", "Partitions of which replicas are being replaced.", ControllerFigures::moving);
+        add(
+                "quorate.backup.running",
+                "1 while the cluster backs itself up.",
+                now -> now.backup().state().plan().isPresent() ? 1 : 0);
+        add(
+                "quorate.backup.lag.seconds",
+                "Age of the newest moment that can be restored; 0 without a backup.",
+                now -> now.backup().lagMillis() / 1e3);
+        add(
+                "quorate.backup.copies.due",
+                "Partitions that wait for a full copy.",
+                now -> now.backup().copiesDue());
+        add(
+                "quorate.backup.spooled.bytes",
+                "What waits for the target on the workers' disks.",
+                now -> now.backup().spooledBytes());
     }
 
     private void add(String name, String description, ToDoubleFunction<ControllerFigures> figure) {

@@ -76,6 +76,7 @@ public final class ControllerNode {
     private @Nullable PeerLinks links;
     private @Nullable ControllerFrontDoor door;
     private @Nullable ControllerHttp http;
+    private @Nullable ControllerBackups backups;
     private String httpAddress = "";
     private long askTimer = -1;
 
@@ -190,15 +191,18 @@ public final class ControllerNode {
                 .withAccess(entrance, secure);
         ControllerFrontDoor opened = new ControllerFrontDoor(loop, options, this::activeController, secure::software);
         door = opened;
+        ControllerBackups backing = new ControllerBackups(vertx, loop, opened, options.backupSecrets());
+        backups = backing;
         http = new ControllerHttp(
                 vertx,
                 context,
                 opened,
                 group,
+                backing,
                 secure.processes(),
                 secure::mayReport,
                 settings,
-                () -> metrics.apply(ControllerFigures.of(opened)),
+                () -> metrics.apply(ControllerFigures.of(opened, backing)),
                 meter);
         return http.start();
     }
@@ -307,6 +311,8 @@ public final class ControllerNode {
                     loop.input(new ControllerInput.AnswersArrived(from.id(), answers.answers()));
                 } else if (message instanceof Message.Resting resting && door != null) {
                     door.rests(from, resting);
+                } else if (message instanceof Message.Backup backup && backups != null) {
+                    backups.heard(from.id(), backup.content());
                 }
             } catch (MalformedException e) {
                 LOG.warn("A message of {} cannot be read and is passed over: {}", from.id(), e.getMessage());
@@ -354,6 +360,7 @@ public final class ControllerNode {
             loop.close();
             vertx.cancelTimer(askTimer);
             health.close();
+            Optional.ofNullable(backups).ifPresent(ControllerBackups::close);
             Future<Void> httpClosed = http == null ? Future.succeededFuture() : http.close(HTTP_GRACE);
             httpClosed
                     .eventually(() -> links == null ? Future.succeededFuture() : links.close())

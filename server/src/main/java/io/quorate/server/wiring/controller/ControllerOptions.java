@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.controller;
 
 import io.quorate.server.access.AuditLog;
+import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.tls.Encryption;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,8 @@ public record ControllerOptions(
         Set<String> allowedHosts,
         Optional<Encryption> encryption,
         AuditLog.Extent audit,
-        Optional<Path> adminPasswordFile) {
+        Optional<Path> adminPasswordFile,
+        BackupSecrets backupSecrets) {
     public ControllerOptions {
         group = List.copyOf(group);
         allowedHosts = Set.copyOf(allowedHosts);

@@ -10,6 +10,7 @@ import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.peer.LinkState;
 import io.quorate.server.peer.PeerEvents;
 import io.quorate.server.peer.PeerIdentity;
+import io.quorate.server.peer.PeerRole;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,8 @@ final class LinkEvents implements PeerEvents {
             case Message.Heard heard when heartbeats != null -> heartbeats.heard(from.id(), heard);
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
+            case Message.Backup backup
+            when from.role() == PeerRole.CONTROLLER -> loop.backup(from.id(), backup.content());
             case Message.Forward forward -> forwarded(from, Caller.nobody(from.id()), forward.request(), message);
             case Message.ForwardFor forward ->
                 forwarded(from, Caller.vouchedFor(forward.user(), from.id()), forward.request(), message);

@@ -56,6 +56,7 @@ final class StoreDesk {
         }
     }
 
+    final SnapshotLoans loans;
     private final KeyValueStore store;
     private final Core core;
     private final Clock clock;
@@ -70,6 +71,7 @@ final class StoreDesk {
     StoreDesk(String name, KeyValueStore store, Core core, Clock clock) {
         this.store = store;
         this.core = core;
+        this.loans = new SnapshotLoans(core);
         this.clock = clock;
         this.writer = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name(name + "-store").factory());
@@ -110,7 +112,7 @@ final class StoreDesk {
     }
 
     /** Reports damage to the core, as damage of one replica. */
-    private void damaged(DamagedException damage) {
+    void damaged(DamagedException damage) {
         int partition = damage.partition();
         if (damaged.add(partition)) {
             LOG.error(
@@ -154,6 +156,7 @@ final class StoreDesk {
                 sources.put(open.transfer(), new OpenSource(store.openSnapshot(partition)));
                 readPiece(partition, open.transfer());
             }
+            case Effect.LendSnapshot lend -> loans.lend(lend, store.openSnapshot(partition));
             case Effect.ReadPiece read -> readPiece(partition, read.transfer());
             case Effect.CloseSnapshot close -> {
                 OpenSource closed = sources.remove(close.transfer());
@@ -219,7 +222,7 @@ final class StoreDesk {
     private void upkeep() {
         boolean more;
         try {
-            more = sources.isEmpty() && sinks.isEmpty() && store.upkeep();
+            more = sources.isEmpty() && sinks.isEmpty() && loans.isEmpty() && store.upkeep();
         } catch (DamagedException found) {
             damaged(found);
             more = true;

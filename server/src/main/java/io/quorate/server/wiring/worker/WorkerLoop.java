@@ -3,6 +3,7 @@ package io.quorate.server.wiring.worker;
 import io.quorate.core.access.Refusal;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -19,6 +20,7 @@ import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ final class WorkerLoop implements StoreDesk.Core {
     private final ByteWriter writer = new ByteWriter();
     private @Nullable MessageBundles bundles;
     private @Nullable StoreDesk store;
+    private @Nullable WorkerBackups backups;
     private Runnable reportNow = () -> {};
     private Consumer<ClusterMap> mapListener = _ -> {};
     private Runnable turnListener = () -> {};
@@ -76,7 +79,8 @@ final class WorkerLoop implements StoreDesk.Core {
     }
 
     /** Completes the loop with what it needs to carry effects out, and begins. */
-    void begin(MessageBundles bundles, StoreDesk store, Runnable reportNow) {
+    void begin(MessageBundles bundles, StoreDesk store, WorkerBackups backups, Runnable reportNow) {
+        this.backups = backups;
         this.bundles = bundles;
         this.store = store;
         this.reportNow = reportNow;
@@ -153,6 +157,12 @@ final class WorkerLoop implements StoreDesk.Core {
         return ticket;
     }
 
+    /** Takes a controller's message about a backup or a restore. */
+    void backup(String controller, BackupMessage message) {
+        Optional.ofNullable(backups)
+                .ifPresent(backing -> input(running -> backing.received(controller, message, running.backup(now()))));
+    }
+
     /** Told on the event loop whenever the map is another one. */
     void whenMapChanges(Consumer<ClusterMap> listener) {
         mapListener = listener;
@@ -166,17 +176,18 @@ final class WorkerLoop implements StoreDesk.Core {
 
     private void endTurn() {
         turnScheduled = false;
-        if (closed || bundles == null || store == null) {
+        if (closed || bundles == null || store == null || backups == null) {
             return;
         }
         try {
             List<Effect> effects = core.endTurn(now());
             effectCount += effects.size();
             for (Effect effect : effects) {
-                carryOut(effect, bundles, store);
+                carryOut(effect, bundles, store, backups);
             }
             disk.log().write();
             bundles.flush();
+            backups.turnEnded();
             tellMap();
             turnListener.run();
             wakeInTime();
@@ -193,11 +204,15 @@ final class WorkerLoop implements StoreDesk.Core {
         }
     }
 
-    private void carryOut(Effect effect, MessageBundles out, StoreDesk desk) {
+    private void carryOut(Effect effect, MessageBundles out, StoreDesk desk, WorkerBackups backing) {
         switch (effect) {
             case Effect.Persist persist -> persist(persist);
             case Effect.ReleaseLog release -> disk.log().release(release.belowSequence());
             case Effect.SendRequest send -> out.request(send.worker(), send.request());
+            case Effect.BackUp committed -> backing.shipping.add(committed.partition(), committed.entry());
+            case Effect.TellEnd end -> backing.tell(end);
+            case Effect.SendReply own
+            when own.worker().equals(disk.identity().worker()) -> backing.restoring.replied(own.reply());
             case Effect.SendReply send -> out.reply(send.worker(), send.reply());
             case Effect.AnswerOrder answer -> out.answer(answer.controller(), answer.answer());
             case Effect.SendForward forward -> forward(forward, out);

@@ -70,6 +70,7 @@ public final class WorkerNode {
     private @Nullable PeerLinks links;
     private @Nullable Heartbeats heartbeats;
     private volatile @Nullable WorkerFronts fronts;
+    private volatile @Nullable WorkerBackups backups;
     private String httpAddress = "";
     private Optional<String> redisAddress = Optional.empty();
 
@@ -133,11 +134,19 @@ public final class WorkerNode {
         try {
             loop.close();
             audit.close();
-            store.close();
+            closeStore();
             disk.close();
         } catch (IOException | InterruptedException e) {
             LOG.warn("The disk was not closed in order; its log makes up for that at the next start", e);
         }
+    }
+
+    private void closeStore() throws InterruptedException {
+        WorkerBackups backing = backups;
+        if (backing != null) {
+            backing.close();
+        }
+        store.close();
     }
 
     private Future<Void> bind(WorkerMetering metering) {
@@ -199,7 +208,8 @@ public final class WorkerNode {
         });
         MessageBundles bundles =
                 new MessageBundles(opened, ticket -> loop.act(core -> core.forwardDropped(ticket, loop.now())));
-        loop.begin(bundles, store, beats::now);
+        backups = new WorkerBackups(loop, disk, store, options, opened);
+        loop.begin(bundles, store, backups, beats::now);
         housekeeper.begin(this::mapChanged);
         beats.begin();
         redisAddress = ports.redis().map(port -> host + ":" + port);
@@ -314,7 +324,7 @@ public final class WorkerNode {
         closeLinks(heartbeats);
         loop.close();
         try {
-            store.close();
+            closeStore();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

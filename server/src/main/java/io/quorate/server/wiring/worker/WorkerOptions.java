@@ -1,6 +1,7 @@
 package io.quorate.server.wiring.worker;
 
 import io.quorate.server.access.AuditLog;
+import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.MemoryShare;
 import io.quorate.server.tls.Encryption;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.Set;
  * @param encryption its certificate, for clients and other processes; empty if it talks in plain
  * @param audit what the audit log has
  * @param accessLifetimeMillis how long it goes on by the last users and roles when it hears no controller
+ * @param spoolBytes how much may wait on its disk for a backup's target
  */
 public record WorkerOptions(
         Optional<String> id,
@@ -61,7 +63,9 @@ public record WorkerOptions(
         Set<String> allowedHosts,
         Optional<Encryption> encryption,
         AuditLog.Extent audit,
-        long accessLifetimeMillis) {
+        long accessLifetimeMillis,
+        BackupSecrets backupSecrets,
+        long spoolBytes) {
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);

@@ -3,6 +3,7 @@ package io.quorate.server.wiring.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
+import io.quorate.core.port.BackupService;
 import io.quorate.server.telemetry.Telemetry;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ControllerMetersTest {
             assertThat(telemetry.scrape())
                     .contains("quorate_controller_active 0.0")
                     .doesNotContain("quorate_workers_up", "quorate_partitions");
-            meters.take(new ControllerFigures(true, 4, 3, 64, 16, 2, 1));
+            meters.take(new ControllerFigures(true, 4, 3, 64, 16, 2, 1, BackupService.Standing.NONE));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.server.access.AuditLog;
+import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.MemoryShare;
 import io.quorate.server.log.LogListener;
 import java.nio.file.Files;
@@ -54,7 +55,9 @@ class WorkerDiskTest {
                         Set.of(),
                         Optional.empty(),
                         AuditLog.Extent.OFF,
-                        1_000),
+                        1_000,
+                        BackupSecrets.NONE,
+                        0),
                 NOBODY);
     }
 

@@ -1,0 +1,108 @@
+package io.quorate.cli.verb.backup;
+
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.verb.BackupText;
+import io.quorate.cli.verb.ClientVerb;
+import io.quorate.cli.verb.Output;
+import io.quorate.cli.verb.VerbFamily;
+import io.quorate.server.config.Form;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code quorate backup}, with the verbs that ask the cluster. */
+@Command(
+        name = "backup",
+        description = "Backs a running cluster up, so that it can be restored as it was at any moment.",
+        subcommands = {
+            BackupVerbs.Start.class,
+            BackupVerbs.Show.class,
+            BackupVerbs.Stop.class,
+            TargetVerbs.All.class,
+            TargetVerbs.Verify.class,
+            TargetVerbs.Prune.class
+        })
+public final class BackupVerbs extends VerbFamily {
+    private static final Form.Seconds TIME =
+            new Form.Seconds(1_000, Duration.ofDays(3_650).toMillis());
+    private static final Form.Size RATE = new Form.Size(1 << 16, 1 << 30);
+
+    static long millis(String flag, String text) throws CommandRefusedException {
+        return Form.Seconds.millis(checked(flag, text, TIME));
+    }
+
+    private static String checked(String flag, String text, Form form) throws CommandRefusedException {
+        if (!form.accepts(text)) {
+            throw CommandRefusedException.usage(flag + " is '" + text + "': it must be " + form.description() + ".");
+        }
+        return text;
+    }
+
+    /** Starts one. */
+    @Command(
+            name = "start",
+            description = {
+                "Has the cluster back itself up from now on, and waits for the first full copy.",
+                "Run again, it makes a new full copy. Ctrl-C ends the waiting, not the backup."
+            })
+    static final class Start extends ClientVerb {
+        @Parameters(
+                paramLabel = "TARGET",
+                description = "A folder that every process sees under this path, or s3://bucket/path.")
+        private String target = "";
+
+        @Option(names = "--every", paramLabel = "TIME", description = "How often a full copy is made. Default: 6h.")
+        private @Nullable String every;
+
+        @Option(
+                names = "--rate",
+                paramLabel = "SIZE",
+                description = "How much each worker reads in a second for full copies. Default: 16MiB.")
+        private @Nullable String rate;
+
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            Map<String, Object> body = new HashMap<>(Map.of("target", SecretFlags.absolute(target)));
+            if (every != null) {
+                body.put("everySeconds", millis("--every", every) / 1_000);
+            }
+            if (rate != null) {
+                body.put("bytesPerSecond", Form.Size.bytes(checked("--rate", rate, RATE)));
+            }
+            JsonNode standing = new BackupCalls(client, out::note).start(body);
+            out.print(BackupText.of(standing), standing);
+        }
+    }
+
+    /** Shows it. */
+    @Command(name = "status", description = "Shows how far the backup is, and what is in its way.")
+    static final class Show extends ClientVerb {
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
+            JsonNode standing = client.controller(BackupCalls.PATH);
+            out.print(BackupText.of(standing), standing);
+        }
+    }
+
+    /** Ends it. */
+    @Command(name = "stop", description = "Ends the backup once it has caught up. What the target has stays there.")
+    static final class Stop extends ClientVerb {
+        @Override
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
+            JsonNode last = new BackupCalls(client, out::note).stop();
+            out.print(
+                    last.has("backup")
+                            ? "The backup has stopped. Its last moment is "
+                                    + last.at("/backup/newest").asString("none") + "."
+                            : "No backup was running.",
+                    last);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.core.backup;
+
+import java.util.Optional;
+
+/**
+ * What the controllers have decided about backups.
+ *
+ * @param version grows by one with every change
+ * @param plan present while the cluster backs itself up
+ * @param restore the last one into this cluster
+ */
+public record BackupState(long version, Optional<BackupPlan> plan, Optional<Restore> restore) {
+    /** The level from which on a cluster has backups. */
+    public static final int LEVEL = 3;
+
+    public static final BackupState NONE = new BackupState(0, Optional.empty(), Optional.empty());
+
+    public BackupState withPlan(Optional<BackupPlan> next) {
+        return new BackupState(version + 1, next, restore);
+    }
+
+    public BackupState withRestore(Restore next) {
+        return new BackupState(version + 1, plan, Optional.of(next));
+    }
+
+    /** Whether a restore keeps all partitions without a leader. */
+    public boolean fences() {
+        return restore.filter(Restore::fences).isPresent();
+    }
+
+    /** After a salvage, whose terms overtake that of a restore under way. */
+    public BackupState salvaged() {
+        return restore.filter(last -> !last.isOver())
+                .map(last ->
+                        withRestore(last.refused("the cluster was salvaged meanwhile, so it may have only some keys")))
+                .orElse(this);
+    }
+}

@@ -1,0 +1,20 @@
+package io.quorate.core.backup;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A page of a backup's catalog, or what is to be added to one. */
+public record CatalogPage(List<BackupFile> files, List<Mark> marks) {
+    public static final CatalogPage EMPTY = new CatalogPage(List.of(), List.of());
+
+    public CatalogPage {
+        files = List.copyOf(files);
+        marks = List.copyOf(marks);
+    }
+
+    public CatalogPage plus(CatalogPage more) {
+        return new CatalogPage(
+                Stream.concat(files.stream(), more.files.stream()).toList(),
+                Stream.concat(marks.stream(), more.marks.stream()).toList());
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.core.backup;
+
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.Increment;
+import io.quorate.core.cluster.LogPosition;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Which states of the partitions the files of a backup lead to. Files may come in any order, overlap and leave gaps.
+ *
+ * <p>A position names one entry for ever, and each entry names the one before it. So a chain is found backwards, and
+ * never strays into entries that a recovery has given up. Not thread-safe.
+ */
+public final class Coverage {
+    /** A full copy, and the entries that lead from it to a position, by term. */
+    public record Chain(FullCopy copy, Map<Long, EntryRange> ranges) {
+        public boolean contains(LogPosition position) {
+            EntryRange own = ranges.get(position.term());
+            return own != null && own.contains(position);
+        }
+
+        public boolean overlaps(EntryRange range) {
+            EntryRange own = ranges.get(range.last().term());
+            return own != null && (own.contains(range.first()) || range.contains(own.first()));
+        }
+    }
+
+    /** @param ranges by first entry; no two of a term touch */
+    private record Partition(
+            NavigableMap<LogPosition, FullCopy> copies, NavigableMap<LogPosition, EntryRange> ranges) {}
+
+    private final Map<Integer, Partition> partitions = new TreeMap<>();
+
+    private Partition of(int partition) {
+        return partitions.computeIfAbsent(partition, _ -> new Partition(new TreeMap<>(), new TreeMap<>()));
+    }
+
+    public void add(BackupFile file) {
+        switch (file) {
+            case FullCopy copy ->
+                of(copy.partition())
+                        .copies()
+                        .merge(
+                                copy.position(),
+                                copy,
+                                BinaryOperator.maxBy(Comparator.comparingLong(FullCopy::takenMillis)));
+            case Increment increment -> increment.ranges().forEach(this::merge);
+        }
+    }
+
+    private void merge(EntryRange range) {
+        NavigableMap<LogPosition, EntryRange> ranges = of(range.partition()).ranges();
+        EntryRange merged = containing(ranges, range.after())
+                .filter(before -> before.last().term() == range.last().term())
+                .map(before -> before.upTo(range.last()))
+                .orElse(range);
+        LogPosition next = new LogPosition(range.last().term(), range.last().index() + 1);
+        NavigableMap<LogPosition, EntryRange> touched = ranges.subMap(merged.first(), true, next, true);
+        if (!touched.isEmpty() && touched.lastEntry().getValue().contains(next)) {
+            merged = merged.upTo(touched.lastEntry().getValue().last());
+        }
+        touched.clear();
+        ranges.put(merged.first(), merged);
+    }
+
+    private static Optional<EntryRange> containing(NavigableMap<LogPosition, EntryRange> ranges, LogPosition position) {
+        return Optional.ofNullable(ranges.floorEntry(position))
+                .map(Map.Entry::getValue)
+                .filter(range -> range.contains(position));
+    }
+
+    /** The shortest way to the state after that entry; empty if the files have a gap before it. */
+    public Optional<Chain> chainTo(int partition, LogPosition end) {
+        Partition known = of(partition);
+        Map<Long, EntryRange> ranges = new TreeMap<>();
+        LogPosition at = end;
+        while (!known.copies().containsKey(at)) {
+            Optional<EntryRange> range = containing(known.ranges(), at);
+            if (range.isEmpty()) {
+                return Optional.empty();
+            }
+            LogPosition copied = known.copies().floorKey(at);
+            LogPosition from = copied != null && range.get().contains(copied)
+                    ? copied
+                    : range.get().after();
+            ranges.put(at.term(), new EntryRange(partition, from, at));
+            at = from;
+        }
+        return Optional.of(new Chain(known.copies().get(at), ranges));
+    }
+
+    /** Whether every partition can be restored to the mark. */
+    public boolean reaches(Mark mark) {
+        return IntStream.range(0, mark.ends().size())
+                .allMatch(partition ->
+                        chainTo(partition, mark.ends().get(partition)).isPresent());
+    }
+
+    /** Forgets what came before a full copy. */
+    public void forgetBefore(FullCopy copy) {
+        Partition known = of(copy.partition());
+        known.copies().headMap(copy.position()).clear();
+        known.ranges().values().removeIf(range -> range.last().compareTo(copy.position()) < 0);
+    }
+
+    public Optional<FullCopy> newestCopy(int partition) {
+        return Optional.ofNullable(of(partition).copies().lastEntry()).map(Map.Entry::getValue);
+    }
+}

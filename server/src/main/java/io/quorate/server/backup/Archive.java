@@ -1,0 +1,264 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.Increment;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.Mark;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.controller.state.AccessRulesCodec;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.SnapshotSource;
+import io.quorate.core.wire.BackupCodecV1;
+import io.quorate.core.wire.ByteReader;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.EntryCodecV1;
+import io.quorate.core.wire.KeyRecordsV1;
+import io.quorate.core.wire.MalformedException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * The backup in one target, file by file. Thread-safe.
+ *
+ * <pre>
+ * cluster/UUID             whose backup it is: the {@link Label}
+ * catalog/NUMBER-WRITER    a {@link CatalogPage}
+ * copies/TIME-RANDOM.PART  a part of a full copy: pieces of a snapshot, each with its length
+ * increments/TIME-RANDOM   its ranges, then entries, each after its partition
+ * </pre>
+ */
+public final class Archive {
+    static final String LABELS = "cluster";
+    static final String CATALOG = "catalog";
+    static final String COPIES = "copies";
+    static final String INCREMENTS = "increments";
+
+    /** How many files are read or deleted at a time, as each may be a round trip away. */
+    private static final int AT_ONCE = 8;
+
+    private static final int PIECE_BYTES = 64 << 10;
+    private static final int PART_BYTES = 1 << 20;
+    private static final Pattern S3 = Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,62})(?:/+([^?#]*?)/*)?");
+    private static final Pattern NAME = Pattern.compile("[a-z]+/[0-9a-f]+(-[0-9a-f]+)+(\\.\\d+)?");
+
+    /**
+     * Says whose backup it is.
+     *
+     * @param token of the controller that writes the catalog
+     * @param access the newest users and roles; tokens are left out
+     */
+    public record Label(UUID cluster, long token, AccessRules access) {
+        public Label {
+            access = new AccessRules(0, access.security(), access.roles(), access.users(), new TreeMap<>());
+        }
+    }
+
+    final Storage storage;
+    final BackupFormatV1 format;
+    private final String target;
+
+    Archive(String target, Storage storage, BackupFormatV1 format) {
+        this.target = target;
+        this.storage = storage;
+        this.format = format;
+    }
+
+    /** @param target an absolute path, or {@code s3://bucket/path} */
+    public static Archive at(String target, BackupSecrets secrets) {
+        return new Archive(target, storage(target, secrets), new BackupFormatV1(secrets.key()));
+    }
+
+    private static Storage storage(String target, BackupSecrets secrets) {
+        Matcher s3 = S3.matcher(target);
+        if (s3.matches()) {
+            String path = Objects.requireNonNullElse(s3.group(2), "");
+            return new S3Storage(
+                    s3.group(1),
+                    path.isEmpty() ? "" : path + "/",
+                    secrets.s3File()
+                            .orElseThrow(() -> new BackupException("a bucket needs credentials: set BACKUP_S3_FILE")));
+        }
+        if (!target.startsWith("/") || target.contains("\0")) {
+            throw new BackupException(
+                    "a target is the absolute path of a folder, or s3://bucket/path without credentials");
+        }
+        return new FolderStorage(Path.of(target), true);
+    }
+
+    /** Makes the target this cluster's. Of two that try at once, at least one sees the other and withdraws. */
+    public void claim(Label label) {
+        storage.create(List.of(LABELS, CATALOG, COPIES, INCREMENTS));
+        String own = LABELS + "/" + label.cluster();
+        if (names(LABELS).isEmpty()) {
+            if (!names(CATALOG).isEmpty()) {
+                throw new BackupException(target + " holds a backup whose label is missing: choose another target");
+            }
+            write(label);
+            if (names(LABELS).size() > 1) {
+                storage.delete(own);
+            }
+        }
+        checkOwner(label.cluster());
+    }
+
+    /** Also checks the key. A damaged label is no obstacle, as its name says enough and it is written anew. */
+    void checkOwner(UUID cluster) {
+        if (!owner().equals(cluster)) {
+            throw new BackupException(
+                    target + " holds the backup of another cluster, " + owner() + ": choose another target");
+        }
+        try {
+            label();
+        } catch (BackupException.LostFile damaged) {
+            names(CATALOG).stream().findFirst().ifPresent(this::page);
+        }
+    }
+
+    private UUID owner() {
+        return names(LABELS).stream()
+                .findFirst()
+                .map(name -> UUID.fromString(name.substring(LABELS.length() + 1)))
+                .orElseThrow(this::noBackup);
+    }
+
+    BackupException noBackup() {
+        return new BackupException("there is no backup in " + target);
+    }
+
+    public Label label() {
+        UUID cluster = owner();
+        return read(LABELS + "/" + cluster, in -> new Label(cluster, in.fixed64(), AccessRulesCodec.read(in)));
+    }
+
+    /** Proves that this is the very target that the controller with that token writes to, under the same key. */
+    public void checkToken(long token) {
+        if (names(LABELS).isEmpty() || label().token() != token) {
+            throw new BackupException(target
+                    + " is not what the controller has under that name: every process needs the same folder or bucket");
+        }
+    }
+
+    void write(Label label) {
+        ByteWriter out = new ByteWriter();
+        out.fixed64(label.token());
+        AccessRulesCodec.write(out, label.access());
+        write(LABELS + "/" + label.cluster(), out.toArray());
+    }
+
+    /** Returns the bytes that it takes in the target. */
+    int write(String name, byte[] content) {
+        Bytes sealed = format.seal(name, content);
+        storage.put(name, sealed);
+        return sealed.length();
+    }
+
+    /**
+     * Stores a snapshot as a full copy.
+     *
+     * @param pace told the bytes of each piece; it may wait, or throw to give the copy up
+     */
+    public FullCopy copy(
+            int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer pace) {
+        String name = newName(COPIES);
+        ByteWriter part = new ByteWriter();
+        int parts = 0;
+        long bytes = 0;
+        Optional<Bytes> piece = source.next(PIECE_BYTES);
+        while (piece.isPresent()) {
+            part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
+            pace.accept(piece.get().length());
+            piece = source.next(PIECE_BYTES);
+            if (piece.isEmpty() || part.size() >= PART_BYTES) {
+                bytes += write(FullCopy.part(name, parts++), part.toArray());
+                part.truncate(0);
+            }
+        }
+        return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
+    }
+
+    static String newName(String folder) {
+        return String.format(
+                Locale.ROOT, "%s/%013d-%016x", folder, System.currentTimeMillis(), new SecureRandom().nextLong());
+    }
+
+    /** The clients' keys of a full copy, ascending. One part at a time is in memory. */
+    Iterator<KeyedRecord> records(FullCopy copy) {
+        return copy.parts().stream()
+                .flatMap(part -> read(part, Archive::recordsOfPart).stream())
+                .iterator();
+    }
+
+    private static List<KeyedRecord> recordsOfPart(ByteReader in) {
+        List<KeyedRecord> records = new ArrayList<>();
+        while (in.remaining() > 0) {
+            KeyRecordsV1.read(in.bytes(BackupFormatV1.MAX_BYTES)).forEachRemaining(pair -> {
+                if (pair.space() == Space.KEYS) {
+                    records.add(new KeyedRecord(pair.key(), pair.record()));
+                }
+            });
+        }
+        return records;
+    }
+
+    /** Hands over the entries of the increments with their partitions, on the caller's thread. */
+    void entries(Stream<Increment> increments, BiConsumer<Integer, Entry> each) {
+        atOnce(increments, increment -> read(increment.name(), in -> in)).forEach(in -> {
+            BackupCodecV1.readRanges(in);
+            while (in.remaining() > 0) {
+                each.accept(in.nonNegativeInt(), EntryCodecV1.read(in));
+            }
+        });
+    }
+
+    CatalogPage page(String name) {
+        return read(name, BackupCodecV1::readPage);
+    }
+
+    public Mark mark(Mark.Place place) {
+        return page(place.page()).marks().stream()
+                .skip(place.number())
+                .findFirst()
+                .orElseThrow(() -> new BackupException("the backup has no such mark"));
+    }
+
+    private <T> T read(String name, Function<ByteReader, T> content) {
+        Bytes sealed = Optional.of(name)
+                .filter(NAME.asMatchPredicate())
+                .flatMap(storage::get)
+                .orElseThrow(() -> new BackupException.LostFile(name, "is missing"));
+        try {
+            return content.apply(new ByteReader(format.open(name, sealed)));
+        } catch (MalformedException e) {
+            throw new BackupException.LostFile(name, "is damaged: " + e.getMessage());
+        }
+    }
+
+    /** The whole files of a folder; what else lies there is passed over. */
+    List<String> names(String folder) {
+        return storage.list(folder).stream().filter(NAME.asMatchPredicate()).toList();
+    }
+
+    /** Maps several elements at a time, and keeps their order. */
+    static <T, R> Stream<R> atOnce(Stream<T> elements, Function<T, R> request) {
+        return elements.gather(Gatherers.mapConcurrent(AT_ONCE, request));
+    }
+}

@@ -1,0 +1,135 @@
+package io.quorate.server.backup;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import io.quorate.api.Bytes;
+import io.quorate.core.wire.WireLimits;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import javax.crypto.Cipher;
+import javax.crypto.KDF;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.HKDFParameterSpec;
+
+/**
+ * Version 1 of every file of a backup: {@code QBAK}, the version, whether it is encrypted, the length of the content
+ * (four bytes), a salt if it is encrypted, the content compressed by zstd, and the CRC32C of the file's name and all
+ * that. Later versions keep the first five bytes and the checksum, so that they are told from damage.
+ *
+ * <p>Encryption is AES-256-GCM over the compressed content, and also vouches for the header and the name. Each file has
+ * a key of its own, from HKDF-SHA256 (RFC 5869) with the salt, so the nonce is always zero. Thread-safe.
+ */
+final class BackupFormatV1 {
+    static final int MAX_BYTES = WireLimits.MAX_ENCODED_BYTES;
+
+    private static final int MAGIC = 0x5142414B;
+    private static final byte VERSION = 1;
+    private static final int HEADER_BYTES = 10;
+    private static final int SALT_BYTES = 16;
+    private static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+    private static final int ZSTD_LEVEL = 1;
+
+    /** The JVM uses the processor's AES instructions only in code that is called often, so it is fed in steps. */
+    private static final int STEP_BYTES = 4 << 10;
+
+    private final Optional<Bytes> key;
+
+    BackupFormatV1(Optional<Bytes> key) {
+        this.key = key;
+    }
+
+    Bytes seal(String name, byte[] content) {
+        byte[] packed = Zstd.compress(content, ZSTD_LEVEL);
+        ByteBuffer file = ByteBuffer.allocate(
+                HEADER_BYTES + (key.isPresent() ? SALT_BYTES + TAG_BYTES : 0) + packed.length + Integer.BYTES);
+        file.putInt(MAGIC).put(VERSION).put((byte) (key.isPresent() ? 1 : 0)).putInt(content.length);
+        if (key.isPresent()) {
+            encrypt(name, packed, file);
+        } else {
+            file.put(packed);
+        }
+        return Bytes.wrap(file.putInt(checksum(name, file.duplicate().flip())).array());
+    }
+
+    private void encrypt(String name, byte[] packed, ByteBuffer file) {
+        byte[] salt = new byte[SALT_BYTES];
+        new SecureRandom().nextBytes(salt);
+        file.put(salt);
+        try {
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, name, file);
+            for (int at = 0; at < packed.length; at += STEP_BYTES) {
+                cipher.update(ByteBuffer.wrap(packed, at, Math.min(STEP_BYTES, packed.length - at)), file);
+            }
+            file.put(cipher.doFinal());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+    }
+
+    Bytes open(String name, Bytes sealed) {
+        ByteBuffer file = sealed.asBuffer();
+        int end = sealed.length() - Integer.BYTES;
+        if (end < HEADER_BYTES || file.getInt(end) != checksum(name, file.slice(0, end)) || file.getInt() != MAGIC) {
+            throw new BackupException.LostFile(name, "is damaged: its checksum differs");
+        }
+        int version = file.get();
+        if (version != VERSION) {
+            throw new BackupException("the backup has format " + version + ", and this release reads format " + VERSION
+                    + ": use the release that wrote it, or a newer one");
+        }
+        boolean encrypted = file.get() != 0;
+        if (encrypted != key.isPresent()) {
+            throw new BackupException(
+                    encrypted
+                            ? "the backup is encrypted: set BACKUP_KEY_FILE"
+                            : "the backup is not encrypted, but BACKUP_KEY_FILE is set: leave it out, or use another target");
+        }
+        byte[] packed = encrypted
+                ? decrypt(name, sealed.toArray(), end)
+                : sealed.slice(HEADER_BYTES, end).toArray();
+        try {
+            return Bytes.wrap(Zstd.decompress(packed, Math.clamp(file.getInt(), 0, MAX_BYTES)));
+        } catch (ZstdException e) {
+            throw new BackupException.LostFile(name, "is damaged: " + e.getMessage());
+        }
+    }
+
+    private byte[] decrypt(String name, byte[] file, int end) {
+        int begin = HEADER_BYTES + SALT_BYTES;
+        try {
+            return cipher(Cipher.DECRYPT_MODE, name, ByteBuffer.wrap(file)).doFinal(file, begin, end - begin);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new BackupException("the key in BACKUP_KEY_FILE does not open the backup's file " + name);
+        }
+    }
+
+    private Cipher cipher(int mode, String name, ByteBuffer file) throws GeneralSecurityException {
+        byte[] salt = new byte[SALT_BYTES];
+        file.get(HEADER_BYTES, salt);
+        SecretKey own = KDF.getInstance("HKDF-SHA256")
+                .deriveKey(
+                        "AES",
+                        HKDFParameterSpec.ofExtract()
+                                .addIKM(key.orElseThrow().toArray())
+                                .addSalt(salt)
+                                .thenExpand(name.getBytes(StandardCharsets.UTF_8), KEY_BYTES));
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, own, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, new byte[NONCE_BYTES]));
+        cipher.updateAAD(file.slice(0, HEADER_BYTES));
+        return cipher;
+    }
+
+    private static int checksum(String name, ByteBuffer covered) {
+        CRC32C crc = new CRC32C();
+        crc.update(name.getBytes(StandardCharsets.UTF_8));
+        crc.update(covered);
+        return (int) crc.getValue();
+    }
+}

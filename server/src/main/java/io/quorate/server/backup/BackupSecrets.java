@@ -1,0 +1,44 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.server.text.WrittenText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files from which a process takes what it needs for backups. What is in them never leaves the process.
+ *
+ * @param keyFile has the key with which backups are encrypted; empty if they are not
+ * @param s3File has the credentials for a bucket
+ */
+public record BackupSecrets(Optional<Path> keyFile, Optional<Path> s3File) {
+    public static final BackupSecrets NONE = new BackupSecrets(Optional.empty(), Optional.empty());
+
+    private static final int MIN_KEY_CHARS = 32;
+    private static final int MAX_FILE_BYTES = 1 << 16;
+
+    Optional<Bytes> key() {
+        return keyFile.map(file -> {
+            String key = text(file).strip();
+            if (key.length() < MIN_KEY_CHARS) {
+                throw new BackupException("the key in " + file + " has fewer than " + MIN_KEY_CHARS
+                        + " characters: make one with 'openssl rand -hex 32'");
+            }
+            return Bytes.utf8(key);
+        });
+    }
+
+    static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return WrittenText.of(Bytes.wrap(in.readNBytes(MAX_FILE_BYTES)));
+        } catch (CharacterCodingException binary) {
+            throw new BackupException(file + " is not text");
+        } catch (IOException e) {
+            throw BackupException.of("cannot read " + file, e);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.quorate.server.backup;
+
+import io.quorate.core.backup.BackupFile;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.Increment;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.Coverage;
+import io.quorate.core.backup.EntryRange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a backup holds, less what is known to be lost. Pages are read again for each question, so memory does not grow
+ * with them. Not thread-safe.
+ */
+public final class Catalog {
+    /** How often a reader goes round another lost file. */
+    private static final int MAX_DETOURS = 64;
+
+    /** How far each file is looked at before it counts. */
+    public enum Check {
+        NONE,
+        EXISTS,
+        READS_BACK
+    }
+
+    record Page(String name, CatalogPage content) {}
+
+    final Archive archive;
+    private final List<String> pages;
+    private final Map<String, String> lost = new ConcurrentSkipListMap<>();
+    private Coverage coverage = new Coverage();
+    private long files;
+    private long bytes;
+
+    public Catalog(Archive archive, Check check) {
+        this.archive = archive;
+        this.pages = archive.names(Archive.CATALOG);
+        if (archive.names(Archive.LABELS).isEmpty() && !pages.isEmpty()) {
+            lost.put(Archive.LABELS, "the backup's label is missing, and with it users and roles");
+        } else {
+            unlessLost(archive::label);
+        }
+        for (int i = 1; i < pages.size(); i++) {
+            if (number(pages.get(i)) > number(pages.get(i - 1)) + 1) {
+                lost.put("before " + pages.get(i), "the page before " + pages.get(i) + " is missing");
+            }
+        }
+        cover(
+                switch (check) {
+                    case NONE -> files();
+                    case EXISTS -> checked(listed());
+                    case READS_BACK -> checked(Set.of());
+                });
+    }
+
+    static long number(String page) {
+        return Long.parseLong(page.substring(Archive.CATALOG.length() + 1, page.indexOf('-')));
+    }
+
+    private Set<String> listed() {
+        return Stream.of(Archive.COPIES, Archive.INCREMENTS)
+                .flatMap(folder -> archive.names(folder).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<BackupFile> checked(Set<String> trusted) {
+        return Archive.atOnce(
+                        files(),
+                        file -> trusted.containsAll(file.parts())
+                                ? Optional.of(file)
+                                : unlessLost(() -> readBack(file)))
+                .flatMap(Optional::stream);
+    }
+
+    private BackupFile readBack(BackupFile file) {
+        switch (file) {
+            case FullCopy copy -> archive.records(copy).forEachRemaining(_ -> {});
+            case Increment increment -> archive.entries(Stream.of(increment), (_, _) -> {});
+        }
+        return file;
+    }
+
+    private void cover(Stream<BackupFile> usable) {
+        coverage = new Coverage();
+        files = 0;
+        bytes = 0;
+        usable.forEach(file -> {
+            coverage.add(file);
+            files += file.parts().size();
+            bytes += file.bytes();
+        });
+    }
+
+    private <T> Optional<T> unlessLost(Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (BackupException.LostFile file) {
+            lost.put(file.name, String.valueOf(file.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** Reads, and begins again without a file that turns out to be lost: an older full copy may lead to the same mark. */
+    public <T> T aroundLostFiles(Supplier<T> reading) {
+        for (int detour = 0; detour < MAX_DETOURS; detour++) {
+            Optional<T> read = unlessLost(reading);
+            if (read.isPresent()) {
+                return read.get();
+            }
+            cover(files());
+        }
+        return reading.get();
+    }
+
+    Stream<Page> pages() {
+        return Archive.atOnce(
+                pages.stream(),
+                name -> new Page(name, unlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY)));
+    }
+
+    Stream<BackupFile> files() {
+        return pages().flatMap(page -> page.content().files().stream())
+                .filter(file -> file.parts().stream().noneMatch(lost::containsKey));
+    }
+
+    /** The increments that have such a range. */
+    Stream<Increment> increments(Predicate<EntryRange> wanted) {
+        return files().filter(Increment.class::isInstance)
+                .map(Increment.class::cast)
+                .filter(increment -> increment.ranges().stream().anyMatch(wanted));
+    }
+
+    Coverage coverage() {
+        return coverage;
+    }
+
+    /** The files that were found damaged or missing, a line each. */
+    public List<String> lost() {
+        return List.copyOf(lost.values());
+    }
+
+    public long fileCount() {
+        return files;
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+}

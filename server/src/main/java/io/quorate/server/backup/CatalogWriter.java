@@ -1,0 +1,108 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.Coverage;
+import io.quorate.core.backup.Mark;
+import io.quorate.core.wire.BackupCodecV1;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Adds to the catalog for one active controller. The last page is written anew with each addition, until it is full.
+ * Pages have their writer's token in their names, so a controller that was deposed overwrites nothing. Not thread-safe.
+ */
+public final class CatalogWriter {
+    private static final int PAGE_MARKS = 60;
+    private static final int PAGE_BYTES = 256 << 10;
+
+    /** How many of the last marks are tried, to find the one from which the backup goes on. */
+    private static final int TRIED_MARKS = 16;
+
+    private final Archive archive;
+    private final Coverage coverage = new Coverage();
+    private Optional<Mark> restorable = Optional.empty();
+    private Optional<Archive.Label> labelled = Optional.empty();
+    private CatalogPage page = CatalogPage.EMPTY;
+    private long number;
+    private int attempt;
+
+    /** Reads the catalog from its end, back to the full copies that its last marks stand on. */
+    public CatalogWriter(Archive archive, Archive.Label label) {
+        this.archive = archive;
+        relabel(label);
+        List<String> pages = archive.names(Archive.CATALOG);
+        number = pages.isEmpty() ? 0 : Catalog.number(pages.getLast()) + 1;
+        List<Mark> tried = new ArrayList<>();
+        Iterator<CatalogPage> backwards =
+                Archive.atOnce(pages.reversed().stream(), this::pageIfWhole).iterator();
+        while (restorable.isEmpty() && backwards.hasNext()) {
+            CatalogPage read = backwards.next();
+            read.files().forEach(coverage::add);
+            read.marks().reversed().stream()
+                    .limit(Math.max(1, TRIED_MARKS - tried.size()))
+                    .forEach(tried::add);
+            restorable = tried.stream().filter(coverage::reaches).findFirst();
+        }
+    }
+
+    private CatalogPage pageIfWhole(String name) {
+        try {
+            return archive.page(name);
+        } catch (BackupException.LostFile lost) {
+            return CatalogPage.EMPTY;
+        }
+    }
+
+    /** What was found in the catalog; the caller may keep it. */
+    public Coverage found() {
+        return coverage;
+    }
+
+    /** A late mark that this reaches. */
+    public Optional<Mark> restorable() {
+        return restorable;
+    }
+
+    /** Durable on return. */
+    public void add(CatalogPage more, Archive.Label label) {
+        if (!labelled.equals(Optional.of(label))) {
+            relabel(label);
+        }
+        if (more.equals(CatalogPage.EMPTY)) {
+            return;
+        }
+        CatalogPage longer = page.plus(more);
+        Bytes content = BackupCodecV1.encode(longer);
+        try {
+            archive.write(
+                    String.format(Locale.ROOT, "%s/%010d-%016x-%06d", Archive.CATALOG, number, label.token(), attempt),
+                    content.toArray());
+        } catch (BackupException unknown) {
+            // The write may still arrive, so its name is not used again.
+            attempt++;
+            turn();
+            throw unknown;
+        }
+        page = longer;
+        if (page.marks().size() >= PAGE_MARKS || content.length() >= PAGE_BYTES) {
+            turn();
+        }
+    }
+
+    /** With each page the label is checked and written again, which undoes what a deposed controller wrote. */
+    private void turn() {
+        number += page.equals(CatalogPage.EMPTY) ? 0 : 1;
+        page = CatalogPage.EMPTY;
+        labelled = Optional.empty();
+    }
+
+    private void relabel(Archive.Label label) {
+        archive.checkOwner(label.cluster());
+        archive.write(label);
+        labelled = Optional.of(label);
+    }
+}

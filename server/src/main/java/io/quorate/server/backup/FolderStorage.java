@@ -1,0 +1,109 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/**
+ * Files in a folder. Only {@link #create} makes folders, so that nothing is written to the bare mount point of a disk
+ * that is gone.
+ *
+ * @param durable whether a file is on disk when {@link #put} returns
+ */
+record FolderStorage(Path root, boolean durable) implements Storage {
+    /** Ends the name of a file that is being written, or was when its process was killed. */
+    static final String UNFINISHED = ".new";
+
+    @Override
+    public void create(List<String> folders) {
+        try {
+            for (String folder : folders) {
+                Files.createDirectories(root.resolve(folder));
+            }
+            sync(root);
+        } catch (IOException e) {
+            throw BackupException.of("cannot create " + root, e);
+        }
+    }
+
+    @Override
+    public void put(String name, Bytes content) {
+        Path file = root.resolve(name);
+        Path unfinished =
+                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + UNFINISHED);
+        try {
+            try {
+                write(unfinished, content.asBuffer());
+                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(unfinished);
+            }
+            sync(file.resolveSibling("."));
+        } catch (IOException e) {
+            throw BackupException.of("cannot write to " + root, e);
+        }
+    }
+
+    private void write(Path file, ByteBuffer content) throws IOException {
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            while (content.hasRemaining()) {
+                out.write(content);
+            }
+            if (durable) {
+                out.force(true);
+            }
+        }
+    }
+
+    private void sync(Path folder) throws IOException {
+        if (durable) {
+            try (FileChannel names = FileChannel.open(folder)) {
+                names.force(true);
+            }
+        }
+    }
+
+    @Override
+    public Optional<Bytes> get(String name) {
+        try {
+            if (Files.size(root.resolve(name)) > BackupFormatV1.MAX_BYTES) {
+                throw new BackupException.LostFile(name, "is damaged: it is too long");
+            }
+            return Optional.of(Bytes.wrap(Files.readAllBytes(root.resolve(name))));
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw BackupException.of("cannot read " + root.resolve(name), e);
+        }
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        try (Stream<Path> files = Files.list(root.resolve(folder))) {
+            return files.map(file -> folder + "/" + file.getFileName()).sorted().toList();
+        } catch (NoSuchFileException absent) {
+            return List.of();
+        } catch (IOException e) {
+            throw BackupException.of("cannot read " + root, e);
+        }
+    }
+
+    @Override
+    public void delete(String name) {
+        try {
+            Files.deleteIfExists(root.resolve(name));
+        } catch (IOException e) {
+            throw BackupException.of("cannot delete " + root.resolve(name), e);
+        }
+    }
+}

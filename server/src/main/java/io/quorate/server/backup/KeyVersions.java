@@ -1,0 +1,108 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioning;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.replica.state.Positions;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What a backup knows of one key. */
+public final class KeyVersions {
+    /** What became of the key. */
+    public enum Event {
+        PUT,
+        DELETED,
+        EXPIRED,
+        /** A full copy lacks it, so it went in a gap before that. */
+        GONE
+    }
+
+    /** @param millis log time, since 1970 */
+    public record Version(Revision revision, long millis, Event event, Optional<Record> record) {}
+
+    private final Bytes key;
+    private final int limit;
+    private final NavigableMap<Revision, Version> puts = new TreeMap<>();
+    private final NavigableMap<Revision, Version> removals = new TreeMap<>();
+
+    private KeyVersions(Bytes key, int limit) {
+        this.key = key;
+        this.limit = limit;
+    }
+
+    /** The last {@code limit} values of the key, and what ended them, oldest first. */
+    public static List<Version> of(Catalog catalog, int partitions, Bytes key, int limit) {
+        int partition = new Partitioning(partitions).of(key);
+        KeyVersions found = new KeyVersions(key, limit);
+        catalog.archive.entries(catalog.increments(range -> range.partition() == partition), (number, entry) -> {
+            if (number == partition) {
+                found.take(entry);
+            }
+        });
+        catalog.files().forEach(file -> {
+            if (file instanceof FullCopy copy && copy.partition() == partition) {
+                found.take(copy, catalog.archive.records(copy));
+            }
+        });
+        return found.inOrder();
+    }
+
+    private void take(Entry entry) {
+        for (Change change : entry.changes()) {
+            if (change instanceof Change.Put put && put.key().equals(key)) {
+                put(put.record(), entry.logTimeMillis());
+            } else if (change instanceof Change.Clear || change.clientKey().equals(Optional.of(key))) {
+                remove(
+                        entry.position(),
+                        entry.logTimeMillis(),
+                        change instanceof Change.Expire ? Event.EXPIRED : Event.DELETED);
+            }
+        }
+    }
+
+    private void take(FullCopy copy, Iterator<KeyedRecord> records) {
+        for (int order = -1; order < 0 && records.hasNext(); ) {
+            KeyedRecord each = records.next();
+            order = each.key().compareTo(key);
+            if (order == 0) {
+                put(each.record(), each.record().modifiedMillis());
+                return;
+            }
+        }
+        remove(copy.position(), copy.logTimeMillis(), Event.GONE);
+    }
+
+    private void put(Record record, long millis) {
+        puts.putIfAbsent(record.revision(), new Version(record.revision(), millis, Event.PUT, Optional.of(record)));
+        if (puts.size() > limit) {
+            puts.pollFirstEntry();
+            removals.headMap(puts.firstKey()).clear();
+        }
+    }
+
+    private void remove(LogPosition position, long millis, Event event) {
+        Revision revision = Positions.revision(position);
+        removals.putIfAbsent(revision, new Version(revision, millis, event, Optional.empty()));
+    }
+
+    /** Of the removals after a value only the first one says something. */
+    private List<Version> inOrder() {
+        NavigableMap<Revision, Version> all = new TreeMap<>(puts);
+        puts.keySet().stream()
+                .map(removals::higherEntry)
+                .filter(Objects::nonNull)
+                .forEach(removal -> all.put(removal.getKey(), removal.getValue()));
+        return List.copyOf(all.values());
+    }
+}

@@ -1,0 +1,217 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.core.backup.Coverage;
+import io.quorate.core.backup.EntryRange;
+import io.quorate.core.backup.Mark;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.wire.RecordCodecV1;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of some partitions at a mark: each partition's full copy, under the changes that followed it. Increments mix
+ * partitions, so all that are needed are read once, at the start. Not thread-safe.
+ */
+public final class Replay implements AutoCloseable {
+    private static final long SORT_BYTES = 16 << 20;
+
+    private static final class Partition {
+        final Coverage.Chain chain;
+        long logTimeMillis;
+        /** The last entry that removed all keys; 0 if none did. */
+        long cleared;
+        /** The entries that were read, counted from the copy. */
+        final BitSet read = new BitSet();
+
+        Partition(Coverage.Chain chain) {
+            this.chain = chain;
+            this.logTimeMillis = chain.copy().logTimeMillis();
+        }
+    }
+
+    private final Archive archive;
+    private final Bytes prefix;
+    private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
+    private final LastChanges changes;
+    private final Supplier<Optional<LastChanges.Item>> sorted;
+    private Optional<LastChanges.Item> change;
+
+    /** @param scratch a folder with room for the changes since the full copies */
+    public Replay(Catalog catalog, Mark mark, Collection<Integer> wanted, Bytes prefix, Path scratch) {
+        this.archive = catalog.archive;
+        this.prefix = prefix;
+        this.changes = new LastChanges(scratch, SORT_BYTES);
+        for (int number : wanted) {
+            partitions.put(
+                    number,
+                    new Partition(catalog.coverage()
+                            .chainTo(number, mark.ends().get(number))
+                            .orElseThrow(() -> gap(catalog, number))));
+        }
+        try {
+            archive.entries(catalog.increments(this::needs), this::take);
+            partitions.forEach((number, partition) -> {
+                // A page may have gone since the chain was found.
+                if (partition.chain.copy().position().index() + partition.read.cardinality()
+                        != mark.ends().get(number).index()) {
+                    throw gap(catalog, number);
+                }
+            });
+            this.sorted = changes.sorted();
+            this.change = sorted.get();
+        } catch (RuntimeException e) {
+            changes.close();
+            throw e;
+        }
+    }
+
+    /** The keys of all partitions, sorted in the system's temporary folder. */
+    public static Replay ofAll(Catalog catalog, Mark mark, Bytes prefix) {
+        return new Replay(
+                catalog,
+                mark,
+                IntStream.range(0, mark.ends().size()).boxed().toList(),
+                prefix,
+                Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    private static BackupException gap(Catalog catalog, int partition) {
+        return new BackupException("partition " + partition + " cannot be restored to that moment"
+                + catalog.lost().stream()
+                        .findFirst()
+                        .map(why -> " (" + why + ")")
+                        .orElse("")
+                + ": 'quorate backup verify' shows the moments that can");
+    }
+
+    private boolean needs(EntryRange range) {
+        Partition partition = partitions.get(range.partition());
+        return partition != null && partition.chain.overlaps(range);
+    }
+
+    private void take(int number, Entry entry) {
+        Partition partition = partitions.get(number);
+        if (partition == null || !partition.chain.contains(entry.position())) {
+            return;
+        }
+        partition.read.set(Math.toIntExact(
+                entry.index() - partition.chain.copy().position().index()));
+        partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
+        for (Change each : entry.changes()) {
+            if (each instanceof Change.Clear) {
+                partition.cleared = Math.max(partition.cleared, entry.index());
+            }
+            each.clientKey()
+                    .filter(key -> key.startsWith(prefix))
+                    .ifPresent(key -> changes.add(new LastChanges.Item(
+                            number,
+                            key,
+                            entry.index(),
+                            each instanceof Change.Put put ? RecordCodecV1.encode(put.record()) : Bytes.EMPTY)));
+        }
+    }
+
+    /** The log time of the partition's last entry. */
+    public long logTimeMillis(int partition) {
+        return Objects.requireNonNull(partitions.get(partition)).logTimeMillis;
+    }
+
+    /** The records of one partition, by key. Partitions have to be asked for in ascending order. */
+    public Iterator<KeyedRecord> records(int partition) {
+        return records(List.of(partition));
+    }
+
+    /** All records, by partition and key. */
+    public Iterator<KeyedRecord> records() {
+        return records(partitions.keySet());
+    }
+
+    private Iterator<KeyedRecord> records(Collection<Integer> numbers) {
+        Deque<Merge> left = new ArrayDeque<>(numbers.stream().map(Merge::new).toList());
+        Supplier<Optional<KeyedRecord>> next = () -> {
+            while (!left.isEmpty()) {
+                Optional<KeyedRecord> record = left.getFirst().next();
+                if (record.isPresent()) {
+                    return record;
+                }
+                left.removeFirst();
+            }
+            return Optional.empty();
+        };
+        return Stream.generate(next)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .iterator();
+    }
+
+    /** Walks a partition's full copy and its changes side by side. */
+    private final class Merge {
+        private final int number;
+        private final Partition partition;
+        private final Iterator<KeyedRecord> copy;
+        private @Nullable KeyedRecord copied;
+
+        Merge(int number) {
+            this.number = number;
+            this.partition = Objects.requireNonNull(partitions.get(number));
+            this.copy = partition.cleared > 0 ? Collections.emptyIterator() : archive.records(partition.chain.copy());
+        }
+
+        Optional<KeyedRecord> next() {
+            while (change.isPresent() && change.get().partition() < number) {
+                change = sorted.get();
+            }
+            while (copied != null || copy.hasNext() || ownChange().isPresent()) {
+                Optional<KeyedRecord> found = step().filter(each ->
+                        each.key().startsWith(prefix) && !each.record().expiredAt(partition.logTimeMillis));
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+            return Optional.empty();
+        }
+
+        private Optional<LastChanges.Item> ownChange() {
+            return change.filter(item -> item.partition() == number);
+        }
+
+        /** Takes the least key that is left; empty if it was removed. */
+        private Optional<KeyedRecord> step() {
+            KeyedRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
+            Optional<LastChanges.Item> own = ownChange();
+            int order = old == null
+                    ? 1
+                    : own.map(item -> old.key().compareTo(item.key())).orElse(-1);
+            copied = order > 0 ? old : null;
+            if (order < 0) {
+                return Optional.ofNullable(old);
+            }
+            change = sorted.get();
+            return own.filter(item ->
+                            item.index() > partition.cleared && !item.record().isEmpty())
+                    .map(item -> new KeyedRecord(item.key(), RecordCodecV1.decode(item.record())));
+        }
+    }
+
+    @Override
+    public void close() {
+        changes.close();
+    }
+}

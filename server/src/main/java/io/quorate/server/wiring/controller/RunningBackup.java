@@ -1,0 +1,109 @@
+package io.quorate.server.wiring.controller;
+
+import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.controller.backup.BackupRounds;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupException;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.CatalogWriter;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects a backup's rounds, on the event loop, with its catalog, which is written on other threads. */
+final class RunningBackup {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningBackup.class);
+
+    final BackupPlan plan;
+    final BackupRounds rounds;
+    private final ControllerLoop loop;
+    private final BackupSecrets secrets;
+    private final long token = new SecureRandom().nextLong();
+    private @Nullable CatalogWriter writer;
+    private boolean busy;
+    private Optional<String> problem = Optional.empty();
+
+    RunningBackup(BackupPlan plan, ControllerLoop loop, BackupSecrets secrets) {
+        this.plan = plan;
+        this.loop = loop;
+        this.secrets = secrets;
+        this.rounds = new BackupRounds(plan, token, loop.core().map().partitions());
+        write();
+    }
+
+    /** Brings the catalog up to what was heard, unless that is under way. */
+    void write() {
+        if (busy) {
+            return;
+        }
+        busy = true;
+        ClusterState state = loop.core().state();
+        Archive.Label label = new Archive.Label(state.cluster().orElseThrow(), token, state.access());
+        CatalogWriter open = writer;
+        if (open == null) {
+            atTarget(
+                    loop,
+                    () -> new CatalogWriter(Archive.at(plan.target(), secrets), label),
+                    this::opened,
+                    this::ended);
+            return;
+        }
+        CatalogPage more = rounds.unwritten();
+        atTarget(
+                loop,
+                () -> {
+                    open.add(more, label);
+                    return more;
+                },
+                this::written,
+                this::ended);
+    }
+
+    /** Does blocking work on a thread of its own, and hands its result or its problem to the event loop. */
+    static <T> void atTarget(
+            ControllerLoop loop, Supplier<T> work, Consumer<T> whenDone, Consumer<Optional<String>> whenFailed) {
+        Thread.ofVirtual().name("backup").start(() -> {
+            try {
+                T result = work.get();
+                loop.act(() -> whenDone.accept(result));
+            } catch (RuntimeException e) {
+                loop.act(() -> whenFailed.accept(Optional.of(BackupException.line(e))));
+            }
+        });
+    }
+
+    private void opened(CatalogWriter opened) {
+        writer = opened;
+        rounds.opened(opened.found(), opened.restorable());
+        ended(Optional.empty());
+    }
+
+    private void written(CatalogPage added) {
+        rounds.written(added, loop.now());
+        ended(Optional.empty());
+    }
+
+    private void ended(Optional<String> failure) {
+        if (failure.isPresent()) {
+            rounds.notWritten();
+        }
+        if (!failure.equals(problem)) {
+            failure.ifPresentOrElse(
+                    line -> LOG.warn("The backup waits: {}", line), () -> LOG.info("The backup goes on"));
+        }
+        problem = failure;
+        busy = false;
+    }
+
+    /** While the controller cannot write, what the workers say follows from that. */
+    List<String> problems() {
+        return problem.map(line -> List.of("the controller: " + line)).orElseGet(rounds::problems);
+    }
+}
