@@ -16,6 +16,7 @@ import io.quorate.cli.verb.look.Demo;
 import io.quorate.cli.verb.look.Drain;
 import io.quorate.cli.verb.look.Forget;
 import io.quorate.cli.verb.look.MapVerb;
+import io.quorate.cli.verb.look.Salvage;
 import io.quorate.cli.verb.look.Status;
 import io.quorate.cli.verb.look.Upgrade;
 import io.quorate.cli.verb.run.ControllerVerb;
@@ -67,6 +68,7 @@ enum Verb {
     CONFIG(Config.class),
     DRAIN(Drain.class),
     FORGET(Forget.class),
+    SALVAGE(Salvage.class),
     UPGRADE(Upgrade.class),
     USER(UserVerbs.class),
     ROLE(RoleVerbs.class),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
 import io.quorate.core.port.BackupService;
+import io.quorate.core.port.ControllerService;
 import io.quorate.server.telemetry.Telemetry;
 import io.quorate.server.wiring.controller.ControllerFigures;
 import io.quorate.server.wiring.controller.ControllerMeters;
@@ -42,7 +43,8 @@ class ManualMetricsTest {
     void everyMetricOfTheManualIsAnswered() throws IOException {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
-                    .take(new ControllerFigures(true, 4, 4, 64, 0, 0, 0, BackupService.Standing.NONE));
+                    .take(new ControllerFigures(
+                            true, 4, 4, 64, 0, 0, 0, 1, 1, ControllerService.Upkeep.NONE, BackupService.Standing.NONE));
             WorkerMeters.bind(telemetry.registry(), () -> WorkerFigures.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

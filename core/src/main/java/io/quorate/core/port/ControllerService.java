@@ -2,6 +2,7 @@ package io.quorate.core.port;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
@@ -48,6 +49,29 @@ public interface ControllerService {
      * @param leave false if they are to stay after all
      */
     void drain(List<String> workers, boolean leave, Consumer<Optional<String>> whenDone);
+
+    /** What would follow from a change. For the active controller. */
+    ChangePlan plan(ChangePlan.Question question);
+
+    /** What a salvage would give up now. For the active controller. */
+    SalvagePlan salvagePlan();
+
+    /** Gives up the workers that the plan names; answered like a setting. */
+    void salvage(List<String> gone, Consumer<Optional<String>> whenDone);
+
+    Upkeep upkeep();
+
+    /**
+     * What people have set going.
+     *
+     * @param draining workers that are to leave, and are still needed
+     * @param drained workers that can be stopped
+     * @param awaitsSalvage whether this controller has outlived its group and only listens
+     */
+    record Upkeep(List<String> draining, List<String> drained, boolean awaitsSalvage, List<SalvageMark> salvages) {
+        /** Nothing was. */
+        public static final Upkeep NONE = new Upkeep(List.of(), List.of(), false, List.of());
+    }
 
     /** Who may do what. */
     AccessRules access();

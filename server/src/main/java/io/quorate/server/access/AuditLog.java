@@ -73,7 +73,7 @@ public final class AuditLog implements AutoCloseable {
      *
      * @param what it was about, such as a path or a key
      */
-    void note(String kind, Caller caller, String what, String outcome) {
+    public void note(String kind, Caller caller, String what, String outcome) {
         Event event = new Event(kind, caller, what, outcome);
         if (extent == Extent.OFF) {
             return;

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -31,6 +32,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private final LeaderAnnouncements announcements;
     private final GroupMember member;
     private final Proposer proposer;
+    private final Optional<Long> survivedMillis;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
 
@@ -44,6 +46,7 @@ public final class RatisMetadataLog implements MetadataLog {
         this.settings = settings;
         this.onFailure = onFailure;
         this.folder = folder;
+        this.survivedMillis = Files.exists(folder.storage()) ? Survivor.since(folder.storage()) : Optional.empty();
         this.listenerThread = new ListenerThread(settings.controllerId(), this::fail);
         this.announcements = new LeaderAnnouncements(listener, listenerThread, settings.controllerId());
         OpenProposals open =
@@ -106,6 +109,11 @@ public final class RatisMetadataLog implements MetadataLog {
     /** The present addresses of the controller with that id, if they are known. */
     public Optional<ControllerPeer> peer(String id) {
         return member.peer(id);
+    }
+
+    /** When this controller was last made a group of its own as a {@link Survivor}, on the wall clock. */
+    public Optional<Long> survivedMillis() {
+        return survivedMillis;
     }
 
     /** The group as far as this controller knows, by id; it is not among them while it waits to be added. */

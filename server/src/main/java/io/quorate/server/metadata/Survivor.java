@@ -30,6 +30,9 @@ public final class Survivor {
     private static final String SNAPSHOTS = "sm";
     private static final String CONFIGURATION = "raft-meta.conf";
 
+    /** How the name of an empty file beside the log begins; it ends with the time of the recovery. */
+    private static final String MARK = "survived-";
+
     private final Path folder;
     private final Membership membership;
     private List<RaftPeerProto> logged = List.of();
@@ -57,6 +60,15 @@ public final class Survivor {
         survivor.readSnapshot(listener);
         survivor.readLog(listener);
         return survivor;
+    }
+
+    /** When the controller was last made a group of its own, in milliseconds of the wall clock. */
+    static Optional<Long> since(Path storage) throws IOException {
+        return DurableFiles.list(storage).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> name.matches(MARK + "\\d{1,18}"))
+                .map(name -> Long.valueOf(name.substring(MARK.length())))
+                .max(Long::compare);
     }
 
     private Path in(String storage, String part) {
@@ -140,8 +152,8 @@ public final class Survivor {
      *
      * @return where the former log is kept
      */
-    public Path goOnAlone(Bytes state) throws IOException {
-        prepare(new Snapshot(Era.next(epoch), index + 1, state));
+    public Path goOnAlone(Bytes state, long nowMillis) throws IOException {
+        prepare(new Snapshot(Era.next(epoch), index + 1, state), nowMillis);
         Path aside = Files.createDirectories(folder.resolveSibling("aside-metadata-" + index));
         if (!Files.exists(PeersFile.in(aside))) {
             PeersFile.write(aside, membership);
@@ -155,7 +167,7 @@ public final class Survivor {
     }
 
     /** Writes the files that Ratis would have after it was sent this snapshot. */
-    private void prepare(Snapshot snapshot) throws IOException {
+    private void prepare(Snapshot snapshot, long nowMillis) throws IOException {
         ControllerPeer self = members().stream()
                 .filter(peer -> peer.id().equals(id()))
                 .findFirst()
@@ -173,6 +185,7 @@ public final class Survivor {
         DurableFiles.replace(
                 snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
                 Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
+        Files.write(folder.resolve(MetadataFolder.NEXT_STORAGE).resolve(MARK + nowMillis), new byte[0]);
         for (Path made : List.of(log, snapshots, log.resolve(".."), folder.resolve(MetadataFolder.NEXT_STORAGE))) {
             SnapshotFiles.syncFolder(made);
         }

@@ -2,9 +2,13 @@ package io.quorate.server.http;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.Upkeep;
+import io.quorate.core.port.SalvagePlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,5 +124,26 @@ final class FakeControllerService implements ControllerService {
                 1,
                 new TreeMap<>(Map.of("c1", ClusterSamples.SOFTWARE)),
                 false);
+    }
+
+    @Override
+    public ChangePlan plan(ChangePlan.Question question) {
+        return new ChangePlan(Optional.of("asked " + question), List.of());
+    }
+
+    @Override
+    public SalvagePlan salvagePlan() {
+        return new SalvagePlan(
+                SalvageMark.Kind.REPLICAS, Optional.of("nothing is lost"), List.of(), List.of(), List.of());
+    }
+
+    @Override
+    public void salvage(List<String> gone, Consumer<Optional<String>> whenDone) {
+        whenDone.accept(salvagePlan().problem());
+    }
+
+    @Override
+    public Upkeep upkeep() {
+        return Upkeep.NONE;
     }
 }

@@ -102,7 +102,7 @@ class ChangingGroupTest {
 
             RecordingListener read = new RecordingListener();
             Path own = folder.resolve("c1");
-            Path aside = Survivor.read(own, read).goOnAlone(read.snapshot());
+            Path aside = Survivor.read(own, read).goOnAlone(read.snapshot(), 1_234);
             assertThat(Survivor.read(aside, new RecordingListener()).members()).hasSize(3);
             // As if the power had failed before the last step.
             Files.move(own.resolve(MetadataFolder.STORAGE), own.resolve(MetadataFolder.NEXT_STORAGE));
@@ -112,6 +112,7 @@ class ChangingGroupTest {
             group.start("c1");
             former.forEach(id -> awaitEnd(group, id));
 
+            assertThat(((RatisMetadataLog) group.log("c1")).survivedMillis()).contains(1_234L);
             add(group, "c4");
             group.commit("command7");
             group.awaitCommands(numbered("command", 7));

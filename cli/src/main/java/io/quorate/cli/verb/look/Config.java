@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -54,8 +55,15 @@ public final class Config extends ClientVerb {
                 description = "A whole number from 1 to 7; for SECURITY off, optional or required.")
         private String value = "";
 
+        @Option(names = "--plan", description = "Only says what would move, and which keys would wait.")
+        private boolean plan;
+
         @Override
         protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            if (plan) {
+                PlanText.print(plan(client), out);
+                return;
+            }
             JsonNode settings = client.post("/admin/settings", change());
             long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
             while (SettingsInForce.goesOn(settings) && System.nanoTime() < deadlineNanos) {
@@ -63,6 +71,14 @@ public final class Config extends ClientVerb {
                 settings = client.controller("/admin/settings");
             }
             print(settings, out);
+        }
+
+        private JsonNode plan(ClusterClient client) throws AnswerRefusedException, CommandRefusedException {
+            String member = change().keySet().iterator().next();
+            if (member.equals("security")) {
+                throw CommandRefusedException.usage("SECURITY moves nothing: --plan is for REPLICAS and WRITE_QUORUM.");
+            }
+            return PlanText.ask(client, member, value);
         }
 
         private Map<String, Object> change() throws CommandRefusedException {

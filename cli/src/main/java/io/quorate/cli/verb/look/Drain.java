@@ -1,12 +1,17 @@
 package io.quorate.cli.verb.look;
 
+import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.verb.ClientVerb;
 import io.quorate.cli.verb.Output;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,47 +28,79 @@ public final class Drain extends ClientVerb {
     private static final long POLL_MILLIS = 500;
     private static final int LOOKS_WITHOUT_MOVE = 120;
 
-    @Parameters(arity = "1..*", paramLabel = "ID", description = "The workers.")
+    @Parameters(paramLabel = "ID", description = "The workers.")
     private List<String> workers = List.of();
 
     @Option(names = "--cancel", description = "Lets them stay, and gives them replicas again.")
     private boolean cancel;
 
+    @Option(
+            names = "--plan",
+            description = "Only says what would move, how long it would take, and which keys would wait.")
+    private boolean plan;
+
+    @Option(
+            names = "--lost-zone",
+            paramLabel = "ZONE",
+            description = "With --plan, in place of workers: as if all of that zone were lost at once.")
+    private @Nullable String zone;
+
     @Override
-    protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
-        String ids = String.join(", ", workers);
-        JsonNode answer = client.post("/admin/drain", Map.of("workers", workers, "leave", !cancel));
-        if (cancel) {
-            out.print(ids + (workers.size() == 1 ? " stays" : " stay"), answer);
+    protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+        if (workers.isEmpty() == (zone == null) || (plan ? cancel : zone != null)) {
+            throw CommandRefusedException.usage(
+                    "Name the workers, with --plan, --cancel or neither; or say --plan --lost-zone ZONE.");
+        }
+        if (plan) {
+            PlanText.print(
+                    zone == null
+                            ? PlanText.ask(client, "drain", String.join(",", workers))
+                            : PlanText.ask(client, "lostZone", zone),
+                    out);
             return;
         }
-        int left = untilNothingMoves(client, out);
+        JsonNode answer = client.post("/admin/drain", Map.of("workers", workers, "leave", !cancel));
         out.print(
-                left == 0
-                        ? "drained: " + ids + "; stop " + (workers.size() == 1 ? "it" : "them") + " now"
-                        : "Nothing has moved for a minute: 'quorate status' says why. It goes on by itself.",
+                cancel ? String.join(", ", workers) + (workers.size() == 1 ? " stays" : " stay") : follow(client, out),
                 answer);
     }
 
-    /** How many replicas are left when none moves any more. */
-    private int untilNothingMoves(ClusterClient client, Output out) throws AnswerRefusedException {
-        int left = held(client);
-        for (int looks = 0; left > 0 && looks < LOOKS_WITHOUT_MOVE; looks++) {
-            if (looks == 0) {
-                out.note(left + (left == 1 ? " replica" : " replicas") + " to move");
+    /** Shows the progress until nothing moves any more; answers the last line. */
+    private String follow(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+        DrainProgress progress = new DrainProgress();
+        for (int looks = 0; looks < LOOKS_WITHOUT_MOVE; looks++) {
+            try {
+                List<String> needed = needed(client);
+                if (needed.isEmpty()) {
+                    return "drained: " + String.join(", ", workers) + "; stop " + (workers.size() == 1 ? "it" : "them")
+                            + " now";
+                }
+                Optional<String> line = progress.take(
+                        PlanText.ask(client, "drain", String.join(",", needed)),
+                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                line.ifPresent(out::note);
+                looks = line.isPresent() ? 0 : looks;
+            } catch (AnswerRefusedException refused) {
+                // Another controller may be taking over.
+                if (looks == LOOKS_WITHOUT_MOVE - 1) {
+                    throw refused.advising("The drain goes on by itself.");
+                }
             }
             Pause.millis(POLL_MILLIS);
-            int now = held(client);
-            looks = now == left ? looks : -1;
-            left = now;
         }
-        return left;
+        throw new CommandRefusedException(
+                "Nothing has moved for a minute: 'quorate status' says why. It goes on by itself.");
     }
 
-    private int held(ClusterClient client) throws AnswerRefusedException {
-        return client.controller("/workers").path("workers").values().stream()
-                .filter(worker -> workers.contains(worker.path("id").asString("")))
-                .mapToInt(worker -> worker.path("holds").asInt(0))
-                .sum();
+    /** The workers that cannot be stopped yet. */
+    private List<String> needed(ClusterClient client) throws AnswerRefusedException, CommandRefusedException {
+        JsonNode summary = client.controller("/partitions").path("summary");
+        List<String> needed = new ArrayList<>(workers);
+        needed.retainAll(client.controller("/workers").findValuesAsString("id"));
+        needed.removeAll(PlanText.texts(summary.path("drained")));
+        if (summary.has("draining") && !PlanText.texts(summary.path("draining")).containsAll(needed)) {
+            throw new CommandRefusedException("The drain was called off.");
+        }
+        return needed;
     }
 }

@@ -85,9 +85,17 @@ public final class Status extends ClientVerb {
                 health.path("workers_count").asInt(0) + " of "
                         + health.path("workers_registered").asInt(0) + " workers up",
                 partitions(status.partitions()),
-                releases(status) + open(health),
+                releases(status) + open(health) + upkeep(status.partitions()),
                 "",
                 table.toString());
+    }
+
+    private static String upkeep(JsonNode summary) {
+        List<String> lines = new ArrayList<>(Salvage.marks(summary));
+        PlanText.texts(summary.path("draining"))
+                .forEach(id -> lines.add(id + " is being drained: 'quorate drain " + id + "' shows how far it is"));
+        PlanText.texts(summary.path("drained")).forEach(id -> lines.add(id + " is drained: stop it"));
+        return lines.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
     }
 
     private static String open(JsonNode health) {

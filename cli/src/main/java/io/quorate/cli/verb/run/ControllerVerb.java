@@ -21,7 +21,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "controller",
         description = "Runs one controller in this process until it is told to stop (SIGTERM, Ctrl-C).",
-        subcommands = {GroupVerbs.Members.class, GroupVerbs.Add.class, GroupVerbs.Remove.class, GroupVerbs.Replace.class
+        subcommands = {
+            GroupVerbs.Members.class,
+            GroupVerbs.Add.class,
+            GroupVerbs.Remove.class,
+            GroupVerbs.Replace.class,
+            Recover.class
         },
         footer = "%nExample, with one worker to come:%n  WRITE_QUORUM=1 quorate controller")
 public final class ControllerVerb implements Callable<Integer> {

@@ -84,6 +84,7 @@ final class ClusterHandlers {
             json.writeObjectPropertyStart("summary");
             summary(json, view);
             progress(json, progress);
+            UpkeepHandler.write(json, service.upkeep());
             json.writeEndObject();
             AnswerJson.objects(json, "partitions", view.partitions(), p -> partition(json, p));
         });

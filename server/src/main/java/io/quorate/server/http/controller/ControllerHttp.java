@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 public final class ControllerHttp {
     private static final String PATHS =
             "/, /health, /map, /workers, /partitions, /heartbeat, /admin/settings, /admin/drain, /admin/forget,"
-                    + " /admin/controllers, /admin/backup, /admin/restore, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
+                    + " /admin/controllers, /admin/plan, /admin/salvage, /admin/backup, /admin/restore, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
     private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
 
@@ -42,6 +42,7 @@ public final class ControllerHttp {
     private final AdminHandler admin;
     private final GroupHandler group;
     private final BackupHandler backup;
+    private final UpkeepHandler upkeep;
     private final AccessHandler access;
     private final PageSignIn signIn;
     private final ClusterDocument document;
@@ -76,6 +77,7 @@ public final class ControllerHttp {
         this.cluster = new ClusterHandlers(service, controllers);
         this.group = new GroupHandler(controllers);
         this.backup = new BackupHandler(backups);
+        this.upkeep = new UpkeepHandler(service);
         this.map = new MapHandler(service::map);
         this.heartbeat = new HeartbeatHandler(service, mayReport);
         this.admin = new AdminHandler(service);
@@ -114,8 +116,8 @@ public final class ControllerHttp {
             case "/ui/api/sign-in" -> Need.NOTHING;
             case "/ui/api/kv", "/ui/api/watch", "/ui/api/keys", "/ui/api/whoami", "/ui/api/sign-out", "/admin/whoami" ->
                 Need.SIGN_IN;
-            case "/workers", "/partitions", "/metrics", "/ui/api/cluster" -> Need.MONITOR;
-            case "/admin/settings", "/admin/controllers" ->
+            case "/workers", "/partitions", "/metrics", "/admin/plan", "/ui/api/cluster" -> Need.MONITOR;
+            case "/admin/settings", "/admin/controllers", "/admin/salvage" ->
                 exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
             case "/admin/backup" -> Set.of("GET", "HEAD").contains(exchange.method()) ? Need.MONITOR : Need.ADMIN;
             default -> files.has(path) ? Need.NOTHING : Need.ADMIN;
@@ -132,6 +134,8 @@ public final class ControllerHttp {
             case "/partitions" -> Routes.get(exchange, get -> active.activeOnly(get, cluster::partitions));
             case "/admin/settings" -> active.activeOnly(exchange.at(path), admin::settings);
             case "/admin/controllers" -> active.activeOnly(exchange.at(path), group::handle);
+            case "/admin/plan" -> Routes.get(exchange, get -> active.activeOnly(get, upkeep::plan));
+            case "/admin/salvage" -> active.activeOnly(exchange.at(path), upkeep::salvage);
             case "/admin/drain" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::drain));
             case "/admin/forget" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::forget));
             case "/admin/backup" -> active.activeOnly(exchange.at(path), backup::backup);

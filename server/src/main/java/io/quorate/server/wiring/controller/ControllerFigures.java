@@ -1,9 +1,11 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.core.cluster.Software;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
+import java.util.Collections;
 
 /**
  * The state of the cluster in numbers. Only an active controller knows those that are not about itself.
@@ -15,6 +17,9 @@ import io.quorate.core.port.ControllerService.ControllerStatus;
  * @param underReplicated partitions that lack replicas
  * @param leaderless partitions without a leader that serves
  * @param moving partitions of which replicas are being replaced
+ * @param controllers the members of the group
+ * @param controllersUp those that answered when they were asked last
+ * @param upkeep drains and salvages
  */
 public record ControllerFigures(
         boolean active,
@@ -24,10 +29,13 @@ public record ControllerFigures(
         int underReplicated,
         int leaderless,
         int moving,
+        int controllers,
+        int controllersUp,
+        ControllerService.Upkeep upkeep,
         BackupService.Standing backup) {
     /** The figures while the controller does not run or another one is active. */
-    public static final ControllerFigures STANDBY =
-            new ControllerFigures(false, 0, 0, 0, 0, 0, 0, BackupService.Standing.NONE);
+    public static final ControllerFigures STANDBY = new ControllerFigures(
+            false, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Upkeep.NONE, BackupService.Standing.NONE);
 
     /**
      * The figures that the controller also answers at {@code /health} and {@code /partitions}. Called on its event
@@ -47,6 +55,10 @@ public record ControllerFigures(
                 view.underReplicated(),
                 view.leaderless(),
                 view.moving(),
+                status.controllers().size(),
+                status.controllers().size()
+                        - Collections.frequency(status.controllers().values(), Software.UNKNOWN),
+                controller.upkeep(),
                 backups.standing());
     }
 }

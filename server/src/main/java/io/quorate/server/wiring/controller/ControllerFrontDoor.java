@@ -5,16 +5,20 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerInput;
+import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.message.Message;
+import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.port.ControllerService.SettingsProgress;
+import io.quorate.core.port.ControllerService.Upkeep;
 import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.core.port.SalvagePlan;
 import io.quorate.server.access.Entrance;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.peer.PeerIdentity;
@@ -106,6 +110,32 @@ final class ControllerFrontDoor implements ControllerService {
     @Override
     public void drain(List<String> workers, boolean leave, Consumer<Optional<String>> whenDone) {
         loop.input(new ControllerInput.DrainRequested(loop.setting(whenDone), new WorkersDrained(workers, leave)));
+    }
+
+    @Override
+    public ChangePlan plan(ChangePlan.Question question) {
+        return loop.core().plan(question, loop.now()).orElseThrow();
+    }
+
+    @Override
+    public SalvagePlan salvagePlan() {
+        return loop.core().salvagePlan(loop.now()).orElseThrow();
+    }
+
+    @Override
+    public void salvage(List<String> gone, Consumer<Optional<String>> whenDone) {
+        loop.input(new ControllerInput.SalvageRequested(loop.setting(whenDone), gone));
+    }
+
+    @Override
+    public Upkeep upkeep() {
+        ClusterState state = loop.core().state();
+        List<String> draining = state.drained().stream().filter(state::needs).toList();
+        return new Upkeep(
+                draining,
+                state.drained().stream().filter(id -> !draining.contains(id)).toList(),
+                loop.core().hearing(),
+                state.salvages());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.message.Message;
 import io.quorate.core.wire.MessageCodecV1;
+import io.quorate.server.metadata.RatisMetadataLog;
 import io.quorate.server.peer.HostPort;
 import io.quorate.server.peer.PeerLinks;
 import io.quorate.server.wiring.Clock;
@@ -74,10 +75,11 @@ final class ControllerLoop {
      *
      * @param addresses where the controllers are, which has a worker send a heartbeat
      */
-    void begin(MetadataLog log, PeerLinks peerLinks, Supplier<Message.Controllers> addresses) {
+    void begin(RatisMetadataLog log, PeerLinks peerLinks, Supplier<Message.Controllers> addresses) {
         metadata = log;
         controllers = addresses;
         links = peerLinks;
+        log.survivedMillis().map(ControllerInput.Survived::new).ifPresent(early::addFirst);
         List<ControllerInput> held = List.copyOf(early);
         early.clear();
         held.forEach(this::input);

@@ -58,6 +58,20 @@ public final class ControllerMeters {
                 "quorate.backup.spooled.bytes",
                 "What waits for the target on the workers' disks.",
                 now -> now.backup().spooledBytes());
+        add("quorate.controllers", "Members of the group of controllers.", ControllerFigures::controllers);
+        add("quorate.controllers.up", "Controllers that answer.", ControllerFigures::controllersUp);
+        add(
+                "quorate.workers.draining",
+                "Workers that are to leave and still hold replicas.",
+                now -> now.upkeep().draining().size());
+        add(
+                "quorate.salvages",
+                "Losses that the cluster was told to go on after.",
+                now -> now.upkeep().salvages().size());
+        add(
+                "quorate.salvage.awaited",
+                "1 while a recovered controller decides nothing.",
+                now -> now.upkeep().awaitsSalvage() ? 1 : 0);
     }
 
     private void add(String name, String description, ToDoubleFunction<ControllerFigures> figure) {

@@ -51,4 +51,9 @@ final class MetadataRelay implements MetadataLog.Listener {
         inputs.accept(new ControllerInput.ActivityChanged(
                 activity, activity.activeControllerId().flatMap(httpAddressOf)));
     }
+
+    /** What was decided so far; for the thread of the log. */
+    ClusterState state() {
+        return state;
+    }
 }

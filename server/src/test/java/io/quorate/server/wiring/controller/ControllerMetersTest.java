@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
 import io.quorate.core.port.BackupService;
+import io.quorate.core.port.ControllerService;
 import io.quorate.server.telemetry.Telemetry;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a scrape of a controller shows of the cluster. */
@@ -16,12 +18,27 @@ class ControllerMetersTest {
             assertThat(telemetry.scrape())
                     .contains("quorate_controller_active 0.0")
                     .doesNotContain("quorate_workers_up", "quorate_partitions");
-            meters.take(new ControllerFigures(true, 4, 3, 64, 16, 2, 1, BackupService.Standing.NONE));
+            meters.take(new ControllerFigures(
+                    true,
+                    4,
+                    3,
+                    64,
+                    16,
+                    2,
+                    1,
+                    5,
+                    4,
+                    new ControllerService.Upkeep(List.of("w1", "w2"), List.of(), true, List.of()),
+                    BackupService.Standing.NONE));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",
                             "quorate_workers_registered 4.0",
                             "quorate_workers_up 3.0",
+                            "quorate_controllers 5.0",
+                            "quorate_controllers_up 4.0",
+                            "quorate_workers_draining 2.0",
+                            "quorate_salvage_awaited 1.0",
                             "quorate_partitions 64.0",
                             "quorate_partitions_under_replicated 16.0",
                             "quorate_partitions_leaderless 2.0",

@@ -1,0 +1,52 @@
+package io.quorate.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.Machines;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A cluster outlives all its machines. */
+class ReplacementIT {
+    @Test
+    void no_write_fails_or_is_lost_while_every_process_is_replaced() throws IOException {
+        try (Machines machines = new Machines()) {
+            machines.awaitWhole("c1");
+            try (NewKeys load = new NewKeys(machines.address("c1"))) {
+                load.awaitMore(50);
+                replaceControllers(machines);
+                for (int old = 1; old <= 4; old++) {
+                    machines.start("w" + (old + 4));
+                    machines.awaitAnswer("c4", "/workers", machines.address("w" + (old + 4)));
+                    assertThat(machines.run(0, "drain", "w" + old)).contains("stop it now");
+                    machines.kill("w" + old);
+                }
+                load.awaitMore(50);
+                load.stop();
+
+                assertThat(load.missing()).isEmpty();
+            }
+            machines.awaitAnswer("c4", "/health", "\"workers_registered\":4");
+            machines.awaitWhole("c4");
+            assertThat(machines.run(0, "status"))
+                    .contains("4 of 4 workers up")
+                    .doesNotContainPattern("\\b(c[1-3]|w[1-4])\\b");
+        }
+    }
+
+    /** The workers are not told: they have to follow the group to be drained. */
+    private static void replaceControllers(Machines machines) throws IOException {
+        machines.start("c4", "c5", "c6");
+        machines.kill("c1");
+        List.of("c4", "c5", "c6").forEach(id -> machines.awaitAnswer(id, "/health", "\"member\":false"));
+        machines.awaitWhole("c2");
+        assertThat(machines.run(2, "controller", "remove", "c2")).contains("no majority");
+        for (int old = 1; old <= 3; old++) {
+            machines.run(0, "controller", "replace", "c" + old, machines.address("c" + (old + 3)));
+        }
+        for (String id : List.of("c2", "c3")) {
+            assertThat(machines.awaitEnd(id)).contains(id + " was removed from the group");
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.Machines;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The ways out of losses that do not heal. */
+class SalvageIT {
+    @Test
+    void a_cluster_goes_on_without_most_controllers_and_then_without_most_replicas() throws IOException {
+        try (Machines machines = new Machines()) {
+            machines.awaitWhole("c1");
+            try (NewKeys load = new NewKeys(machines.address("w1"))) {
+                load.awaitMore(50);
+                loseControllers(machines, load);
+                assertThat(load.missing()).isEmpty();
+
+                loseReplicas(machines);
+                assertThat(load.missing()).isEmpty();
+            }
+            assertThat(machines.run(0, "status"))
+                    .contains(
+                            "after a loss of controllers: no write was lost",
+                            "after a loss of replicas, without w3, w4");
+            assertThat(machines.folder("c1").resolve(".quorate/audit.log"))
+                    .content()
+                    .contains("recovered", "lost controllers", "lost replicas, gone [w3, w4]");
+        }
+    }
+
+    /** The survivor has missed a drain, so it takes the wrong workers for the members. */
+    private static void loseControllers(Machines machines, NewKeys load) throws IOException {
+        String folder = machines.folder("c1").toString();
+        machines.kill("c1");
+        assertThat(machines.run(1, "controller", "recover", folder, "--yes")).contains("still answers");
+        machines.awaitWhole("c2");
+        machines.run(0, "drain", "w1");
+        load.awaitMore(50);
+        load.stop();
+        machines.kill("c2", "c3");
+
+        assertThat(machines.run(0, "controller", "recover", folder)).contains("c2, c3", "Nothing was changed");
+        assertThat(machines.run(0, "controller", "recover", folder, "--yes")).contains("aside-metadata");
+        machines.start("c1");
+        machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
+        assertThat(machines.run(0, "salvage", "--yes")).contains("Every worker was heard");
+        machines.awaitWhole("c1");
+    }
+
+    private static void loseReplicas(Machines machines) throws IOException {
+        machines.kill("w3", "w4");
+        machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
+        assertThat(machines.run(0, "salvage")).contains("any write after revision", "quorate salvage --yes w3 w4");
+        machines.run(0, "salvage", "--yes", "w3", "w4");
+        machines.awaitAnswer("c1", "/partitions", "\"leaderless\":0");
+    }
+}

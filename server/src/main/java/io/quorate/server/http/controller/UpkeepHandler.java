@@ -1,0 +1,146 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Limits;
+import io.quorate.api.Problem;
+import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ChangePlan.Question;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.SettingChange;
+import io.quorate.core.port.ControllerService.Upkeep;
+import io.quorate.core.port.SalvagePlan;
+import io.quorate.server.http.exchange.AnswerJson;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Query;
+import io.quorate.server.http.exchange.Routes;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
+
+/** {@code /admin/plan} and {@code /admin/salvage}: what a change would cost, and the way out of a loss. */
+final class UpkeepHandler {
+    private static final int MAX_BODY_BYTES = 1 << 16;
+    private static final List<String> PARAMETERS = List.of("drain", "replicas", "writeQuorum", "lostZone");
+
+    private final ControllerService service;
+
+    UpkeepHandler(ControllerService service) {
+        this.service = service;
+    }
+
+    void plan(Exchange exchange) {
+        ChangePlan plan = service.plan(question(exchange.query(PARAMETERS)));
+        refuse(plan.problem());
+        exchange.json(200, json -> {
+            json.writeNumberProperty("partitions", service.map().partitions());
+            json.writeNumberProperty("bytes", plan.bytes());
+            json.writeNumberProperty("millis", plan.millis());
+            AnswerJson.objects(json, "steps", plan.steps(), step -> {
+                json.writeNumberProperty("partition", step.partition());
+                AnswerJson.strings(json, "from", step.from());
+                AnswerJson.strings(json, "to", step.to());
+                json.writeNumberProperty("bytes", step.bytes());
+                json.writeStringProperty("writes", word(step.writes()));
+                json.writeNumberProperty("lacking", step.lacking());
+            });
+        });
+    }
+
+    private static Question question(Query query) {
+        List<Question> asked = new ArrayList<>();
+        query.text("drain").ifPresent(ids -> asked.add(new Question.Drain(List.of(ids.split(",", -1)))));
+        query.text("lostZone").ifPresent(zone -> asked.add(new Question.LoseZone(zone)));
+        SettingChange change = new SettingChange(number(query, "replicas"), number(query, "writeQuorum"));
+        if (change.replicas().isPresent() || change.writeQuorum().isPresent()) {
+            asked.add(new Question.Configure(change));
+        }
+        if (asked.size() != 1) {
+            throw ProblemException.badRequest(
+                    "Ask about one change: ?drain=w2,w3, ?replicas=4&writeQuorum=3 or ?lostZone=rack-1.");
+        }
+        return asked.getFirst();
+    }
+
+    private static Optional<Integer> number(Query query, String name) {
+        return query.text(name).map(_ -> query.number(name, 1, Limits.MAX_REPLICAS, 1));
+    }
+
+    void salvage(Exchange exchange) {
+        switch (exchange.method()) {
+            case "GET", "HEAD" -> exchange.json(200, json -> write(json, service.salvagePlan()));
+            case "POST" ->
+                AdminHandler.readJson(exchange, MAX_BODY_BYTES, body -> confirm(exchange, body.path("gone")));
+            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, POST");
+        }
+    }
+
+    private void confirm(Exchange exchange, JsonNode named) {
+        if (!named.isArray() || !named.valueStream().allMatch(JsonNode::isString)) {
+            throw ProblemException.badRequest(
+                    "The body is {\"gone\": [\"w2\", \"w3\"]}, with the workers that GET /admin/salvage names.");
+        }
+        if (!service.status().active()) {
+            throw ProblemException.of(
+                    Problem.NOT_READY, ActiveForward.notActive(service.status().activeController()));
+        }
+        List<String> gone = named.valueStream().map(JsonNode::stringValue).toList();
+        SalvagePlan plan = service.salvagePlan();
+        exchange.about("lost " + word(plan.kind()) + ", gone " + gone + ", partitions "
+                + plan.losses().stream().map(SalvagePlan.Loss::partition).toList());
+        service.salvage(gone, exchange.guarded(problem -> {
+            refuse(problem);
+            exchange.json(200, json -> write(json, plan));
+        }));
+    }
+
+    private static void write(JsonGenerator json, SalvagePlan plan) {
+        json.writeStringProperty("lost", word(plan.kind()));
+        AnswerJson.orNull(json, "problem", plan.problem());
+        AnswerJson.strings(json, "gone", plan.gone());
+        AnswerJson.strings(json, "warnings", plan.warnings());
+        AnswerJson.objects(json, "losses", plan.losses(), loss -> {
+            json.writeNumberProperty("partition", loss.partition());
+            json.writeNumberProperty("committedIndex", loss.committedIndex());
+            AnswerJson.objects(json, "survivors", loss.survivors(), survivor -> {
+                json.writeStringProperty("worker", survivor.worker());
+                json.writeNumberProperty("term", survivor.last().term());
+                json.writeNumberProperty("index", survivor.last().index());
+                json.writeBooleanProperty("damaged", survivor.damaged());
+            });
+        });
+    }
+
+    /** Writes the drains that are under way and the marks that salvages have left. */
+    static void write(JsonGenerator json, Upkeep upkeep) {
+        AnswerJson.strings(json, "draining", upkeep.draining());
+        AnswerJson.strings(json, "drained", upkeep.drained());
+        json.writeBooleanProperty("awaitsSalvage", upkeep.awaitsSalvage());
+        AnswerJson.objects(json, "salvages", upkeep.salvages(), mark -> {
+            json.writeStringProperty("lost", word(mark.kind()));
+            json.writeStringProperty(
+                    "time",
+                    Instant.ofEpochMilli(mark.atMillis())
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .toString());
+            AnswerJson.strings(json, "gone", mark.gone());
+            json.writeArrayPropertyStart("partitions");
+            mark.partitions().forEach(json::writeNumber);
+            json.writeEndArray();
+        });
+    }
+
+    private static void refuse(Optional<String> problem) {
+        if (problem.isPresent()) {
+            throw ProblemException.badRequest(problem.get() + ".");
+        }
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
