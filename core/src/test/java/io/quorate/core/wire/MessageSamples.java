@@ -66,6 +66,8 @@ final class MessageSamples {
         samples.put("heard", new Message.Heard(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));
+        BackupSamples.MESSAGES.forEach(
+                each -> samples.put("backup-" + each.getClass().getSimpleName(), new Message.Backup(each)));
         samples.put("replication-requests-none", new Message.ReplicationRequests(List.of()));
         samples.put("replication-requests", requests());
         samples.put("replication-replies", replies());

@@ -49,7 +49,7 @@ final class RandomMessages {
 
     Message message() {
         int count = words.below(MOST);
-        return switch (words.below(10)) {
+        return switch (words.below(11)) {
             case 0 -> new Message.Orders(words.several(count, this::order));
             case 1 -> new Message.OrderAnswers(words.several(count, this::answer));
             case 2 -> new Message.MapChanged(map(count));
@@ -59,6 +59,7 @@ final class RandomMessages {
             case 6 -> new Message.Resting(words.number(), words.number(), words.number(), words.number());
             case 7 -> new Message.Heard(words.number(), words.coin());
             case 8 -> new Message.Controllers(words.several(count, words::text));
+            case 9 -> new Message.Backup(BackupSamples.MESSAGES.get(words.below(BackupSamples.MESSAGES.size())));
             default -> new Message.ForwardReply(forwardedReply());
         };
     }

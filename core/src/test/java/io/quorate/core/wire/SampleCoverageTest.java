@@ -11,9 +11,11 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteName;
+import io.quorate.core.backup.BackupFile;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -39,6 +41,8 @@ class SampleCoverageTest {
     static List<Class<?>> sealedTypes() {
         return List.of(
                 Message.class,
+                BackupMessage.class,
+                BackupFile.class,
                 Order.class,
                 OrderAnswer.class,
                 Replication.Request.class,

@@ -38,6 +38,9 @@ final class ScenarioWorker {
     /** Its answers to orders since the last one, as a script writes them. */
     final List<String> answers = new ArrayList<>();
 
+    /** What it has passed on to a backup. */
+    final List<String> backedUp = new ArrayList<>();
+
     private final ScenarioWorld world;
     private final WorkerSettings settings;
     private final Deque<Consumer<WorkerCore>> inputs = new ArrayDeque<>();
@@ -252,7 +255,9 @@ final class ScenarioWorker {
                 disk.syncStore();
                 act(running -> running.storeSynced(sync.checkpoint(), now()));
             }
-            case Effect.BackUp _, Effect.TellEnd _ -> {}
+            case Effect.BackUp committed ->
+                backedUp.add("entry " + committed.entry().index());
+            case Effect.TellEnd told -> backedUp.add("end " + told.end().index());
             case Effect.PullDone done ->
                 pulled = "compared %d behind %d repaired %d"
                         .formatted(done.partitions(), done.behind(), done.repaired());

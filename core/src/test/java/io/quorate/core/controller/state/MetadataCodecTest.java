@@ -26,6 +26,7 @@ import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.wire.BackupSamples;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -67,6 +68,10 @@ class MetadataCodecTest {
     private static final String GOLDEN_UPGRADE = "0201000802080109010277313d043f97";
     private static final String GOLDEN_RAISED_STATE = "020200010000000000010764047a";
 
+    private static final String GOLDEN_BACKUP =
+            "040100080208031401010873333a2f2f622f70e0d403808040f6f186c2ee6501022f620b636174616c6f672f302d310403bc050406696e207573654bee60c3";
+    private static final String GOLDEN_STATE_WITH_BACKUP =
+            "040200010000000000030000010561646d696e030677726974653a076d6f6e69746f720561646d696e0000000001010873333a2f2f622f70e0d403808040f6f186c2ee6501022f620b636174616c6f672f302d310403bc050406696e207573656550dc97";
     private static final String GOLDEN_ACCESS =
             "030100080308020a0101020561646d696e030677726974653a076d6f6e69746f720561646d696e036170700109726561643a6170702f0103616e6e046861736801036170700102743103616e6e06646967657374630b010277310105dd7898";
     private static final String GOLDEN_STATE_WITH_ACCESS =
@@ -124,6 +129,19 @@ class MetadataCodecTest {
         assertThat(hex(MetadataCodec.encode(state))).isEqualTo(GOLDEN_STATE_WITH_ACCESS);
         assertThat(MetadataCodec.decodeState(bytes(GOLDEN_STATE_WITH_ACCESS)).contents())
                 .isEqualTo(state.contents());
+    }
+
+    @Test
+    void theBytesOfVersionFourNeverChange() {
+        MetadataCommand command = new MetadataCommand(
+                8, List.of(new LevelRaised(3), new MetadataRecord.BackupChanged(BackupSamples.STATE)));
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+        assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
+                .containsExactly(GOLDEN_BACKUP, GOLDEN_STATE_WITH_BACKUP);
+        assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_BACKUP))).isEqualTo(command);
+        assertThat(MetadataCodec.decodeState(bytes(GOLDEN_STATE_WITH_BACKUP)).backup())
+                .isEqualTo(BackupSamples.STATE);
     }
 
     @Test

@@ -1,0 +1,79 @@
+package io.quorate.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.Restore;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.backup.RestoreRounds;
+import io.quorate.core.message.BackupMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nobody leads while a restore replaces the states. */
+class RestoreScenarioTest {
+    private static final Mark MARK = new Mark(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));
+
+    private final Stage stage = Stage.of(2, 4, 3, 2).upgraded();
+    private final Restore checking =
+            Restore.of("/b", new Mark.Place("", 0), MARK, 1, Optional.empty(), 1_800_000_000_000L);
+
+    private void decide(Restore next) {
+        stage.input(
+                new ControllerInput.BackupRequested(0, stage.state().backup().withRestore(next)));
+        stage.run(1_000);
+    }
+
+    private void answer(RestoreRounds rounds, Member member, String problem) {
+        rounds.heard(
+                member.worker(),
+                new BackupMessage.RestoreProgress(
+                        rounds.restore(), member.disk(), problem.isEmpty() ? List.of(0, 1) : List.of(), problem),
+                stage.now());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void partitionsWaitUnderAnyControllerAndThenServeInATermAboveTheOldOnes(boolean refused) {
+        decide(checking);
+        assertThat(stage.allWritable()).isTrue();
+        decide(checking.advanced());
+        stage.failOver();
+        stage.run(20_000);
+        assertThat(stage.writable(0) || stage.writable(1)).isFalse();
+        decide(
+                refused
+                        ? checking.refused("in use")
+                        : checking.advanced().advanced().advanced());
+        stage.until(10_000, Stage::allHealthy);
+        assertThat(stage.partition(0).term()).isGreaterThan(1_800_000_000_090L);
+    }
+
+    @Test
+    void aStageWaitsForEveryReplicaOnItsOwnDisk() {
+        RestoreRounds rounds = new RestoreRounds(checking, stage.state(), stage.now());
+        List<Member> members = List.copyOf(rounds.ask().keySet());
+        members.stream().skip(1).forEach(member -> answer(rounds, member, ""));
+        answer(rounds, new Member(members.getFirst().worker(), new UUID(9, 9)), "");
+        assertThat(rounds.next(stage.now())).isEmpty();
+        answer(rounds, members.getFirst(), "");
+        assertThat(rounds.next(stage.now())).contains(checking.advanced());
+    }
+
+    @Test
+    void aProblemOrSilenceEndsItOnlyWhileNothingIsReplaced() {
+        for (Restore restore : List.of(checking.advanced(), checking.advanced().advanced())) {
+            RestoreRounds troubled = new RestoreRounds(restore, stage.state(), stage.now());
+            RestoreRounds silent = new RestoreRounds(restore, stage.state(), stage.now());
+            answer(troubled, troubled.ask().keySet().iterator().next(), "no key");
+            var expected = Optional.of(Restore.Stage.REFUSED).filter(_ -> restore.stage() == Restore.Stage.FENCING);
+            assertThat(troubled.next(stage.now()).map(Restore::stage)).isEqualTo(expected);
+            assertThat(silent.next(stage.run(20_000).now()).map(Restore::stage)).isEqualTo(expected);
+        }
+    }
+}

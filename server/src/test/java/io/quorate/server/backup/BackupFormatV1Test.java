@@ -1,0 +1,91 @@
+package io.quorate.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+
+class BackupFormatV1Test {
+    private static final Bytes CONTENT = Bytes.utf8("a secret");
+    private static final BackupFormatV1 PLAIN = new BackupFormatV1(Optional.empty());
+    private static final BackupFormatV1 LOCKED = new BackupFormatV1(Optional.of(Bytes.utf8("key")));
+    private static final Path STORED = Path.of("src/test/resources/backup-v1").toAbsolutePath();
+
+    @Test
+    void aBackupOfVersionOneIsRestoredForEver() {
+        Archive archive = Archive.at(
+                STORED.toString(), new BackupSecrets(Optional.of(STORED.resolve("key.txt")), Optional.empty()));
+        Catalog catalog = new Catalog(archive, Catalog.Check.READS_BACK);
+        Moments.Span span = new Moments(catalog).spans().getFirst();
+        assertThat(catalog.lost()).isEmpty();
+        assertThat(restored(catalog, span.first())).containsExactly("a=1", "b=2");
+        assertThat(restored(catalog, span.last())).containsExactly("b=2", "c=3");
+        assertThat(archive.label().access().roles()).containsKey("shop");
+    }
+
+    private static List<String> restored(Catalog catalog, Moments.Moment moment) {
+        List<String> keys = new ArrayList<>();
+        try (Replay replay = Replay.ofAll(catalog, moment.mark(), Bytes.EMPTY)) {
+            replay.records()
+                    .forEachRemaining(each ->
+                            keys.add(each.key() + "=" + each.record().value().bytes()));
+        }
+        return keys;
+    }
+
+    @Test
+    void everyChangedByteEveryCutAndAnotherNameAreNoticed() {
+        for (BackupFormatV1 format : List.of(PLAIN, LOCKED)) {
+            Bytes file = format.seal("a", CONTENT.toArray());
+            assertThat(format.open("a", file)).isEqualTo(CONTENT);
+            assertThatThrownBy(() -> format.open("b", file)).isInstanceOf(BackupException.LostFile.class);
+            for (int at = 0; at < file.length(); at++) {
+                byte[] changed = file.toArray();
+                changed[at]++;
+                Stream.of(Bytes.wrap(changed), file.slice(0, at))
+                        .forEach(damaged -> assertThatThrownBy(() -> format.open("a", damaged))
+                                .isInstanceOf(BackupException.LostFile.class));
+            }
+        }
+    }
+
+    @Test
+    void onlyItsKeyOpensAFile() {
+        Bytes file = LOCKED.seal("a", CONTENT.toArray());
+        assertThat(new String(file.toArray(), StandardCharsets.ISO_8859_1)).doesNotContain("secret");
+        assertThat(LOCKED.seal("a", CONTENT.toArray())).isNotEqualTo(file);
+        assertThatThrownBy(() -> PLAIN.open("a", file)).hasMessage("the backup is encrypted: set BACKUP_KEY_FILE");
+        assertThatThrownBy(() -> new BackupFormatV1(Optional.of(CONTENT)).open("a", file))
+                .hasMessageContaining("does not open");
+        assertThatThrownBy(() -> LOCKED.open("a", forged(file, 30))).hasMessageContaining("does not open");
+        assertThatThrownBy(() -> LOCKED.open("a", PLAIN.seal("a", CONTENT.toArray())))
+                .hasMessageContaining("not encrypted");
+    }
+
+    @Test
+    void aNewerFormatIsRefusedAndNotTakenForDamage() {
+        assertThatThrownBy(() -> PLAIN.open("a", forged(PLAIN.seal("a", CONTENT.toArray()), 4)))
+                .isExactlyInstanceOf(BackupException.class)
+                .hasMessageContaining("has format 2");
+    }
+
+    /** With one byte raised, and a checksum that fits. */
+    private static Bytes forged(Bytes file, int at) {
+        byte[] bytes = file.toArray();
+        bytes[at]++;
+        CRC32C crc = new CRC32C();
+        crc.update('a');
+        crc.update(bytes, 0, bytes.length - 4);
+        ByteBuffer.wrap(bytes).putInt(bytes.length - 4, (int) crc.getValue());
+        return Bytes.wrap(bytes);
+    }
+}
