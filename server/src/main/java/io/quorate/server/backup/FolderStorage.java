@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,13 +23,15 @@ import java.util.stream.Stream;
  */
 record FolderStorage(Path root, boolean durable) implements Storage {
     /** Ends the name of a file that is being written, or was when its process was killed. */
-    static final String UNFINISHED = ".new";
+    private static final String UNFINISHED = ".new";
 
     @Override
     public void create(List<String> folders) {
         try {
             for (String folder : folders) {
-                Files.createDirectories(root.resolve(folder));
+                Files.createDirectories(
+                        root.resolve(folder),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
             }
             sync(root);
         } catch (IOException e) {
