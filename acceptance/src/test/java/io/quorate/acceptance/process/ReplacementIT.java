@@ -30,7 +30,7 @@ class ReplacementIT {
             machines.awaitAnswer("c4", "/health", "\"workers_registered\":4");
             machines.awaitWhole("c4");
             assertThat(machines.run(0, "status"))
-                    .contains("4 of 4 workers up")
+                    .contains("4 of 4 workers up", "backup: none")
                     .doesNotContainPattern("\\b(c[1-3]|w[1-4])\\b");
         }
     }

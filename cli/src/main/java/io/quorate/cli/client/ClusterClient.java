@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,7 +20,7 @@ public final class ClusterClient implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final Http http;
-    private final List<String> controllers;
+    private final Set<String> controllers;
     private final Duration limit;
 
     /**
@@ -28,8 +29,13 @@ public final class ClusterClient implements AutoCloseable {
      */
     public ClusterClient(List<String> controllers, Duration limit, Trust trust) {
         this.http = new Http(trust);
-        this.controllers = List.copyOf(controllers);
+        this.controllers = new CopyOnWriteArraySet<>(controllers);
         this.limit = limit;
+    }
+
+    /** Asks these controllers as well, when those before do not answer. */
+    public void fallBackOn(List<String> addresses) {
+        controllers.addAll(addresses);
     }
 
     /** Percent-encodes what is not a letter, a digit or one of {@code -_.}. */

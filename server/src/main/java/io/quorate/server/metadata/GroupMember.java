@@ -103,7 +103,7 @@ final class GroupMember {
             ClientId clientId)
             throws IOException, InterruptedException {
         RaftGroup group = groupOf(settings.groupName(), folder.hasChanged() ? List.of() : settings.peers());
-        RaftProperties properties = RatisSettings.of(settings, folder.storage());
+        RaftProperties properties = RatisSettings.of(settings, folder.storage(), folder.hasChanged());
         Whereabouts whereabouts = new Whereabouts(settings);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.controllerId()))

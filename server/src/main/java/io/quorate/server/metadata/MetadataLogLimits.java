@@ -53,7 +53,7 @@ public final class MetadataLogLimits {
      */
     public static final int ELECTION_TIMEOUT_MILLIS = 1_000;
 
-    /** A controller that starts never waits longer for a leader to show up. */
+    /** A controller that starts in the group of its settings never waits longer for a leader to show up. */
     static final int FIRST_ELECTION_TIMEOUT_MILLIS = 300;
 
     /** How long a controller that is alone waits before it elects itself. */

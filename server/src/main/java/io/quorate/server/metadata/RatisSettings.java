@@ -22,11 +22,13 @@ final class RatisSettings {
 
     private RatisSettings() {}
 
-    static RaftProperties of(MetadataLogSettings settings, Path storage) {
+    /** @param changed whether the members are others than the settings say */
+    static RaftProperties of(MetadataLogSettings settings, Path storage, boolean changed) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
         listen(properties, settings);
-        elect(properties, settings.alone(), settings.electionTimeoutMillis());
+        int timeoutMillis = settings.electionTimeoutMillis();
+        elect(properties, changed ? timeoutMillis : firstElectionMillis(settings), timeoutMillis);
         log(properties);
         snapshot(properties, settings.snapshotEveryEntries());
         limit(properties);
@@ -43,16 +45,21 @@ final class RatisSettings {
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(MetadataLogLimits.REQUEST_TIMEOUT_MILLIS));
     }
 
+    /** A controller that is alone elects itself at once. */
+    private static int firstElectionMillis(MetadataLogSettings settings) {
+        return settings.alone()
+                ? MetadataLogLimits.ALONE_ELECTION_TIMEOUT_MILLIS
+                : Math.min(settings.electionTimeoutMillis(), MetadataLogLimits.FIRST_ELECTION_TIMEOUT_MILLIS);
+    }
+
     /**
-     * A controller that is alone elects itself at once. Its other times are those of a group, since they cannot
-     * change when a second one joins. No pause, however long, ends the server or its leadership.
+     * A controller that is alone has the times of a group, since they cannot change when a second one joins. No pause,
+     * however long, ends the server or its leadership.
      */
-    private static void elect(RaftProperties properties, boolean alone, int timeoutMillis) {
+    private static void elect(RaftProperties properties, int firstMillis, int timeoutMillis) {
         Rpc.setTimeoutMin(properties, millis(timeoutMillis));
         Rpc.setTimeoutMax(properties, millis(2 * timeoutMillis));
-        int firstMillis = alone
-                ? MetadataLogLimits.ALONE_ELECTION_TIMEOUT_MILLIS
-                : Math.min(timeoutMillis, MetadataLogLimits.FIRST_ELECTION_TIMEOUT_MILLIS);
+
         Rpc.setFirstElectionTimeoutMin(properties, millis(firstMillis));
         Rpc.setFirstElectionTimeoutMax(properties, millis(2 * firstMillis));
         Rpc.setSleepTime(properties, millis(MetadataLogLimits.RETRY_PAUSE_MILLIS));

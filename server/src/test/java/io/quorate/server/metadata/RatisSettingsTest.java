@@ -18,10 +18,22 @@ class RatisSettingsTest {
                 .toList();
         RaftProperties properties = RatisSettings.of(
                 new MetadataLogSettings("c1", peers, "group", Path.of("unused"), "127.0.0.1", false),
-                Path.of("unused"));
+                Path.of("unused"),
+                false);
 
         assertThat(Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS)).isGreaterThanOrEqualTo(1_000);
         assertThat(Rpc.firstElectionTimeoutMax(properties).toLong(TimeUnit.MILLISECONDS))
                 .isLessThanOrEqualTo(600);
+    }
+
+    @Test
+    void aControllerWhoseSettingsNameNobodyElseWaitsForTheVotesOfItsGroup() {
+        Path unused = Path.of("unused");
+        List<ControllerPeer> self = List.of(new ControllerPeer("c4", "127.0.0.1", 9_000));
+
+        RaftProperties properties =
+                RatisSettings.of(new MetadataLogSettings("c4", self, "group", unused, "127.0.0.1", true), unused, true);
+
+        assertThat(Rpc.firstElectionTimeoutMin(properties)).isEqualTo(Rpc.timeoutMin(properties));
     }
 }

@@ -74,7 +74,9 @@ public final class GroupVerbs {
         protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
             int before = sizeWith(client, id);
             String rest = "'quorate controller remove " + id + "' does the rest.";
-            if (add(client, address).path("controllers").size() == before) {
+            JsonNode grown = add(client, address);
+            client.fallBackOn(grown.findValuesAsString("address"));
+            if (grown.path("controllers").size() == before) {
                 throw CommandRefusedException.usage(
                         "The controller at " + address + " is a member already. If it is the new one, " + rest);
             }
@@ -86,10 +88,12 @@ public final class GroupVerbs {
         }
     }
 
-    /** The size of the group, which must have that member. */
+    /** The size of the group, which must have that member. The client learns of the others, as it may be asking that one. */
     private static int sizeWith(ClusterClient client, String id)
             throws AnswerRefusedException, CommandRefusedException {
-        List<String> ids = client.controller(PATH).findValuesAsString("id");
+        JsonNode group = client.controller(PATH);
+        client.fallBackOn(group.findValuesAsString("address"));
+        List<String> ids = group.findValuesAsString("id");
         if (!ids.contains(id)) {
             throw CommandRefusedException.usage(
                     "There is no controller " + id + ": the group is " + String.join(", ", ids) + ".");
@@ -136,7 +140,7 @@ public final class GroupVerbs {
                 member.path("peer").asString("")));
         out.print(table.toString(), group);
         if (members.size() % 2 == 0 && !out.isJson()) {
-            out.note(members.size() + " controllers survive no more failures than " + (members.size() - 1)
+            out.note(members.size() + " controllers are no safer than " + (members.size() - 1)
                     + ": add or remove one more.");
         }
     }

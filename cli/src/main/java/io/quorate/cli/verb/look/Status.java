@@ -4,6 +4,7 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.verb.BackupText;
 import io.quorate.cli.verb.ClientVerb;
 import io.quorate.cli.verb.Output;
 import io.quorate.cli.verb.Table;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** {@code quorate status}: how the cluster stands. */
 @Command(name = "status", description = "Shows the state of the cluster.")
@@ -56,13 +58,23 @@ public final class Status extends ClientVerb {
     }
 
     /** What the controller says, with the names that programs see. */
-    record Seen(JsonNode health, JsonNode workers, JsonNode partitions) {}
+    record Seen(JsonNode health, JsonNode workers, JsonNode partitions, JsonNode backup) {}
 
     static Seen status(ClusterClient client) throws AnswerRefusedException {
         return new Seen(
                 client.controller("/health"),
                 client.controller("/workers").path("workers"),
-                client.controller("/partitions").path("summary"));
+                client.controller("/partitions").path("summary"),
+                backup(client));
+    }
+
+    /** Older releases know of no backups. */
+    private static JsonNode backup(ClusterClient client) {
+        try {
+            return client.controller("/admin/backup");
+        } catch (AnswerRefusedException untold) {
+            return NullNode.getInstance();
+        }
     }
 
     static String text(Seen status) {
@@ -85,16 +97,19 @@ public final class Status extends ClientVerb {
                 health.path("workers_count").asInt(0) + " of "
                         + health.path("workers_registered").asInt(0) + " workers up",
                 partitions(status.partitions()),
-                releases(status) + open(health) + upkeep(status.partitions()),
+                releases(status) + open(health) + upkeep(status.partitions(), status.backup()),
                 "",
                 table.toString());
     }
 
-    private static String upkeep(JsonNode summary) {
+    private static String upkeep(JsonNode summary, JsonNode backup) {
         List<String> lines = new ArrayList<>(Salvage.marks(summary));
         PlanText.texts(summary.path("draining"))
                 .forEach(id -> lines.add(id + " is being drained: 'quorate drain " + id + "' shows how far it is"));
         PlanText.texts(summary.path("drained")).forEach(id -> lines.add(id + " is drained: stop it"));
+        if (!backup.isNull()) {
+            lines.add(BackupText.of(backup));
+        }
         return lines.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
     }
 

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.NullNode;
 
 class StatusTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     private static String text(String health, String workers, String summary) {
         JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
-        return Status.text(new Status.Seen(read[0], read[1], read[2]));
+        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance()));
     }
 
     @Test

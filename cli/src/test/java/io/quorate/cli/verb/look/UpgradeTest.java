@@ -13,8 +13,8 @@ class UpgradeTest {
     private static final String PARTITIONS = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
     private static List<String> obstacles(String health, String workers, String partitions) {
-        return Upgrade.obstacles(
-                new Status.Seen(JSON.readTree(health), JSON.readTree(workers), JSON.readTree(partitions)));
+        return Upgrade.obstacles(new Status.Seen(
+                JSON.readTree(health), JSON.readTree(workers), JSON.readTree(partitions), JSON.nullNode()));
     }
 
     @Test
