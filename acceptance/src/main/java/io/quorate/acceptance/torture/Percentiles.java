@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * How long partitions were not available, in milliseconds.
+ * Times in milliseconds: how long partitions were not available, or how far a backup was behind.
  *
- * @param samples one for each fault and partition that it affected
+ * @param samples how many times were taken
  */
 record Percentiles(int samples, long p50Millis, long p99Millis, long maxMillis) {
     static Percentiles of(Collection<Long> millis) {

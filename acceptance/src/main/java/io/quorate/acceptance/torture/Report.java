@@ -5,6 +5,7 @@ import io.quorate.acceptance.torture.strike.StrikeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  * @param longestPauseMillis how long the machine gave this process no time; faults of the machine are not the cluster's
  * @param operations how many calls of each kind ended how
  * @param notMade the kinds of faults that this machine did not allow, and why
+ * @param backup present if the cluster backed itself up
  * @param verdict whether the history is linearizable
  * @param data the cluster's folder with the logs
  * @param history the file with every call
@@ -28,6 +30,7 @@ record Report(
         Map<String, Map<String, Long>> operations,
         List<StrikeReport> strikes,
         Map<String, String> notMade,
+        Optional<BackupReport> backup,
         HistoryVerdict verdict,
         List<String> violations,
         String data,
@@ -69,6 +72,7 @@ record Report(
         json.put("unavailability", unavailability());
         json.put("strikes", strikes);
         json.put("notMade", notMade);
+        backup.ifPresent(made -> json.put("backup", made));
         json.put("linearizability", verdict);
         json.put("violations", violations);
         json.put("data", data);
@@ -87,6 +91,7 @@ record Report(
             lines.add("the machine itself stood still for up to " + longestPauseMillis
                     + " ms: it has too little CPU for this");
         }
+        backup.ifPresent(made -> lines.addAll(made.lines()));
         lines.add("history: %d calls, %d keys, %d not linearizable, %d undecided"
                 .formatted(
                         verdict.calls(),

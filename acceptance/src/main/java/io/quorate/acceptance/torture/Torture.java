@@ -72,6 +72,7 @@ final class Torture {
         Journal journal = new Journal(plan.history());
         MachineWatch machine = MachineWatch.start();
         Storm storm;
+        Optional<BackupReport> restores;
         HttpClient.Builder plain =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
         HttpClient.Builder http =
@@ -85,6 +86,9 @@ final class Torture {
             events.accept("starting " + cluster.parts().size() + " processes, seed " + plan.seed());
             cluster.startAll();
             awaitStart(view);
+            Optional<RunBackup> backup =
+                    plan.restores() > 0 ? Optional.of(new RunBackup(plan, view, findings)) : Optional.empty();
+            backup.ifPresent(RunBackup::start);
             RunClients workload = new RunClients(kv, journal, availability, cluster.workerIds(), plan.partitions());
             Strikes faults = new Strikes(cluster, view, stage.network(), stage.smallDisk(), findings);
             storm = new Storm(faults, made(stage), view, workload, availability, plan.partitions(), findings, events);
@@ -95,11 +99,14 @@ final class Torture {
                 storm.rage(plan.seed(), plan.storm());
                 moves.ifPresent(Torture::join);
             }
+            backup.ifPresent(RunBackup::catchUp);
             events.accept("healed; reading " + workload.allKeys().size() + " keys from all their replicas");
             finish(stage, view, new FinalCheck(kv, journal, cluster, view, findings), workload.allKeys());
             kv.unforeseen().forEach((answer, times) -> findings.violation(times + " times the answer " + answer));
+            stage.close();
+            restores = backup.map(made -> made.restore(journal, workload.allKeys(), events));
         }
-        return report(stage, journal, storm, machine);
+        return report(stage, journal, storm, machine, restores);
     }
 
     private static void join(Thread thread) {
@@ -133,7 +140,8 @@ final class Torture {
         check.run(keys, plan.clients() + plan.partitions());
     }
 
-    private Report report(TortureStage stage, Journal journal, Storm storm, MachineWatch machine) {
+    private Report report(
+            TortureStage stage, Journal journal, Storm storm, MachineWatch machine, Optional<BackupReport> backup) {
         HistoryVerdict verdict = HistoryCheck.of(plan.history());
         verdict.violations().forEach(findings::violation);
         return new Report(
@@ -144,6 +152,7 @@ final class Torture {
                 journal.tally(),
                 storm.strikes(),
                 notMade(stage),
+                backup,
                 verdict,
                 findings.violations(),
                 plan.folder().toString(),
@@ -161,13 +170,14 @@ final class Torture {
                 .filter(plan.faults()::contains)
                 .map(StrikeKind::written)
                 .collect(Collectors.joining(","));
-        return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s"
+        return "./quorate torture --minutes %s --seed %d --clients %d --faults %s%s%s"
                 .formatted(
                         plan.storm().toMillis() / 60_000.0,
                         plan.seed(),
                         plan.clients(),
                         all,
-                        plan.secure() ? " --secure" : "");
+                        plan.secure() ? " --secure" : "",
+                        plan.restores() > 0 ? " --backup " + plan.restores() : "");
     }
 
     private void write(Report report) {

@@ -76,7 +76,7 @@ public final class TortureMain implements Callable<Integer> {
             paramLabel = "KIND,…",
             split = ",",
             description = "Which faults strike: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
-                    + " restart, cut, fill-disk. Default: all.")
+                    + " restart, cut, fill-disk, and with --backup target-away. Default: all.")
     private List<String> faults = new ArrayList<>();
 
     @Option(
@@ -97,6 +97,15 @@ public final class TortureMain implements Callable<Integer> {
             names = "--secure",
             description = "Clients sign in by TLS, while the cluster is moved from open to secure and back.")
     private boolean secure;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "N",
+            arity = "0..1",
+            fallbackValue = "20",
+            description =
+                    "The cluster backs itself up, and N random moments are restored and checked. N is 20 if left out.")
+    private int restores;
 
     @Option(
             names = "--check",
@@ -149,6 +158,10 @@ public final class TortureMain implements Callable<Integer> {
         if (minutes < 0 || minutes > 24 * 60 || clients < 1 || clients > 500) {
             throw new ParameterException(spec.commandLine(), "--minutes is at most a day, --clients is from 1 to 500.");
         }
+        if (restores < 0 || (restores == 0 && faults.contains(StrikeKind.TARGET_AWAY.written()))) {
+            throw new ParameterException(
+                    spec.commandLine(), "--backup takes a positive number, and the fault target-away needs it.");
+        }
         Long wanted = seed;
         Path file = history;
         Path folder = data.toAbsolutePath().normalize();
@@ -163,12 +176,15 @@ public final class TortureMain implements Callable<Integer> {
                 CONTROLLERS,
                 PARTITIONS,
                 port,
-                secure);
+                secure,
+                restores);
     }
 
     private Set<StrikeKind> kinds() {
         if (faults.isEmpty()) {
-            return EnumSet.allOf(StrikeKind.class);
+            return restores > 0
+                    ? EnumSet.allOf(StrikeKind.class)
+                    : EnumSet.complementOf(EnumSet.of(StrikeKind.TARGET_AWAY));
         }
         return faults.stream()
                 .map(text -> StrikeKind.named(text)

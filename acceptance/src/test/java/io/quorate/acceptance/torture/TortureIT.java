@@ -28,12 +28,14 @@ class TortureIT {
         Ended ended = torture(
                 "--minutes=0.6",
                 "--seed=" + SEED,
+                "--backup=2",
                 "--faults=" + FAULTS,
                 "--data=" + folder,
                 "--port=" + PortBlock.free());
 
         reporter.publishEntry("torture", ended.printed());
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
+        assertThat(ended.printed()).contains("restores: 2,");
         assertThat(torture("--check=" + changed(folder)).exitCode()).isEqualTo(TortureMain.VIOLATION);
     }
 

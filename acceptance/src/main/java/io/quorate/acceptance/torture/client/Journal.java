@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -46,6 +49,24 @@ public final class Journal implements AutoCloseable {
     /** Makes a write that is repeated at the next worker as long as its fate is unknown. */
     Operation callOnce(KvClient kv, int client, List<String> workers, String key, Call call) {
         return write(client, key, call, () -> kv.callOnce(workers, key, call));
+    }
+
+    /** Writes a restore down as a read of every key that was used or that it has; returns how many those are. */
+    public int restored(RestoredState state, List<String> used) {
+        Set<String> keys = new TreeSet<>(used);
+        keys.addAll(state.keys().keySet());
+        for (String key : keys) {
+            Result found = state.keys().getOrDefault(key, new Result.ReadValue(Optional.empty(), Optional.empty()));
+            write(new Operation(
+                    ids.incrementAndGet(),
+                    state.name(),
+                    key,
+                    new Call.Read(),
+                    state.beganNanos(),
+                    state.endedNanos(),
+                    found));
+        }
+        return keys.size();
     }
 
     private Operation write(int client, String key, Call call, Supplier<Result> made) {

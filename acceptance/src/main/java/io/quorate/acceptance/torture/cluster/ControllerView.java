@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import tools.jackson.core.JacksonException;
@@ -44,6 +47,23 @@ public final class ControllerView {
                 .filter(health -> health.path("active").asBoolean(false))
                 .map(health -> health.path("id").asString(""))
                 .findFirst();
+    }
+
+    /** Asks for a backup; answers whether a controller agreed. */
+    public boolean startBackup(Map<String, ?> wanted) {
+        return active().flatMap(id -> send(to(id, "/admin/backup")
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString(MAPPER.writeValueAsString(wanted)))))
+                .isPresent();
+    }
+
+    /** Up to when the backup can be restored, if a controller knows. */
+    public Optional<Instant> newestMoment() {
+        return cluster.controllerIds().stream()
+                .flatMap(id -> get(id, "/admin/backup").stream())
+                .findFirst()
+                .flatMap(standing -> standing.at("/backup/newest").stringValueOpt())
+                .map(Instant::parse);
     }
 
     /** How many workers are up, 0 when nobody knows. */
@@ -90,11 +110,16 @@ public final class ControllerView {
     }
 
     private Optional<JsonNode> get(String id, String path) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.address(id) + path))
-                .timeout(ASK_LIMIT)
-                .build();
+        return send(to(id, path));
+    }
+
+    private HttpRequest.Builder to(String id, String path) {
+        return HttpRequest.newBuilder(URI.create(cluster.address(id) + path)).timeout(ASK_LIMIT);
+    }
+
+    private Optional<JsonNode> send(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+            HttpResponse<String> answer = http.send(request.build(), BodyHandlers.ofString());
             return answer.statusCode() == 200 ? Optional.of(MAPPER.readTree(answer.body())) : Optional.empty();
         } catch (IOException | JacksonException unanswered) {
             return Optional.empty();

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  * @param partitions a power of two
  * @param port of the first controller, where the machine has no networks for the run alone
  * @param secure whether clients sign in by TLS, while the cluster is moved from open to secure and back
+ * @param restores how many moments of the cluster's backup are restored in the end; 0 for no backup
  */
 public record RunPlan(
         long seed,
@@ -32,9 +33,15 @@ public record RunPlan(
         int controllers,
         int partitions,
         int port,
-        boolean secure) {
+        boolean secure,
+        int restores) {
     public RunPlan {
         faults = Set.copyOf(faults);
+    }
+
+    /** The folder that the cluster backs itself up to. */
+    public Path backupTarget() {
+        return folder.resolve("backup");
     }
 
     List<String> workerIds() {

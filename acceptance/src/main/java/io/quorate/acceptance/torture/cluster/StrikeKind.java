@@ -23,7 +23,9 @@ public enum StrikeKind {
     /** Packets between some of the processes get lost, in one direction or both. */
     CUT,
     /** The disk of a worker fills up and is freed again. */
-    FILL_DISK;
+    FILL_DISK,
+    /** The folder of the backup is gone for a while. */
+    TARGET_AWAY;
 
     /** The name on the command line. */
     public String written() {

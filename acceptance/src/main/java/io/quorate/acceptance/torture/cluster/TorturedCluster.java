@@ -138,6 +138,10 @@ public final class TorturedCluster implements AutoCloseable {
         return plan.controllerIds();
     }
 
+    public Path backupTarget() {
+        return plan.backupTarget();
+    }
+
     public int partitions() {
         return plan.partitions();
     }

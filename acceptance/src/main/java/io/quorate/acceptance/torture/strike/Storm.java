@@ -35,7 +35,12 @@ public final class Storm {
 
     /** Those that leave every disk as it is, so that two of them do no harm. */
     private static final Set<StrikeKind> DOUBLE = EnumSet.of(
-            StrikeKind.KILL, StrikeKind.KILL_CONTROLLER, StrikeKind.PAUSE, StrikeKind.PAUSE_CONTROLLER, StrikeKind.CUT);
+            StrikeKind.KILL,
+            StrikeKind.KILL_CONTROLLER,
+            StrikeKind.PAUSE,
+            StrikeKind.PAUSE_CONTROLLER,
+            StrikeKind.CUT,
+            StrikeKind.TARGET_AWAY);
 
     private final Strikes faults;
     private final List<StrikeKind> kinds;

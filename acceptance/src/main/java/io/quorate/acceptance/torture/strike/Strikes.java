@@ -10,6 +10,10 @@ import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.acceptance.torture.machine.SmallDisk;
 import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +61,7 @@ public final class Strikes {
             case RESTART -> restart(random, worker(random, spared));
             case CUT -> cuts.begin(random, worker(random, spared), activeController(random, spared));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
+            case TARGET_AWAY -> targetAway(random);
         };
     }
 
@@ -188,6 +193,28 @@ public final class Strikes {
                     disk.free();
                     worker.startAfterExcuse();
                 });
+    }
+
+    private Strike targetAway(SplittableRandom random) {
+        long millis = random.nextLong(2_000, 15_000);
+        Path target = cluster.backupTarget();
+        Path away = target.resolveSibling("backup-away");
+        move(target, away);
+        return new Strike(
+                StrikeKind.TARGET_AWAY,
+                "the backup's target away" + lasts(millis),
+                Set.of(),
+                System.nanoTime(),
+                lasting(millis),
+                () -> move(away, target));
+    }
+
+    private static void move(Path from, Path to) {
+        try {
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String lasts(long millis) {

@@ -1,0 +1,177 @@
+package io.quorate.acceptance.torture;
+
+import io.quorate.acceptance.torture.client.Journal;
+import io.quorate.acceptance.torture.client.RestoredState;
+import io.quorate.acceptance.torture.cluster.ControllerView;
+import io.quorate.acceptance.torture.cluster.RunPlan;
+import io.quorate.acceptance.torture.cluster.Violations;
+import io.quorate.acceptance.torture.strike.Storm;
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.LogSetup;
+import io.quorate.cli.Pause;
+import io.quorate.cli.verb.backup.Drill;
+import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.Moments;
+import io.quorate.server.config.SettingsRefusedException;
+import io.quorate.simulation.history.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The backup of a run: started before the clients, watched during the faults, and restored afterwards. */
+final class RunBackup {
+    private static final int COPY_SECONDS = 30;
+    private static final long SAMPLE_MILLIS = 300;
+
+    /** There are no marks without an active controller and all leaders, and faults take up most of a run. */
+    private static final int LEAST_RESTORABLE_PERCENT = 50;
+
+    private final RunPlan plan;
+    private final String target;
+    private final ControllerView view;
+    private final Violations findings;
+    private final Queue<Long> lagsMillis = new ConcurrentLinkedQueue<>();
+
+    /** Marks go by the wall clock, the history by the monotonic one. The wall clock was read between these two. */
+    private final long beforeOriginNanos = System.nanoTime();
+
+    private final Instant origin = Instant.now();
+    private final long afterOriginNanos = System.nanoTime();
+
+    private volatile Instant newest = Instant.EPOCH;
+    private volatile boolean over;
+    private long fromMillis;
+    private long toMillis;
+
+    RunBackup(RunPlan plan, ControllerView view, Violations findings) {
+        this.plan = plan;
+        this.target = plan.backupTarget().toString();
+        this.view = view;
+        this.findings = findings;
+    }
+
+    /** Returns once there is a moment to restore. */
+    void start() {
+        Map<String, Object> wanted = Map.of("target", target, "everySeconds", COPY_SECONDS);
+        if (!ControllerView.await(Storm.HEALTHY_LIMIT, () -> view.startBackup(wanted)) || !reachesNow()) {
+            throw new IllegalStateException("The backup does not start; the logs are in " + plan.folder() + ".");
+        }
+        fromMillis = System.currentTimeMillis();
+        // On two threads, so that samples go on while no controller answers.
+        repeat(this::look);
+        repeat(() -> lagsMillis.add(Duration.between(newest, Instant.now()).toMillis()));
+    }
+
+    private void repeat(Runnable step) {
+        Thread.ofVirtual().start(() -> {
+            while (Pause.millis(SAMPLE_MILLIS) && !over) {
+                step.run();
+            }
+        });
+    }
+
+    private Instant look() {
+        view.newestMoment().ifPresent(time -> newest = time);
+        return newest;
+    }
+
+    private boolean reachesNow() {
+        Instant now = Instant.now();
+        return ControllerView.await(Storm.HEALTHY_LIMIT, () -> look().isAfter(now));
+    }
+
+    /** The clients have ended; returns once the backup has what they wrote. */
+    void catchUp() {
+        over = true;
+        toMillis = System.currentTimeMillis();
+        if (!reachesNow()) {
+            findings.violation("the backup does not catch up after the last fault: it ends at " + newest);
+        }
+    }
+
+    /** Restores random moments, each into a new cluster, and adds what those serve to the history. */
+    BackupReport restore(Journal journal, List<String> keys, Consumer<String> events) {
+        LogSetup.want("text", "error");
+        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
+        Moments moments = new Moments(catalog);
+        catalog.lost().forEach(findings::violation);
+        List<Moments.Span> spans = moments.spans();
+        List<Instant> times = restorableTimes(spans);
+        long percent = Math.min(100, 100L * times.size() * SAMPLE_MILLIS / Math.max(1, toMillis - fromMillis));
+        if (percent < LEAST_RESTORABLE_PERCENT) {
+            findings.violation("only " + percent + "% of the run's time can be restored");
+        }
+        Collections.shuffle(times, new SplittableRandom(plan.seed()));
+        List<Moments.Moment> chosen = times.stream()
+                .map(time -> moments.at(Optional.of(time), OptionalInt.empty()))
+                .distinct()
+                .limit(plan.restores())
+                .toList();
+        List<String> restored = new ArrayList<>();
+        long checked = 0;
+        for (Moments.Moment moment : chosen) {
+            try {
+                RestoredState state = restore(moment);
+                events.accept(state.name() + ": " + state.keys().size() + " keys");
+                checked += journal.restored(state, keys);
+                restored.add(moment.time().toString());
+            } catch (CommandRefusedException | SettingsRefusedException e) {
+                findings.violation(moment.time() + " cannot be restored: " + e.getMessage());
+            }
+        }
+        return new BackupReport(Percentiles.of(lagsMillis), percent, gapsMillis(spans), restored, checked);
+    }
+
+    /** Of evenly spaced times in which clients wrote, those that lie in a span. */
+    private List<Instant> restorableTimes(List<Moments.Span> spans) {
+        List<Instant> times = new ArrayList<>();
+        for (long millis = fromMillis; millis <= toMillis; millis += SAMPLE_MILLIS) {
+            Instant time = Instant.ofEpochMilli(millis);
+            if (spans.stream()
+                    .anyMatch(span -> time.isAfter(span.first().time())
+                            && time.isBefore(span.last().time()))) {
+                times.add(time);
+            }
+        }
+        return times;
+    }
+
+    private static List<Long> gapsMillis(List<Moments.Span> spans) {
+        return IntStream.range(1, spans.size())
+                .mapToObj(i -> Duration.between(
+                        spans.get(i - 1).last().time(), spans.get(i).first().time()))
+                .map(Duration::toMillis)
+                .toList();
+    }
+
+    private RestoredState restore(Moments.Moment moment) throws CommandRefusedException, SettingsRefusedException {
+        Map<String, Result.ReadValue> served = new TreeMap<>();
+        try (Drill drill = new Drill(target, BackupSecrets.NONE, moment)) {
+            drill.list(each -> served.put(
+                    each.key().asUtf8().orElseThrow(),
+                    new Result.ReadValue(each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
+        }
+        return new RestoredState(
+                "restore to " + moment.time(),
+                beforeOriginNanos + nanosSinceOrigin(moment.mark().beganMillis()),
+                afterOriginNanos + nanosSinceOrigin(moment.mark().endedMillis()),
+                served);
+    }
+
+    private long nanosSinceOrigin(long wallMillis) {
+        return Duration.between(origin, Instant.ofEpochMilli(wallMillis)).toNanos();
+    }
+}
