@@ -1,13 +1,11 @@
 package io.quorate.server.metadata;
 
+import io.quorate.api.Bytes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,21 +78,9 @@ final class PeersFile {
     static void write(Path folder, Membership membership) throws IOException {
         Path file = in(folder);
         Path unfinished = file.resolveSibling(NAME + ".unfinished");
-        try (FileChannel out = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
-            ByteBuffer content = ByteBuffer.wrap(encode(membership).getBytes(StandardCharsets.UTF_8));
-            while (content.hasRemaining()) {
-                out.write(content);
-            }
-            out.force(true);
-        }
+        SnapshotFiles.writeSynced(unfinished, Bytes.utf8(encode(membership)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        SnapshotFiles.syncFolder(folder);
     }
 
     /** What the folder was created for; empty when it has no such file. */

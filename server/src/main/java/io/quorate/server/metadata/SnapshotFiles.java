@@ -1,5 +1,6 @@
 package io.quorate.server.metadata;
 
+import io.quorate.api.Bytes;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
 import java.io.File;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class SnapshotFiles {
         storage.init(raftStorage);
     }
 
-    private static List<Path> list(Path folder) throws IOException {
+    static List<Path> list(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
         }
@@ -85,17 +86,7 @@ final class SnapshotFiles {
     void write(Snapshot snapshot) throws IOException {
         Path file = storage.getSnapshotFile(snapshot.epoch(), snapshot.index()).toPath();
         Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        try (FileChannel out = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
-            ByteBuffer content = ByteBuffer.wrap(SnapshotFormatV1.encode(snapshot));
-            while (content.hasRemaining()) {
-                out.write(content);
-            }
-            out.force(true);
-        }
+        writeSynced(unfinished, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         FileInfo published = new FileInfo(file, digest(file.toFile()));
         syncFolder(folderOf(file));
@@ -115,6 +106,18 @@ final class SnapshotFiles {
             throw new IOException("No folder holds " + file);
         }
         return folder;
+    }
+
+    /** Writes a file in place, and waits for the disk. */
+    static void writeSynced(Path file, Bytes content) throws IOException {
+        try (FileChannel out = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            ByteBuffer left = content.asBuffer();
+            while (left.hasRemaining()) {
+                out.write(left);
+            }
+            out.force(true);
+        }
     }
 
     /** Makes durable what was renamed in the folder. */

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.server.metadata.PeersFile.Membership;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
-import io.quorate.server.store.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +63,7 @@ public final class Survivor {
 
     /** When the controller was last made a group of its own, in milliseconds of the wall clock. */
     static Optional<Long> since(Path storage) throws IOException {
-        return DurableFiles.list(storage).stream()
+        return SnapshotFiles.list(storage).stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .filter(name -> name.matches(MARK + "\\d{1,18}"))
                 .map(name -> Long.valueOf(name.substring(MARK.length())))
@@ -80,7 +79,7 @@ public final class Survivor {
 
     private void readSnapshot(MetadataLog.Listener listener) throws IOException {
         TreeMap<Long, Path> files = new TreeMap<>();
-        for (Path file : DurableFiles.list(in(MetadataFolder.STORAGE, SNAPSHOTS))) {
+        for (Path file : SnapshotFiles.list(in(MetadataFolder.STORAGE, SNAPSHOTS))) {
             Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
             if (name.matches()) {
                 files.put(Long.parseLong(name.group(2)), file);
@@ -96,7 +95,7 @@ public final class Survivor {
 
     private void readLog(MetadataLog.Listener listener) throws IOException {
         TreeMap<Long, LogEntryProto> entries = new TreeMap<>();
-        for (Path file : DurableFiles.list(in(MetadataFolder.STORAGE, LOG))) {
+        for (Path file : SnapshotFiles.list(in(MetadataFolder.STORAGE, LOG))) {
             if (file.endsWith(CONFIGURATION)) {
                 logged = LogEntryProto.parseFrom(Files.readAllBytes(file))
                         .getConfigurationEntry()
@@ -180,9 +179,12 @@ public final class Survivor {
                 .build();
         Path log = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, LOG));
         Path snapshots = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, SNAPSHOTS));
-        DurableFiles.replace(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
-        DurableFiles.replace(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
-        DurableFiles.replace(
+        for (Path brokenOff : SnapshotFiles.list(snapshots)) {
+            Files.delete(brokenOff);
+        }
+        SnapshotFiles.writeSynced(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
+        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
+        SnapshotFiles.writeSynced(
                 snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
                 Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.write(folder.resolve(MetadataFolder.NEXT_STORAGE).resolve(MARK + nowMillis), new byte[0]);
