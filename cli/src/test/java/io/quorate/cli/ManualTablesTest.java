@@ -31,7 +31,7 @@ class ManualTablesTest {
     private static final Path CONFIGURATION = Path.of("../docs/configuration.md");
     private static final Path REDIS = Path.of("../docs/redis.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
+    private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
     private static final Pattern VERB = Pattern.compile("([a-z-]+)( [a-z]+)?( .*)?");
 
     private final Map<String, CommandLine> verbs = verbs();

@@ -100,13 +100,15 @@ public final class BackupCodecV1 {
         state.plan().ifPresent(plan -> writePlan(out, plan));
         out.flag(state.restore().isPresent());
         state.restore().ifPresent(restore -> writeRestore(out, restore));
+        out.list(state.tokens(), BackupState.MAX_TOKENS, ByteWriter::fixed64);
     }
 
     public static BackupState readState(ByteReader in) {
         return new BackupState(
                 in.nonNegative(),
                 in.flag() ? Optional.of(readPlan(in)) : Optional.empty(),
-                in.flag() ? Optional.of(readRestore(in)) : Optional.empty());
+                in.flag() ? Optional.of(readRestore(in)) : Optional.empty(),
+                in.list(BackupState.MAX_TOKENS, Long.BYTES, ByteReader::fixed64));
     }
 
     static void writePlan(ByteWriter out, BackupPlan plan) {

@@ -75,10 +75,7 @@ public final class MessageCodecV1 {
             }
             case Message.Resting resting -> {
                 writer.u8(RESTING);
-                writer.nonNegative(resting.sequence());
-                writer.fixed64(resting.wallMillis());
-                writer.nonNegative(resting.mapVersion());
-                writer.nonNegative(resting.quietMillis());
+                writeResting(writer, resting);
             }
             case Message.Backup backup -> {
                 writer.u8(BACKUP);
@@ -97,6 +94,13 @@ public final class MessageCodecV1 {
                         (to, address) -> to.text(address, WireLimits.MAX_NAME_BYTES));
             }
         }
+    }
+
+    private static void writeResting(ByteWriter writer, Message.Resting resting) {
+        writer.nonNegative(resting.sequence());
+        writer.fixed64(resting.wallMillis());
+        writer.nonNegative(resting.mapVersion());
+        writer.nonNegative(resting.quietMillis());
     }
 
     /** Decodes a message. Throws {@link MalformedException}. */

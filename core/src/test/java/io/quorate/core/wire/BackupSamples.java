@@ -20,7 +20,7 @@ public final class BackupSamples {
     private static final Restore RESTORE =
             new Restore("/b", new Mark.Place("catalog/0-1", 4), END, Restore.Stage.REFUSED, "in use");
 
-    public static final BackupState STATE = new BackupState(1, Optional.of(PLAN), Optional.of(RESTORE));
+    public static final BackupState STATE = new BackupState(1, Optional.of(PLAN), Optional.of(RESTORE), List.of(-5L));
 
     static final List<BackupMessage> MESSAGES = List.of(
             new BackupMessage.Round(PLAN, -5, 99, Map.of(2, END), List.of(2), List.of("increments/1-2")),

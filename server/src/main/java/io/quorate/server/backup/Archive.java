@@ -34,6 +34,7 @@ import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +64,7 @@ public final class Archive {
     /**
      * Says whose backup it is.
      *
-     * @param token of the controller that writes the catalog
+     * @param token of the controller that writes the catalog; 0 before the first
      * @param access the newest users and roles; tokens are left out
      */
     public record Label(UUID cluster, long token, AccessRules access) {
@@ -133,6 +134,27 @@ public final class Archive {
         }
     }
 
+    /**
+     * Refuses a cluster that runs on old copies of its folders, if the original has written here since: both would give the
+     * same positions to different entries.
+     *
+     * @param tokens those that the cluster knows to have used
+     */
+    public Archive continuing(List<Long> tokens) {
+        long last;
+        try {
+            last = label().token();
+        } catch (BackupException.LostFile damaged) {
+            return this;
+        }
+        if (last != 0 && !tokens.contains(last)) {
+            throw new BackupException(
+                    target + " was written by a controller that this cluster does not know of, as when"
+                            + " it runs on copied folders: choose another target");
+        }
+        return this;
+    }
+
     private UUID owner() {
         return names(LABELS).stream()
                 .findFirst()
@@ -183,14 +205,21 @@ public final class Archive {
         int parts = 0;
         long bytes = 0;
         Optional<Bytes> piece = source.next(PIECE_BYTES);
-        while (piece.isPresent()) {
-            part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
-            pace.accept(piece.get().length());
-            piece = source.next(PIECE_BYTES);
-            if (piece.isEmpty() || part.size() >= PART_BYTES) {
-                bytes += write(FullCopy.part(name, parts++), part.toArray());
-                part.truncate(0);
+        try {
+            while (piece.isPresent()) {
+                part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
+                pace.accept(piece.get().length());
+                piece = source.next(PIECE_BYTES);
+                if (piece.isEmpty() || part.size() >= PART_BYTES) {
+                    bytes += write(FullCopy.part(name, parts), part.toArray());
+                    parts++;
+                    part.truncate(0);
+                }
             }
+        } catch (RuntimeException brokenOff) {
+            // Each attempt would otherwise leave less room in a target that is nearly full.
+            IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
+            throw brokenOff;
         }
         return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
     }

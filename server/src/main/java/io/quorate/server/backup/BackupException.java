@@ -15,7 +15,7 @@ public class BackupException extends RuntimeException {
     }
 
     /** One line for any failure of work on a backup, which must not end a process that serves. */
-    public static String line(RuntimeException failure) {
+    public static String line(Throwable failure) {
         return String.valueOf(
                 (failure instanceof BackupException ? failure : new BackupException(failure.toString())).getMessage());
     }

@@ -6,12 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.Mark;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.Space;
+import io.quorate.core.wire.KeyRecordsV1;
+import io.quorate.server.store.PieceSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -219,6 +226,30 @@ class BadDaysTest {
         assertThatThrownBy(() -> cluster.archive.claim(new Archive.Label(new UUID(1, 1), 0, AccessRules.NONE)))
                 .hasMessageContaining("another cluster");
         assertThat(cluster.archive.label()).isEqualTo(cluster.label());
+    }
+
+    @Test
+    void aClusterOnCopiedFoldersDoesNotWriteIntoWhatTheOriginalWentOnWith() {
+        cluster.failOver();
+        List<Long> knownToTheCopy = List.of(cluster.run(2).label().token());
+        cluster.archive.continuing(knownToTheCopy);
+        cluster.failOver();
+        assertThatThrownBy(() -> cluster.run(2).archive.continuing(knownToTheCopy))
+                .hasMessageContaining("copied folders");
+    }
+
+    @Test
+    void aFullCopyThatIsGivenUpLeavesNothing() {
+        Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
+        var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
+        assertThatThrownBy(() -> cluster.archive.copy(
+                        0, LogPosition.START, 0, new PieceSource(pairs.iterator(), 0, () -> {}), _ -> {
+                            if (cluster.storage.list(Archive.COPIES).size() == 2) {
+                                throw new BackupException("full");
+                            }
+                        }))
+                .hasMessage("full");
+        assertThat(cluster.storage.list(Archive.COPIES)).isEmpty();
     }
 
     @Test

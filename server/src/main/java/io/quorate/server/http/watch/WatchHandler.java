@@ -17,6 +17,7 @@ import io.quorate.server.http.exchange.RequestKeys;
 import io.quorate.server.http.exchange.Routes;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -104,10 +105,15 @@ public final class WatchHandler {
         WatchPosition position = WatchPosition.parse(text.get())
                 .orElseThrow(() -> ProblemException.badRequest(
                         "The position is not one that was given out by a watch: take it whole, as it was."));
+        if (!Objects.equals(position.scope().cluster(), scope.cluster())) {
+            throw ProblemException.of(
+                    Problem.POSITION_GONE,
+                    "The position is of another cluster, such as the one that this one was restored from: read the keys"
+                            + " again, and begin a watch without a position.");
+        }
         if (!position.scope().equals(scope)) {
             throw ProblemException.badRequest(
-                    "The position is of another cluster, or of a watch of other partitions: go on with the prefix"
-                            + " that it was given out for.");
+                    "The position is of a watch of other partitions: go on with the prefix that it was given out for.");
         }
         return Optional.of(position);
     }

@@ -17,6 +17,7 @@ import io.quorate.core.port.ControllerService;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
 import io.vertx.core.Vertx;
+import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class ControllerBackups implements BackupService {
 
     private Optional<RunningBackup> backup = Optional.empty();
     private Optional<RestoreRounds> restore = Optional.empty();
+    private long nextToken = new SecureRandom().nextLong();
 
     ControllerBackups(Vertx vertx, ControllerLoop loop, ControllerService controller, BackupSecrets secrets) {
         this.vertx = vertx;
@@ -55,8 +57,8 @@ final class ControllerBackups implements BackupService {
         boolean decides = loop.core().active() && !loop.core().hearing();
         BackupState decided = decides ? state.backup() : BackupState.NONE;
         backup = decided.plan()
-                .map(plan -> backup.filter(running -> running.plan.equals(plan))
-                        .orElseGet(() -> new RunningBackup(plan, loop, secrets)));
+                .flatMap(plan ->
+                        backup.filter(running -> running.plan.equals(plan)).or(() -> begin(plan)));
         restore = decided.restore()
                 .filter(last -> !last.isOver())
                 .map(wanted -> restore.filter(running -> running.restore().equals(wanted))
@@ -65,7 +67,7 @@ final class ControllerBackups implements BackupService {
             running.rounds.ask(loop.core().map(), loop.now()).forEach(this::send);
             vertx.setTimer(ANSWERS_MILLIS, _ -> backup.ifPresent(RunningBackup::write));
         });
-        if (backup.isPresent() || decided.equals(BackupState.NONE)) {
+        if (decided.plan().isPresent() || decided.equals(BackupState.NONE)) {
             stopped.clear();
         } else {
             state.workers().keySet().stream()
@@ -74,6 +76,15 @@ final class ControllerBackups implements BackupService {
         }
         restore.ifPresent(running -> running.ask().forEach((member, wanted) -> send(member.worker(), wanted)));
         advanceRestore();
+    }
+
+    /** Empty until the token is decided. */
+    private Optional<RunningBackup> begin(BackupPlan plan) {
+        if (state.backup().tokens().contains(nextToken)) {
+            return Optional.of(new RunningBackup(plan, nextToken++, loop, secrets));
+        }
+        decide(state.backup().withToken(nextToken), _ -> {});
+        return Optional.empty();
     }
 
     private void send(String worker, BackupMessage message) {
@@ -125,11 +136,13 @@ final class ControllerBackups implements BackupService {
 
     @Override
     public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> whenDone) {
+        List<Long> tokens = state.backup().tokens();
         Optional<Archive.Label> label = state.cluster().map(cluster -> new Archive.Label(cluster, 0, state.access()));
         atTarget(
                 target,
                 archive -> {
                     archive.claim(label.orElseThrow());
+                    archive.continuing(tokens);
                     return new BackupPlan(
                             target, everyMillis, bytesPerSecond, loop.now().wallMillis());
                 },

@@ -8,7 +8,6 @@ import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupException;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.CatalogWriter;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,12 +24,13 @@ final class RunningBackup {
     final BackupRounds rounds;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
-    private final long token = new SecureRandom().nextLong();
+    private final long token;
     private @Nullable CatalogWriter writer;
     private boolean busy;
     private Optional<String> problem = Optional.empty();
 
-    RunningBackup(BackupPlan plan, ControllerLoop loop, BackupSecrets secrets) {
+    RunningBackup(BackupPlan plan, long token, ControllerLoop loop, BackupSecrets secrets) {
+        this.token = token;
         this.plan = plan;
         this.loop = loop;
         this.secrets = secrets;
@@ -48,9 +48,10 @@ final class RunningBackup {
         Archive.Label label = new Archive.Label(state.cluster().orElseThrow(), token, state.access());
         CatalogWriter open = writer;
         if (open == null) {
+            List<Long> tokens = state.backup().tokens();
             atTarget(
                     loop,
-                    () -> new CatalogWriter(Archive.at(plan.target(), secrets), label),
+                    () -> new CatalogWriter(Archive.at(plan.target(), secrets).continuing(tokens), label),
                     this::opened,
                     this::ended);
             return;
@@ -73,7 +74,7 @@ final class RunningBackup {
             try {
                 T result = work.get();
                 loop.act(() -> whenDone.accept(result));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | LinkageError e) {
                 loop.act(() -> whenFailed.accept(Optional.of(BackupException.line(e))));
             }
         });
