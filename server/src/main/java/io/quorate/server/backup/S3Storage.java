@@ -3,6 +3,7 @@ package io.quorate.server.backup;
 import io.quorate.api.Bytes;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +37,11 @@ final class S3Storage implements Storage {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(60);
     private static final int FORBIDDEN = 403;
+    private static final int MAX_PORT = 65_535;
+
+    /** Shared, because a client that has its own keeps those threads until it is closed. */
+    private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("s3-timer").factory());
 
     private final String bucket;
     private final String prefix;
@@ -66,17 +73,34 @@ final class S3Storage implements Storage {
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .overrideConfiguration(all -> all.defaultProfileFile(
                                 ProfileFile.aggregator().build())
+                        .scheduledExecutorService(TIMER)
                         .apiCallAttemptTimeout(REQUEST_LIMIT)
                         .retryStrategy(
                                 retries ? AwsRetryStrategy.standardRetryStrategy() : AwsRetryStrategy.doNotRetry()));
         String endpoint = told.get("endpoint_url");
-        if (endpoint != null && !endpoint.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
-            throw new BackupException("endpoint_url in " + credentials + " is not like https://host:9000");
+        if (endpoint == null && !told.containsKey("region")) {
+            // Otherwise a misspelt line would send the backup to a provider that nobody chose.
+            throw new BackupException(
+                    credentials + " needs a line region=… for AWS, or endpoint_url=… for another server");
         }
         return (endpoint == null
                         ? client
-                        : client.endpointOverride(URI.create(endpoint)).forcePathStyle(true))
+                        : client.endpointOverride(server(endpoint)).forcePathStyle(true))
                 .build();
+    }
+
+    private URI server(String endpoint) {
+        BackupException malformed =
+                new BackupException("endpoint_url in " + credentials + " is not like https://host:9000");
+        try {
+            URI server = new URI(endpoint).parseServerAuthority();
+            if (!endpoint.matches("https?://[^/@?#][^@?#]*") || server.getPort() > MAX_PORT) {
+                throw malformed;
+            }
+            return server;
+        } catch (URISyntaxException e) {
+            throw malformed;
+        }
     }
 
     /** Takes a profile as the AWS tools write it, and lines for a shell as well. */

@@ -25,7 +25,7 @@ public final class BackupCalls {
     private static final long LOOK_MILLIS = 100;
     private static final int LOOKS_PER_NOTE = 20;
 
-    /** For so many looks in a row a problem may pass by itself. */
+    /** For so many looks without progress a problem may pass by itself. */
     private static final int PATIENT_LOOKS = 80;
 
     /** For so many looks in a row the controllers may be away, or partitions without leaders. */
@@ -116,19 +116,25 @@ public final class BackupCalls {
     private JsonNode until(Predicate<JsonNode> done, Function<JsonNode, String> progress, String advice)
             throws AnswerRefusedException, CommandRefusedException {
         String noted = "";
+        String reached = "";
         int troubled = 0;
         for (long look = 1; Pause.millis(LOOK_MILLIS); look++) {
             JsonNode standing = lookAgain(PATH);
             if (done.test(standing)) {
                 return standing;
             }
-            troubled = standing.path("problems").isEmpty() ? 0 : troubled + 1;
+            if (!progress.apply(standing).equals(reached)) {
+                reached = progress.apply(standing);
+                troubled = 0;
+            }
+            // A problem is gone during each new attempt, so looks without one do not start the count again.
+            troubled += standing.path("problems").isEmpty() ? 0 : 1;
             if (troubled > PATIENT_LOOKS) {
                 throw new CommandRefusedException("Held up by "
                         + Sentence.ended(standing.at("/problems/0").asString("")) + " " + advice);
             }
-            if (look % LOOKS_PER_NOTE == 0 && !progress.apply(standing).equals(noted)) {
-                noted = progress.apply(standing);
+            if (look % LOOKS_PER_NOTE == 0 && !reached.equals(noted)) {
+                noted = reached;
                 notes.accept(noted);
             }
         }

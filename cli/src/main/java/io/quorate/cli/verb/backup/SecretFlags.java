@@ -28,7 +28,7 @@ final class SecretFlags {
 
     /** A target as every process understands it, whatever its working directory is. */
     static String absolute(String target) {
-        return target.contains("://") || target.isBlank()
+        return target.contains("://") || target.startsWith("s3:") || target.isBlank()
                 ? target
                 : Path.of(target).toAbsolutePath().normalize().toString();
     }

@@ -1,8 +1,8 @@
 package io.quorate.cli.verb.backup;
 
-import io.quorate.cli.LogSetup;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.LogSetup;
 import io.quorate.cli.verb.Output;
 import io.quorate.cli.verb.Table;
 import io.quorate.server.backup.Catalog;
@@ -100,7 +100,7 @@ abstract class TargetVerbs implements Callable<Integer> {
         @Override
         public Integer call() throws CommandRefusedException, SettingsRefusedException {
             LogSetup.want("text", "error");
-Catalog catalog = secrets.open(target, Catalog.Check.READS_BACK);
+            Catalog catalog = secrets.open(target, Catalog.Check.READS_BACK);
             Moments.Moment newest = show(catalog).at(Optional.empty(), OptionalInt.empty());
             if (drill) {
                 try (Drill restored = new Drill(SecretFlags.absolute(target), secrets.secrets(), newest)) {
@@ -134,6 +134,10 @@ Catalog catalog = secrets.open(target, Catalog.Check.READS_BACK);
 
         @Override
         public Integer call() throws CommandRefusedException {
+            if (keep.strip().matches("[\\d.]+")) {
+                // Elsewhere a bare number means seconds, but here that mistake could not be undone.
+                throw CommandRefusedException.usage("--keep is '" + keep + "': it needs a unit, as in 7d or 12h.");
+            }
             Duration kept = Duration.ofMillis(BackupVerbs.millis("--keep", keep));
             Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
             Pruning pruning = catalog.aroundLostFiles(

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class RunningBackup {
     private static final Logger LOG = LoggerFactory.getLogger(RunningBackup.class);
 
+    /** A page of the catalog that takes longer than this is a problem. */
+    private static final long SLOW_MILLIS = 10_000;
+
     final BackupPlan plan;
     final BackupRounds rounds;
     private final ControllerLoop loop;
@@ -27,6 +30,7 @@ final class RunningBackup {
     private final long token;
     private @Nullable CatalogWriter writer;
     private boolean busy;
+    private long busySinceNanos;
     private Optional<String> problem = Optional.empty();
 
     RunningBackup(BackupPlan plan, long token, ControllerLoop loop, BackupSecrets secrets) {
@@ -41,9 +45,13 @@ final class RunningBackup {
     /** Brings the catalog up to what was heard, unless that is under way. */
     void write() {
         if (busy) {
+            if (writer != null && problem.isEmpty() && loop.now().isPast(busySinceNanos, SLOW_MILLIS)) {
+                note(Optional.of(plan.target() + " takes more than " + SLOW_MILLIS / 1_000 + " s to answer"));
+            }
             return;
         }
         busy = true;
+        busySinceNanos = loop.now().monotonicNanos();
         ClusterState state = loop.core().state();
         Archive.Label label = new Archive.Label(state.cluster().orElseThrow(), token, state.access());
         CatalogWriter open = writer;
@@ -95,12 +103,16 @@ final class RunningBackup {
         if (failure.isPresent()) {
             rounds.notWritten();
         }
+        note(failure);
+        busy = false;
+    }
+
+    private void note(Optional<String> failure) {
         if (!failure.equals(problem)) {
             failure.ifPresentOrElse(
                     line -> LOG.warn("The backup waits: {}", line), () -> LOG.info("The backup goes on"));
         }
         problem = failure;
-        busy = false;
     }
 
     /** While the controller cannot write, what the workers say follows from that. */

@@ -9,6 +9,7 @@ import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.port.DamagedException;
 import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupException;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Spool;
 import java.nio.file.Path;
@@ -39,6 +40,12 @@ final class BackupShipping {
     /** More increments than these, waiting for the target, are a backlog. */
     private static final int USUAL_INCREMENTS = 3;
 
+    /** A controller asks for its first rounds while it is still writing its token to the target. */
+    private static final long LABEL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** After a full copy has failed, its problem stands for so long before the next attempt. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** A target that was proved to be that of the controller with this token. */
     private record Proved(long token, Archive archive) {}
 
@@ -52,6 +59,7 @@ final class BackupShipping {
     private final Set<String> catalogued = ConcurrentHashMap.newKeySet();
     private volatile Optional<Round> round = Optional.empty();
     private volatile Optional<Proved> proved = Optional.empty();
+    private volatile long newTokenNanos;
     private long paceNanos;
 
     BackupShipping(String worker, Path folder, WorkerOptions options, StoreDesk store) {
@@ -73,6 +81,9 @@ final class BackupShipping {
     synchronized BackupMessage.Stored take(Round next) {
         if (!isWanted(next.plan())) {
             stored.clear();
+        }
+        if (round.filter(last -> last.token() == next.token()).isEmpty()) {
+            newTokenNanos = System.nanoTime();
         }
         round = Optional.of(next);
         catalogued.addAll(next.catalogued());
@@ -140,14 +151,20 @@ final class BackupShipping {
                     .limit(Math.max(0, MAX_UNCATALOGUED - stored.size()))
                     .takeWhile(_ -> isWanted(last.plan()))
                     .forEach(name -> spool.ship(name, target).ifPresent(increment -> stored(last.plan(), increment)));
-            copying.wake();
+            if (copying.problem().isEmpty() || copying.hasRestedFor(RETRY_NANOS)) {
+                copying.wake();
+            }
         });
     }
 
     private Archive prove(Round last) {
         return provedFor(last).orElseGet(() -> {
             Archive target = Archive.at(last.plan().target(), secrets);
-            target.checkToken(last.token());
+            try {
+                target.checkToken(last.token());
+            } catch (BackupException e) {
+                throw System.nanoTime() - newTokenNanos < LABEL_NANOS ? new CancellationException() : e;
+            }
             proved = Optional.of(new Proved(last.token(), target));
             return target;
         });

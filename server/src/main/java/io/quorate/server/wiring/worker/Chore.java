@@ -18,12 +18,16 @@ final class Chore {
     private static final long IDLE_SECONDS = 30;
     private static final long CLOSE_MILLIS = 500;
 
+    /** Work that fails again within so long has not gone on, as far as the log is concerned. */
+    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final String worker;
     private final String name;
     private final Runnable work;
     private final ThreadPoolExecutor thread;
     private volatile Optional<String> problem = Optional.empty();
     private Optional<String> said = Optional.empty();
+    private volatile long failedNanos;
 
     Chore(String worker, String name, Runnable work) {
         this.worker = worker;
@@ -45,7 +49,6 @@ final class Chore {
     }
 
     private void run() {
-        Optional<String> before = problem;
         try {
             work.run();
             problem = Optional.empty();
@@ -53,8 +56,9 @@ final class Chore {
             problem = Optional.empty();
         } catch (RuntimeException e) {
             problem = Optional.of(BackupException.line(e));
+            failedNanos = System.nanoTime();
         }
-        if (problem.equals(before) && !problem.equals(said)) {
+        if (!problem.equals(said) && (problem.isPresent() || hasRestedFor(CALM_NANOS))) {
             said = problem;
             LOG.warn(
                     "Worker {}: the {} {}",
@@ -64,9 +68,14 @@ final class Chore {
         }
     }
 
-    /** Why the last run failed. The log has it once it has happened twice. */
+    /** Why the last run failed. */
     Optional<String> problem() {
         return problem;
+    }
+
+    /** Whether its last failure is longer ago than that. */
+    boolean hasRestedFor(long nanos) {
+        return System.nanoTime() - failedNanos > nanos;
     }
 
     /** Gives the work a moment to end, then interrupts it. */
