@@ -18,6 +18,7 @@ public sealed interface BackupMessage {
      * @param covered up to where the target has the worker's partitions, so that a new leader knows where to go on
      * @param toCopy partitions that need a full copy
      * @param catalogued files that the worker may forget
+     * @param labelled whether the token is in the target yet
      */
     record Round(
             BackupPlan plan,
@@ -25,7 +26,8 @@ public sealed interface BackupMessage {
             long askedNanos,
             Map<Integer, LogPosition> covered,
             List<Integer> toCopy,
-            List<String> catalogued)
+            List<String> catalogued,
+            boolean labelled)
             implements BackupMessage {}
 
     /** Worker → controller: the last committed entries of partitions whose leaders have led since the round was asked. */

@@ -30,6 +30,7 @@ final class BackupMessageCodecV1 {
                 writePositions(out, round.covered());
                 writePartitions(out, round.toCopy());
                 out.list(round.catalogued(), MAX_ITEMS, BackupCodecV1::writeText);
+                out.flag(round.labelled());
             }
             case BackupMessage.Ends ends -> {
                 out.u8(ENDS);
@@ -71,7 +72,8 @@ final class BackupMessageCodecV1 {
                         in.fixed64(),
                         readPositions(in),
                         readPartitions(in),
-                        in.list(MAX_ITEMS, 1, BackupCodecV1::readText));
+                        in.list(MAX_ITEMS, 1, BackupCodecV1::readText),
+                        in.flag());
             case ENDS -> new BackupMessage.Ends(in.fixed64(), in.fixed64(), readPositions(in));
             case STORED ->
                 new BackupMessage.Stored(

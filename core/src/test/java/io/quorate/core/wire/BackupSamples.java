@@ -23,7 +23,7 @@ public final class BackupSamples {
     public static final BackupState STATE = new BackupState(1, Optional.of(PLAN), Optional.of(RESTORE), List.of(-5L));
 
     static final List<BackupMessage> MESSAGES = List.of(
-            new BackupMessage.Round(PLAN, -5, 99, Map.of(2, END), List.of(2), List.of("increments/1-2")),
+            new BackupMessage.Round(PLAN, -5, 99, Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
             new BackupMessage.Ends(-5, 99, Map.of(2, END)),
             new BackupMessage.Stored(
                     -5,

@@ -41,7 +41,8 @@ class BackupDeskTest {
                         0,
                         Map.of(ScenarioWorld.PARTITION, new LogPosition(1, covered)),
                         List.of(),
-                        List.of())));
+                        List.of(),
+                        true)));
         world.settle();
         return worker.backedUp;
     }

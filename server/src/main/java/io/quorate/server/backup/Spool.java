@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * A worker's increments on their way to the target: gathered in memory, then kept on its disk until the catalog has them.
  *
  * <p>A backup never holds a write up. What does not fit is dropped, and files are not synced: the controller sees the gap
- * and orders a full copy. One thread may call {@link #add}, one {@link #cut} and one the others.
+ * and orders a full copy. One thread may call {@link #add}, one {@link #cut} and any the others.
  */
 public final class Spool {
     private static final int INCREMENT_BYTES = 1 << 20;
@@ -152,6 +152,10 @@ public final class Spool {
             sealed = folder.get(name).orElse(Bytes.EMPTY);
             ranges = BackupCodecV1.readRanges(new ByteReader(target.format.open(name, sealed)));
         } catch (BackupException torn) {
+            if (Thread.currentThread().isInterrupted()) {
+                // The reading was called off, which says nothing of the file.
+                throw torn;
+            }
             remove(name);
             return Optional.empty();
         }

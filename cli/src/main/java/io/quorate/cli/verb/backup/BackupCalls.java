@@ -60,6 +60,9 @@ public final class BackupCalls {
                 PATIENT_LOOKS,
                 standing -> !standing.has("backup") || newest(standing).isAfter(now));
         client.delete(PATH);
+        if (last.has("backup") && !newest(last).isAfter(now)) {
+            notes.accept("The backup had not caught up: what was written after its last moment is not in it.");
+        }
         return last;
     }
 

@@ -64,6 +64,7 @@ public final class BackupRounds {
     private final Map<String, Report> reports = new TreeMap<>();
     private final Set<String> catalogued = new TreeSet<>();
     private Coverage coverage = new Coverage();
+    private boolean labelled;
     private boolean writable;
     private Optional<Mark> newest = Optional.empty();
 
@@ -77,6 +78,7 @@ public final class BackupRounds {
 
     /** Takes over what the catalog has, before anything is added to it. Marks are taken meanwhile. */
     public void opened(Coverage found, Optional<Mark> restorable) {
+        labelled = true;
         coverage = found;
         newest = restorable;
         for (int number = 0; number < partitions.size(); number++) {
@@ -103,7 +105,8 @@ public final class BackupRounds {
                                 now.monotonicNanos(),
                                 new TreeMap<>(),
                                 new ArrayList<>(),
-                                catalogued(worker))));
+                                catalogued(worker),
+                                labelled)));
         for (PartitionRoute route : map.routes().values()) {
             Partition partition = partitions.get(route.partition());
             Optional<Round> leader =

@@ -9,7 +9,6 @@ import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.port.DamagedException;
 import io.quorate.server.backup.Archive;
-import io.quorate.server.backup.BackupException;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Spool;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +40,8 @@ final class BackupShipping {
     /** More increments than these, waiting for the target, are a backlog. */
     private static final int USUAL_INCREMENTS = 3;
 
-    /** A controller asks for its first rounds while it is still writing its token to the target. */
-    private static final long LABEL_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** One at a time, increments would never catch up with a target that takes a second to answer. */
+    private static final int SHIPPED_AT_ONCE = 4;
 
     /** After a full copy has failed, its problem stands for so long before the next attempt. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -59,7 +59,6 @@ final class BackupShipping {
     private final Set<String> catalogued = ConcurrentHashMap.newKeySet();
     private volatile Optional<Round> round = Optional.empty();
     private volatile Optional<Proved> proved = Optional.empty();
-    private volatile long newTokenNanos;
     private long paceNanos;
 
     BackupShipping(String worker, Path folder, WorkerOptions options, StoreDesk store) {
@@ -81,9 +80,6 @@ final class BackupShipping {
     synchronized BackupMessage.Stored take(Round next) {
         if (!isWanted(next.plan())) {
             stored.clear();
-        }
-        if (round.filter(last -> last.token() == next.token()).isEmpty()) {
-            newTokenNanos = System.nanoTime();
         }
         round = Optional.of(next);
         catalogued.addAll(next.catalogued());
@@ -145,26 +141,29 @@ final class BackupShipping {
             spool.remove(name);
             catalogued.remove(name);
         }
-        round.ifPresent(last -> {
-            Archive target = prove(last);
-            unshipped()
-                    .limit(Math.max(0, MAX_UNCATALOGUED - stored.size()))
-                    .takeWhile(_ -> isWanted(last.plan()))
-                    .forEach(name -> spool.ship(name, target).ifPresent(increment -> stored(last.plan(), increment)));
+        round.filter(Round::labelled).ifPresent(last -> {
+            ship(last.plan(), prove(last));
             if (copying.problem().isEmpty() || copying.hasRestedFor(RETRY_NANOS)) {
                 copying.wake();
             }
         });
     }
 
+    /** Takes only what waits now, so that catalogued files leave the spool however busy the target is. */
+    private void ship(BackupPlan plan, Archive target) {
+        List<String> waiting =
+                unshipped().limit(Math.max(0, MAX_UNCATALOGUED - stored.size())).toList();
+        waiting.stream()
+                .takeWhile(_ -> isWanted(plan))
+                .gather(Gatherers.mapConcurrent(SHIPPED_AT_ONCE, name -> spool.ship(name, target)))
+                .flatMap(Optional::stream)
+                .forEach(increment -> stored(plan, increment));
+    }
+
     private Archive prove(Round last) {
         return provedFor(last).orElseGet(() -> {
             Archive target = Archive.at(last.plan().target(), secrets);
-            try {
-                target.checkToken(last.token());
-            } catch (BackupException e) {
-                throw System.nanoTime() - newTokenNanos < LABEL_NANOS ? new CancellationException() : e;
-            }
+            target.checkToken(last.token());
             proved = Optional.of(new Proved(last.token(), target));
             return target;
         });

@@ -54,7 +54,7 @@ final class Chore {
             problem = Optional.empty();
         } catch (CancellationException calledOff) {
             problem = Optional.empty();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             problem = Optional.of(BackupException.line(e));
             failedNanos = System.nanoTime();
         }

@@ -120,7 +120,7 @@ final class Restoring {
             } else {
                 left.forEach(partition -> checkEmpty(on, partition));
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             on.problem = BackupException.line(e);
             on.failedNanos = loop.now().monotonicNanos();
         }
