@@ -207,7 +207,7 @@ class BadDaysTest {
         String brokenOff = "copies/1000000000000-0123456789abcdef.0";
         String onItsWay = Archive.newName(Archive.INCREMENTS);
         Stream.of(brokenOff, onItsWay, "copies/notes.txt").forEach(name -> cluster.storage.put(name, Bytes.EMPTY));
-        pruning(Duration.ofSeconds(120), Instant.MAX).delete();
+        pruning(Duration.ofMinutes(2), Instant.MAX).delete();
         assertThat(cluster.storage.files)
                 .hasSizeLessThan(300)
                 .containsKeys(onItsWay, "copies/notes.txt")
