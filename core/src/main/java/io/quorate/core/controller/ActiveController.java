@@ -106,7 +106,7 @@ final class ActiveController {
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
         this.partitions = new Partitions(state, workers, rules, now);
-        this.upgrades = new Upgrades(state, workers, controllers);
+        this.upgrades = new Upgrades(state, workers, controllers, rules);
         this.salvage = new Salvage(
                 state, workers, partitions, upgrades, survivedMillis, settings.heartbeatTimeoutMillis(), now);
         this.admission = new Admission(state, workers, settings, salvage::hearing);

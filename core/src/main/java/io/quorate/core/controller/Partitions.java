@@ -156,7 +156,7 @@ final class Partitions {
         if (wanted[0] && due) {
             watch.retry.said(now);
         }
-        boolean settled = !wanted[0] && settled(partition);
+        boolean settled = !wanted[0] && settled(partition, watch);
         if (unsettled.get(partition.partition()) == settled) {
             unsettled.flip(partition.partition());
             unsettledCount += settled ? -1 : 1;
@@ -164,13 +164,13 @@ final class Partitions {
         watch.lookAtNanos = now.monotonicNanos() + lookPauseMillis(watch, now) * Now.NANOS_PER_MILLI;
     }
 
-    private boolean settled(PartitionState partition) {
+    private boolean settled(PartitionState partition, PartitionWatch watch) {
         return partition.established()
                 && partition.move().isEmpty()
                 && partition
                         .elected()
                         .map(Elected::leader)
-                        .filter(workers::good)
+                        .filter(leader -> workers.good(leader) && !watch.isDamaged(leader))
                         .isPresent();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.WorkerWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.DecisionBatch;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
@@ -21,12 +22,14 @@ final class Upgrades {
     private final ClusterState state;
     private final Workers workers;
     private final SortedMap<String, Software> controllers;
+    private final ControllerRules rules;
     private final Request request = new Request();
 
     /**
      * @param controllers what each controller runs, kept up to date by its owner; empty until they were asked
      */
-    Upgrades(ClusterState state, Workers workers, SortedMap<String, Software> controllers) {
+    Upgrades(ClusterState state, Workers workers, SortedMap<String, Software> controllers, ControllerRules rules) {
+        this.rules = rules;
         this.state = state;
         this.workers = workers;
         this.controllers = controllers;
@@ -42,7 +45,11 @@ final class Upgrades {
                 effects);
     }
 
+    /** Waits while the batch has anything: a worker that it registers may run an older release. */
     void decide(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+        if (!batch.isEmpty()) {
+            return;
+        }
         if (problem(leaving()).isPresent()) {
             request.end(effects);
         }
@@ -94,10 +101,7 @@ final class Upgrades {
 
     /** The lowest level of all processes but these workers. */
     int lowest(List<String> leaving) {
-        return software(leaving).values().stream()
-                .mapToInt(Software::level)
-                .min()
-                .orElseThrow();
+        return rules.level(software(leaving).values());
     }
 
     /** The processes that have no certificate for others, and the workers that are silent, which may have none. */

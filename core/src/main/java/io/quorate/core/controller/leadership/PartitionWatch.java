@@ -63,6 +63,9 @@ public final class PartitionWatch {
 
     public long progressNanos;
 
+    /** Where the leader's log ended when it first reported all learners; -1 before. */
+    public long fedFromIndex = -1;
+
     /** When the partition is looked at again even if nothing happens. */
     public long lookAtNanos;
 
@@ -77,6 +80,7 @@ public final class PartitionWatch {
      */
     public void follow(PartitionState state, int unestablished, Now now) {
         retry.reset();
+        fedFromIndex = -1;
         if (state.term() != term) {
             term = state.term();
             termSinceNanos = now.monotonicNanos();

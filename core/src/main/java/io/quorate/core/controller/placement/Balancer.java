@@ -248,6 +248,11 @@ public final class Balancer {
         members.set(members.indexOf(from), to);
         Configuration target =
                 new Configuration(members, partition.configuration().writeQuorum());
-        replacement.begin(partition, new Move(Move.Kind.BALANCE, target), "replicas are spread", batch);
+        replacement.begin(
+                partition,
+                watches.apply(partition.partition()),
+                new Move(Move.Kind.BALANCE, target),
+                "replicas are spread",
+                batch);
     }
 }

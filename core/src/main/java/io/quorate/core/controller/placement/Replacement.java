@@ -17,6 +17,7 @@ import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -78,7 +79,7 @@ public final class Replacement {
         if (desired.isEmpty() || leader.isEmpty() || !free(partition, batch) || !mayBegin(partition)) {
             return;
         }
-        begin(partition, new Move(Move.Kind.REPAIR, desired.get()), "replicas are to be replaced", batch);
+        begin(partition, watch, new Move(Move.Kind.REPAIR, desired.get()), "replicas are to be replaced", batch);
     }
 
     /** A partition whose repair has to begin anew, as its new replica was lost too, has its turn already. */
@@ -94,14 +95,24 @@ public final class Replacement {
     }
 
     /** Begins a move if it leads somewhere; with learners or without, it is one until its last term is established. */
-    void begin(PartitionState partition, Move move, String reason, DecisionBatch batch) {
+    void begin(PartitionState partition, PartitionWatch watch, Move move, String reason, DecisionBatch batch) {
         List<Member> learners = move.target().members().stream()
                 .filter(member -> !partition.configuration().contains(member))
                 .toList();
-        if (workers.canWork(move.target())
+        if (learners.stream().noneMatch(learner -> isLeaving(learner, partition, watch))
+                && workers.canWork(move.target())
                 && hopeless(partition, move, learners).isEmpty()) {
             batch.learn(partition, learners, move, learners.isEmpty() ? "other settings are taken over" : reason);
         }
+    }
+
+    /** Whether an earlier replica of the member is being dropped: its progress would be taken for the new one's. */
+    private static boolean isLeaving(Member member, PartitionState partition, PartitionWatch watch) {
+        return !partition.needs(member)
+                && (watch.reports.containsKey(member.worker())
+                        || watch.leaderReport(partition)
+                                .flatMap(report -> progress(report, member))
+                                .isPresent());
     }
 
     private void proceed(
@@ -116,7 +127,7 @@ public final class Replacement {
             batch.giveUp(partition, hopeless.get());
         } else if (stuck(partition, leader, watch, now)) {
             batch.giveUp(partition, "the new worker does not catch up");
-        } else if (close(partition, leader)
+        } else if (leader.filter(report -> caughtUp(partition, report, watch)).isPresent()
                 && commits(move.target(), leader)
                 && workers.canWork(move.target())
                 && holdsAll(move.target(), watch)) {
@@ -139,12 +150,22 @@ public final class Replacement {
         };
     }
 
-    private boolean close(PartitionState partition, Optional<PartitionReport> leader) {
-        return leader.filter(report -> partition.learners().stream()
-                        .allMatch(learner -> progress(report, learner)
-                                .map(PeerProgress::close)
-                                .orElse(false)))
-                .isPresent();
+    /** Close is enough to replace what is lost. A drain gives up a good copy, so its learners must be as good. */
+    private boolean caughtUp(PartitionState partition, PartitionReport leader, PartitionWatch watch) {
+        List<PeerProgress> learners = partition.learners().stream()
+                .flatMap(learner -> progress(leader, learner).stream())
+                .toList();
+        if (learners.size() < partition.learners().size()) {
+            return false;
+        }
+        if (watch.fedFromIndex < 0) {
+            watch.fedFromIndex = leader.last().index();
+        }
+        boolean drains = partition.configuration().members().stream().anyMatch(workers::drained);
+        return learners.stream()
+                .allMatch(learner -> drains
+                        ? workers.alive(learner.member()) && rules.isCopied(learner, watch.fedFromIndex)
+                        : learner.close());
     }
 
     /** Whether one of them has a whole state: no whole copy is given up for damaged ones. */
@@ -199,9 +220,12 @@ public final class Replacement {
                 && present.members().stream().noneMatch(member -> workers.lost(member) || workers.drained(member));
     }
 
-    /** Whether another member is to take its place now: a drained leader stays until somebody else leads. */
-    private boolean isToGo(Member member, PartitionState partition) {
-        return workers.lost(member) || (workers.drained(member) && !partition.isLedBy(member));
+    /** Whose places others are to take now, the lost first. A drained leader stays until somebody else leads. */
+    private List<Member> toGo(List<Member> members, PartitionState partition) {
+        return members.stream()
+                .filter(member -> workers.lost(member) || (workers.drained(member) && !partition.isLedBy(member)))
+                .sorted(Comparator.comparing(member -> !workers.lost(member)))
+                .toList();
     }
 
     /**
@@ -240,8 +264,7 @@ public final class Replacement {
      */
     private void leaveOut(List<Member> members, PartitionState partition) {
         while (members.size() > replicas()) {
-            Optional<Member> toGo =
-                    members.stream().filter(member -> isToGo(member, partition)).findFirst();
+            Optional<Member> toGo = toGo(members, partition).stream().findFirst();
             members.remove(toGo.orElseGet(() -> members.reversed().stream()
                     .filter(member -> !partition.isLedBy(member))
                     .findFirst()
@@ -250,14 +273,10 @@ public final class Replacement {
     }
 
     private void replaceThoseToGo(List<Member> members, PartitionState partition, DecisionBatch batch) {
-        for (int place = 0; place < members.size(); place++) {
-            Member member = members.get(place);
-            int at = place;
-            if (isToGo(member, partition)) {
-                sameWorker(member)
-                        .or(() -> spare(partition.partition(), members, batch))
-                        .ifPresent(spare -> members.set(at, spare));
-            }
+        for (Member member : toGo(members, partition)) {
+            sameWorker(member)
+                    .or(() -> spare(partition.partition(), members, batch))
+                    .ifPresent(spare -> members.set(members.indexOf(member), spare));
         }
     }
 

@@ -1,7 +1,11 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -44,6 +48,20 @@ public interface ControllerRules {
      */
     default int repairsAtOnce() {
         return 32;
+    }
+
+    /**
+     * Whether a learner may take the place of a replica that is drained.
+     *
+     * @param fedFromIndex where the leader's log ended once it fed the learner
+     */
+    default boolean isCopied(PeerProgress learner, long fedFromIndex) {
+        return learner.close() && learner.matchIndex() >= fedFromIndex;
+    }
+
+    /** The level that all these processes have; one that is not heard may run the first release. */
+    default int level(Collection<Software> processes) {
+        return processes.stream().mapToInt(Software::level).min().orElse(Level.FIRST);
     }
 
     /** How many of the members belong to the configuration. */

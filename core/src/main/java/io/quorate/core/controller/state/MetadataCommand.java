@@ -15,7 +15,7 @@ public record MetadataCommand(long epoch, List<MetadataRecord> records) {
     }
 
     /** The level that all controllers must have to read it. */
-    int level() {
+    public int level() {
         return records.stream().mapToInt(MetadataRecord::level).max().orElse(Level.FIRST);
     }
 }

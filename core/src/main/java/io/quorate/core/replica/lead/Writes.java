@@ -176,11 +176,11 @@ final class Writes {
     }
 
     /**
-     * Ends a look-up that failed. A key that cannot be read was there, as the store's filters say; a replica that was
-     * deleted knows nothing any more.
+     * Ends a look-up that failed. Nobody can tell whether the write replaced something: a record that cannot be read
+     * may have expired, and a replica that was deleted knows nothing any more.
      */
     private void unread(PendingWrite write) {
-        write.existed = true;
+        write.unread();
         answerIfCommitted(write, term.isOver() ? Orphans.UNKNOWN : applied(write));
     }
 

@@ -8,15 +8,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A write that is in the leader's log and not answered yet. */
 public final class PendingWrite {
+    private static final Outcome UNREAD = new Outcome.Unknown(
+            "what the key held before this write does not read back; read the key to see the write");
+
     public final Origin origin;
     public final Revision revision;
     public final Optional<Bytes> result;
     /** The answer if the write was refused. Only the refusal was logged, so that it is remembered. */
     public final Optional<Outcome> refusal;
     /** Whether the key existed before; null until it has been looked up. */
-    @Nullable public Boolean existed;
+    @Nullable
+    public Boolean existed;
     /** Whether the write is applied and waits only for {@link #existed}. */
     public boolean committed;
+
+    private boolean unread;
 
     private PendingWrite(Origin origin, Revision revision, Optional<Bytes> result, Optional<Outcome> refusal) {
         this.origin = origin;
@@ -42,8 +48,17 @@ public final class PendingWrite {
         return write;
     }
 
+    /** Ends the look-up without a result. */
+    public void unread() {
+        existed = true;
+        unread = true;
+    }
+
     /** The answer to the client once the write is applied. */
     public Outcome outcome(int acks, int replicas, int quorum) {
+        if (unread) {
+            return UNREAD;
+        }
         return refusal.orElseGet(
                 () -> new Outcome.Applied(revision, Boolean.TRUE.equals(existed), acks, replicas, quorum, result));
     }
