@@ -6,6 +6,7 @@ import io.quorate.benchmarks.verb.LoadVerb;
 import io.quorate.benchmarks.verb.PeersVerb;
 import io.quorate.benchmarks.verb.RecoveryVerb;
 import io.quorate.benchmarks.verb.SizeVerb;
+import io.quorate.benchmarks.verb.UpkeepVerb;
 import io.quorate.cli.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -16,7 +17,14 @@ import picocli.CommandLine.IExecutionExceptionHandler;
         name = "quorate bench",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "VERB",
-        subcommands = {LoadVerb.class, PeersVerb.class, IdleVerb.class, RecoveryVerb.class, SizeVerb.class},
+        subcommands = {
+            LoadVerb.class,
+            PeersVerb.class,
+            IdleVerb.class,
+            RecoveryVerb.class,
+            UpkeepVerb.class,
+            SizeVerb.class
+        },
         description = {
             "Measures how fast Quorate is. 'quorate bench micro' runs JMH on single paths.",
             "Exit codes: 0 measured, 1 it could not measure, 2 the command line is wrong, 3 an acknowledged"

@@ -14,8 +14,6 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.cluster.ClusterControl;
 import io.quorate.cli.cluster.ClusterFolder;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Stops one of four workers and does not start it again, so that its replicas have to be made anew on the others. */
@@ -40,7 +38,7 @@ public final class LostForGood {
      *
      * @param events is told what comes next
      */
-    public static Healing watch(Workspace workspace, Consumer<String> events) {
+    public static Copying watch(Workspace workspace, Consumer<String> events) {
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
                 ClusterProbe view = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
@@ -53,9 +51,13 @@ public final class LostForGood {
             stop(cluster);
             view.await("without " + LOST, GIVEN_UP_LIMIT, LostForGood::isGivenUp);
             events.accept("Its replicas are made anew…");
-            Healing healing = heal(view, clients, calm, copiedMebibytes(workspace, before));
+            Copying copying = Copying.measure(
+                    copiedMebibytes(workspace, before, LOST),
+                    calm,
+                    span -> clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), span),
+                    () -> view.await("whole again", HEALED_LIMIT, now -> now.isWhole(LEFT)));
             LostWorkers.check(clients);
-            return healing;
+            return copying;
         }
     }
 
@@ -72,41 +74,16 @@ public final class LostForGood {
     }
 
     /** The worker's share of all keys with their values. */
-    private static double copiedMebibytes(Workspace workspace, ClusterStatus before) {
+    static double copiedMebibytes(Workspace workspace, ClusterStatus before, String worker) {
         double share =
-                before.worker(LOST).map(ClusterStatus.Worker::holds).orElse(0) / (double) before.partitionCount();
-        return share
-                * workspace.keys()
+                before.worker(worker).map(ClusterStatus.Worker::holds).orElse(0) / (double) before.partitionCount();
+        return share * mebibytes(workspace);
+    }
+
+    /** All keys with their values. */
+    static double mebibytes(Workspace workspace) {
+        return (double) workspace.keys()
                 * (Content.KEY_BYTES + workspace.content().valueBytes())
                 / MEBI;
-    }
-
-    private static Healing heal(ClusterProbe view, Generator clients, LoadResult calm, double mebibytes) {
-        long beginNanos = System.nanoTime();
-        CompletableFuture<Double> healedSeconds = CompletableFuture.supplyAsync(() -> {
-            view.await("whole again", HEALED_LIMIT, now -> now.isWhole(LEFT));
-            return (System.nanoTime() - beginNanos) / 1e9;
-        });
-        LoadResult meanwhile =
-                clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), new Until(healedSeconds));
-        try {
-            return new Healing(mebibytes, healedSeconds.join(), calm, meanwhile);
-        } catch (CompletionException e) {
-            throw new IllegalStateException("The lost replicas were not made anew: " + e.getCause(), e);
-        }
-    }
-
-    /** Ends a load when something is done. */
-    private record Until(CompletableFuture<?> done) implements Span {
-        @Override
-        public void begins() {}
-
-        @Override
-        public void ends() {}
-
-        @Override
-        public boolean isEnough() {
-            return done.isDone();
-        }
     }
 }

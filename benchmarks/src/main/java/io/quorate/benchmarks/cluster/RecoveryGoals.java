@@ -30,16 +30,16 @@ public final class RecoveryGoals {
     }
 
     /** The goals for a worker that did not come back. */
-    public static List<Goal> of(Healing healing) {
+    public static List<Goal> of(Copying copying) {
         return List.of(
                 Goal.atLeast(
-                        "%.0f MiB of lost replicas made anew".formatted(healing.mebibytes()),
-                        healing.megabytesPerSecond(),
+                        "%.0f MiB of lost replicas made anew".formatted(copying.mebibytes()),
+                        copying.megabytesPerSecond(),
                         "%.0f MB/s",
                         MIN_MEGABYTES_PER_SECOND),
                 Goal.atMost(
                         "99th percentile of 64 writing clients meanwhile, against calm",
-                        healing.slowdown(),
+                        copying.slowdown(),
                         "%.1f times",
                         MAX_SLOWDOWN));
     }

@@ -14,6 +14,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -77,6 +78,14 @@ public final class QuorateStore implements Store {
     public void restart() {
         process.close();
         process = start();
+    }
+
+    /** Runs a verb of {@code quorate} on the cluster, and waits until it has succeeded. */
+    public void run(Duration limit, String... words) {
+        List<String> command = new ArrayList<>(List.of(script().toString()));
+        command.addAll(List.of(words));
+        command.add("--controller=" + controller());
+        workspace.start(words[0], command).awaitSuccess(limit);
     }
 
     /** How long its last start took until it served every key. */
@@ -158,6 +167,11 @@ public final class QuorateStore implements Store {
     /** Connects to the first workers alone, whoever leads; remembers in the same place as all others. */
     public Generator throughFirst(int count) {
         return generator.asking(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
+    }
+
+    /** Connects to another cluster, and expects there what was written to this one. */
+    public Generator through(QuorateStore other) {
+        return generator.asking(other.any(REDIS_OFFSET), redis());
     }
 
     /** Connects to the workers that answer now. */

@@ -67,6 +67,16 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /** Waits until a command has ended well; throws {@link IllegalStateException} if it does not. */
+    void awaitSuccess(Duration limit) {
+        process.onExit()
+                .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (process.isAlive() || process.exitValue() != 0) {
+            throw new IllegalStateException("%s has not succeeded: %s".formatted(name, lastLine()));
+        }
+    }
+
     /** Everything that it has printed. */
     String output() {
         try {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.verb;
 
-import io.quorate.benchmarks.cluster.Healing;
+import io.quorate.benchmarks.cluster.Copying;
 import io.quorate.benchmarks.cluster.LostForGood;
 import io.quorate.benchmarks.cluster.LostWorkers;
 import io.quorate.benchmarks.cluster.RecoveryGoals;
@@ -77,9 +77,9 @@ public final class RecoveryVerb implements Callable<Integer> {
         if (fillMebi > 0) {
             int keys = fillMebi * LARGE_VALUES_PER_MEBI;
             try (Workspace workspace = new Workspace(work.make(), new Content(LARGE_VALUE_BYTES), keys)) {
-                Healing healing = LostForGood.watch(workspace, line -> output.event("progress", line));
-                output.print(healing.text(), healing);
-                goals.addAll(RecoveryGoals.of(healing));
+                Copying copying = LostForGood.watch(workspace, line -> output.event("progress", line));
+                output.print(copying.text(), copying);
+                goals.addAll(RecoveryGoals.of(copying));
             }
         }
         output.print(Goal.table(goals), goals);

@@ -24,10 +24,10 @@ class FiguresTest {
 
     @Test
     void copiesAreToldInMillionsOfBytesASecond() {
-        Healing healing = new Healing(100, 2, result(10_000), result(25_000));
-        assertThat(healing.megabytesPerSecond()).isBetween(52.4, 52.5);
-        assertThat(healing.slowdown()).isEqualTo(2.5);
-        assertThat(RecoveryGoals.of(healing)).allMatch(Goal::isReached);
+        Copying copying = new Copying(100, 2, result(10_000), result(25_000));
+        assertThat(copying.megabytesPerSecond()).isBetween(52.4, 52.5);
+        assertThat(copying.slowdown()).isEqualTo(2.5);
+        assertThat(RecoveryGoals.of(copying)).allMatch(Goal::isReached);
     }
 
     @Test

@@ -1,0 +1,113 @@
+package io.quorate.benchmarks.cluster;
+
+import io.quorate.benchmarks.load.Generator;
+import io.quorate.benchmarks.load.Load;
+import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.load.Span;
+import io.quorate.benchmarks.load.Timing;
+import io.quorate.benchmarks.peers.QuorateStore;
+import io.quorate.benchmarks.peers.StoreKind;
+import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Goal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Does the chores of an operator on four filled workers, while clients write. */
+public final class Upkeep {
+    private static final int WORKERS = 4;
+    private static final String DRAINED = "w" + WORKERS;
+    private static final Load WRITES = Load.parse("put:64");
+    private static final Load FILL = Load.parse("put:64x16");
+    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final double MIN_MEGABYTES_PER_SECOND = 50;
+    private static final double MAX_SLOWDOWN = 1.5;
+    private static final double MAX_RESTORE_SECONDS = 300;
+
+    private final Generator clients;
+    private final double perSecond;
+    private final Consumer<String> events;
+    private final List<Goal> goals = new ArrayList<>();
+
+    private Upkeep(Generator clients, double perSecond, Consumer<String> events) {
+        this.clients = clients;
+        this.perSecond = perSecond;
+        this.events = events;
+    }
+
+    /**
+     * Starts a cluster, fills it with all keys of the workspace, and measures one chore after the other.
+     *
+     * @param perSecond writes of all clients together; 0 for as many as the cluster takes
+     * @param events is told what comes next, and what was measured
+     */
+    public static List<Goal> measure(Workspace workspace, double perSecond, Consumer<String> events) {
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+                ClusterProbe view = new ClusterProbe(cluster.controller())) {
+            events.accept("Filling four workers…");
+            cluster.generator(Subject.QUORATE).fill();
+            ClusterStatus before = view.await("whole", LIMIT, now -> now.isWhole(WORKERS));
+            Upkeep upkeep = new Upkeep(cluster.throughFirst(WORKERS - 1), perSecond, events);
+            upkeep.chore(
+                    "backup",
+                    LostForGood.mebibytes(workspace),
+                    () -> cluster.run(LIMIT, "backup", "start", target(workspace)));
+            cluster.run(LIMIT, "backup", "stop");
+            upkeep.chore("drain", LostForGood.copiedMebibytes(workspace, before, DRAINED), () -> {
+                cluster.run(LIMIT, "drain", DRAINED);
+                view.await(
+                        "drained",
+                        LIMIT,
+                        now -> now.worker(DRAINED).orElseThrow().holds() == 0);
+            });
+            LostWorkers.check(upkeep.clients);
+            return upkeep.goals;
+        }
+    }
+
+    /** Backs all keys of the workspace up, and measures their restore into a new cluster. */
+    public static Goal restore(Workspace workspace, Consumer<String> events) {
+        events.accept("Backing %,d keys up…".formatted(workspace.keys()));
+        QuorateStore lost = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES);
+        try (lost) {
+            lost.generator(Subject.QUORATE).fill(FILL);
+            lost.run(LIMIT, "backup", "start", target(workspace));
+            lost.run(LIMIT, "backup", "stop");
+        }
+        events.accept("Restoring them…");
+        try (QuorateStore cluster = new QuorateStore(workspace, WORKERS, StoreKind.PROCESSES)) {
+            long beginNanos = System.nanoTime();
+            cluster.run(LIMIT, "restore", target(workspace));
+            double seconds = (System.nanoTime() - beginNanos) / 1e9;
+            LostWorkers.check(lost.through(cluster));
+            return Goal.atMost(
+                    "restore of %,d keys".formatted(workspace.keys()), seconds, "%.0f s", MAX_RESTORE_SECONDS);
+        }
+    }
+
+    private static String target(Workspace workspace) {
+        return workspace.folder().resolve("backup").toString();
+    }
+
+    private void chore(String name, double mebibytes, Runnable work) {
+        events.accept("Measuring writes without a " + name + ", then with it…");
+        LoadResult calm = clients.run(WRITES, new Timing(CALM, CALM, perSecond), Span.UNHEARD);
+        events.accept(calm.text());
+        Copying copying = Copying.measure(
+                mebibytes, calm, span -> clients.run(WRITES, new Timing(Duration.ZERO, LIMIT, perSecond), span), work);
+        events.accept(copying.meanwhile().text());
+        goals.add(Goal.atLeast(
+                "%s of %.0f MiB".formatted(name, mebibytes),
+                copying.megabytesPerSecond(),
+                "%.0f MB/s",
+                MIN_MEGABYTES_PER_SECOND));
+        goals.add(Goal.atMost(
+                "99th percentile of writes during the " + name + ", against calm",
+                copying.slowdown(),
+                "%.2f times",
+                MAX_SLOWDOWN));
+    }
+}
