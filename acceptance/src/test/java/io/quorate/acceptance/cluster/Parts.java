@@ -24,9 +24,10 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Three controllers and three workers, each a process started by itself, from a distribution of its own. */
+/** Three controllers and four workers, each a process started by itself, from a distribution of its own. */
 public final class Parts implements AutoCloseable {
-    public static final List<String> ALL = List.of("c1", "c2", "c3", "w1", "w2", "w3");
+    public static final List<String> ALL = List.of("c1", "c2", "c3", "w1", "w2", "w3", "w4");
+    public static final String JOINER = "c9";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -64,10 +65,7 @@ public final class Parts implements AutoCloseable {
         command.add(id.startsWith("c") ? "controller" : "worker");
         command.addAll(List.of("--id", id, "--port", Integer.toString(port(id))));
         command.addAll(List.of("--data-dir", folder.resolve(id).toString()));
-        command.addAll(
-                id.startsWith("c")
-                        ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", "8")
-                        : List.of("--controller", group("http://127.0.0.1:%2$d"), "--redis-port", "off"));
+        command.addAll(flags(id));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output(id)));
@@ -85,6 +83,24 @@ public final class Parts implements AutoCloseable {
         }
     }
 
+    private List<String> flags(String id) {
+        if (id.equals(JOINER)) {
+            return List.of("--join", "yes");
+        }
+        return id.startsWith("c")
+                ? List.of("--controllers", group("%s@127.0.0.1:%d:%d"), "--partitions", "8")
+                : List.of("--controller", group("http://127.0.0.1:%2$d"), "--redis-port", "off");
+    }
+
+    /** Starts a further controller, which waits to be added; answers its address. */
+    public String startJoiner(Path dist) {
+        running.put(JOINER, start(JOINER, dist));
+        await(JOINER + " answers")
+                .atMost(PATIENCE)
+                .until(() -> !get(JOINER, "/health").isEmpty());
+        return address(JOINER);
+    }
+
     private java.io.File output(String id) {
         return folder.resolve(id + ".txt").toFile();
     }
@@ -100,7 +116,7 @@ public final class Parts implements AutoCloseable {
 
     private int port(String id) {
         int number = Integer.parseInt(id.substring(1));
-        return id.startsWith("w") ? port + number : port + (number - 1) * 100;
+        return id.startsWith("w") || id.equals(JOINER) ? port + number : port + (number - 1) * 100;
     }
 
     public String address(String id) {

@@ -13,12 +13,18 @@ import io.quorate.core.cluster.Level;
 import io.quorate.server.tls.Issuer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -28,7 +34,19 @@ import org.junit.jupiter.api.TestReporter;
  */
 class MixedReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final int COUNTERS = 8;
+    private static final int COUNTERS = 4;
+    private static final String CURL =
+            "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-connrefused -X POST";
+
+    private final AtomicBoolean goesOn = new AtomicBoolean(true);
+    private final AtomicInteger byClient = new AtomicInteger();
+    private final AtomicInteger byCurl = new AtomicInteger();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+    @AfterEach
+    void endLoad() {
+        goesOn.set(false);
+    }
 
     @Test
     void processes_of_both_releases_form_a_cluster_until_the_last_one_is_replaced(TestReporter reporter)
@@ -40,6 +58,7 @@ class MixedReleasesIT {
         for (String id : Parts.ALL) {
             Parts.certify(certificates, id, authority, authority);
         }
+        Parts.certify(certificates, Parts.JOINER, authority, authority);
         try (Parts parts = new Parts(first, certificates);
                 QuorateClient client = QuorateClient.builder()
                         .address(parts.address("c1"))
@@ -47,13 +66,13 @@ class MixedReleasesIT {
                         .deadline(Duration.ofSeconds(30))
                         .build()) {
             parts.awaitWhole();
-            AtomicBoolean goesOn = new AtomicBoolean(true);
-            AtomicInteger added = new AtomicInteger();
+
             List<Thread> load = new ArrayList<>();
             for (int i = 0; i < COUNTERS; i++) {
                 Bytes counter = counter(i);
-                load.add(Thread.ofVirtual().start(() -> count(client, counter, goesOn, added)));
+                load.add(Thread.ofVirtual().start(() -> count(client, counter)));
             }
+            load.add(Thread.ofVirtual().start(() -> curl(parts.address("w1"))));
 
             List.of("w1", "c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
             // Its successor is of the present release, and what that decides is read by the first.
@@ -63,18 +82,54 @@ class MixedReleasesIT {
             back.forEach(id -> parts.replace(id, first));
             back.forEach(id -> parts.replace(id, present));
             parts.replace("c3", present);
+            List<String> features =
+                    newFeatures(parts.startJoiner(present), relative(Quorate.freshFolder("mixed-backup")));
+            for (String feature : features) {
+                Quorate.Ended refused = run(parts, feature);
+                assertThat(refused.exitCode()).as(feature).isNotZero();
+                assertThat(refused.output()).as(feature).contains("older release");
+            }
+            parts.replace("w4", present);
 
             await("the level of the present release")
                     .atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
+            for (String feature : features) {
+                Quorate.Ended done = run(parts, feature);
+                assertThat(done.exitCode()).as("%s: %s", feature, done.output()).isZero();
+            }
+            assertThat(run(parts, "user list").output()).contains("ann");
+            assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
+
             goesOn.set(false);
             for (Thread each : load) {
                 each.join();
             }
-            reporter.publishEntry(added + " increments");
-            assertThat(sum(client)).isEqualTo(added.get()).isPositive();
+            reporter.publishEntry(byClient + " increments by the Java client, " + byCurl + " by curl");
+            assertThat(failures).isEmpty();
+            assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
+            assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
             assertThat(parts.endOfStart("w1", first)).contains("w1 runs release 0.1.0");
         }
+    }
+
+    /** Commands that need a higher level than that of the first release. */
+    private static List<String> newFeatures(String joiner, Path backup) throws IOException {
+        Path password = Files.writeString(Quorate.freshFolder("password").resolve("ann"), "a long password of ann");
+        return List.of(
+                "user set ann --role admin --password-file " + relative(password),
+                "backup start " + backup,
+                "drain w3 --plan",
+                "drain w3",
+                "controller add " + joiner);
+    }
+
+    private static Path relative(Path path) {
+        return Path.of("").toAbsolutePath().relativize(path);
+    }
+
+    private static Quorate.Ended run(Parts parts, String command) {
+        return Quorate.run(Map.of(), List.of((command + " --controller " + parts.address("c1")).split(" ")));
     }
 
     private static Path released(String commit) throws IOException, InterruptedException {
@@ -90,10 +145,36 @@ class MixedReleasesIT {
         return Bytes.utf8("counter-" + number);
     }
 
-    private static void count(QuorateClient client, Bytes counter, AtomicBoolean goesOn, AtomicInteger added) {
-        while (goesOn.get()) {
-            if (client.add(counter, 1) instanceof Applied) {
-                added.incrementAndGet();
+    private void count(QuorateClient client, Bytes counter) {
+        while (goesOn.get() && failures.isEmpty()) {
+            var outcome = client.add(counter, 1);
+            if (outcome instanceof Applied) {
+                byClient.incrementAndGet();
+            } else {
+                failures.add(outcome.toString());
+            }
+        }
+    }
+
+    /** Counts through one worker, also while that is replaced. */
+    private void curl(String worker) {
+        while (goesOn.get() && failures.isEmpty()) {
+            List<String> command = new ArrayList<>(List.of(CURL.split(" ")));
+            command.addAll(List.of(
+                    "-H",
+                    "Idempotency-Key: " + UUID.randomUUID(),
+                    worker + "/kv/counter-" + byCurl.get() % COUNTERS + "?add=1"));
+            try {
+                Process curl =
+                        new ProcessBuilder(command).redirectErrorStream(true).start();
+                String printed = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                if (curl.waitFor() == 0) {
+                    byCurl.incrementAndGet();
+                } else {
+                    failures.add(printed);
+                }
+            } catch (IOException | InterruptedException e) {
+                failures.add(e.toString());
             }
         }
     }

@@ -93,7 +93,7 @@ class TlsIT {
     void who_does_not_show_the_right_certificate_stays_out() throws Exception {
         Path folder = Quorate.freshFolder("tls-parts");
         Issuer authority = Issuer.create("Test", LIFE);
-        for (String id : List.of("c1", "c2", "c3", "w1", "w2")) {
+        for (String id : List.of("c1", "c2", "c3", "w1", "w2", "w4")) {
             Parts.certify(folder, id, authority, authority);
         }
         Parts.certify(folder, "w3", authority, Issuer.create("Test", LIFE));
