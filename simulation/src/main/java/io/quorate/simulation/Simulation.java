@@ -11,6 +11,7 @@ import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.replica.Inspection;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.Durability;
+import io.quorate.simulation.check.Redundancy;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.cluster.Coverage;
@@ -22,6 +23,7 @@ import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.fault.CalmSettings;
 import io.quorate.simulation.fault.FaultPlan;
 import io.quorate.simulation.fault.Faults;
+import io.quorate.simulation.fault.Operator;
 import io.quorate.simulation.machine.Promise;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
@@ -40,6 +42,7 @@ final class Simulation implements Observer {
     private final Timeline time;
     private final ReplicaChecks invariants;
     private final Durability durability;
+    private final Redundancy redundancy;
     private final Clients clients;
     private @Nullable Faults faults;
 
@@ -50,6 +53,7 @@ final class Simulation implements Observer {
         this.time = cluster.time;
         this.invariants = new ReplicaChecks(cluster, shape.partitions());
         this.durability = new Durability(cluster);
+        this.redundancy = new Redundancy(cluster, invariants);
         this.clients = new Clients(cluster, invariants, durability, shape.partitions());
         cluster.start(this);
     }
@@ -95,6 +99,7 @@ final class Simulation implements Observer {
     @Override
     public void decided(Changes changes) {
         changes.partitions().stream().forEach(durability::check);
+        changes.partitions().stream().forEach(redundancy::check);
         if (faults != null) {
             faults.afterDecision();
         }
@@ -114,6 +119,7 @@ final class Simulation implements Observer {
         CalmSettings settings = new CalmSettings(cluster, seed);
         settings.change();
         settings.await();
+        new Operator(cluster).drainInCalm();
         awaitEqualReplicas();
         clients.awaitWatches();
         durability.checkAll();

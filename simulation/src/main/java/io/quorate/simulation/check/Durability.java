@@ -47,7 +47,7 @@ public final class Durability {
 
     public void check(int partition) {
         LogPosition position = last.get(partition);
-        if (position == null) {
+        if (position == null || world.controllers().isStale()) {
             return;
         }
         world.controllers().decided().partition(partition).ifPresent(state -> {
@@ -89,7 +89,9 @@ public final class Durability {
     /** The leader elected last may answer a fence alone. */
     private boolean lastLeaderLacks(PartitionState state, LogPosition position) {
         Member leader = state.kept().getLast().elected().leader();
-        return world.worker(leader.worker()).runsOn(leader) && !holds(leader, state.partition(), position);
+        return state.kept().getLast().wasLed()
+                && world.worker(leader.worker()).runsOn(leader)
+                && !holds(leader, state.partition(), position);
     }
 
     private boolean holds(Member member, int partition, LogPosition position) {

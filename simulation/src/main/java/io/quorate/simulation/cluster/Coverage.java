@@ -117,7 +117,21 @@ public final class Coverage {
         /** A write was repeated that its session had forgotten. */
         WRITE_FORGOTTEN,
         /** Somebody's change of REPLICAS or WRITE_QUORUM was decided. */
-        SETTINGS_CHANGED
+        SETTINGS_CHANGED,
+        /** A drained worker had given everything away, and was stopped. */
+        DRAIN_DONE,
+        /** A drain was called off while the worker was still needed. */
+        DRAIN_CALLED_OFF,
+        /** A controller joined the group. */
+        CONTROLLER_ADDED,
+        /** A controller left the group. */
+        CONTROLLER_REMOVED,
+        /** A process went back to the older release. */
+        RELEASE_TAKEN_BACK,
+        /** The last process of the older release was replaced. */
+        UPGRADE_DONE,
+        /** The cluster went on after the loss of its controllers. */
+        SALVAGED
     }
 
     private record Fenced(long term, Set<Member> members) {}

@@ -48,6 +48,14 @@ public enum FaultKind {
     TAKEOVER(3),
     /** Somebody changes REPLICAS and WRITE_QUORUM. */
     SETTINGS(2),
+    /** Somebody drains a worker, and calls that off or stops it once it is empty. */
+    DRAIN(0),
+    /** Somebody wants controllers to join or to leave, wisely or not. */
+    GROUP(0),
+    /** Processes are replaced one by one with the present release, and some with the older one again. */
+    RELEASE(0),
+    /** All controllers are gone but one, which lacks the latest decisions; somebody salvages the cluster. */
+    LOST_CONTROLLERS(0),
     /** A worker brings its store up to its log, and its log forgets. */
     CHECKPOINT(8),
     /** A worker compares its replicas with their leaders. */
@@ -67,7 +75,16 @@ public enum FaultKind {
     /** Whether it meets no worker of its own. */
     public boolean isOfCluster() {
         return switch (this) {
-            case CONTROLLER_CRASH, CONTROLLER_PAUSE, TAKEOVER, SETTINGS, JOIN, SPLIT, CRASH_ALL -> true;
+            case CONTROLLER_CRASH,
+                    CONTROLLER_PAUSE,
+                    TAKEOVER,
+                    SETTINGS,
+                    JOIN,
+                    SPLIT,
+                    CRASH_ALL,
+                    GROUP,
+                    RELEASE,
+                    LOST_CONTROLLERS -> true;
             default -> false;
         };
     }

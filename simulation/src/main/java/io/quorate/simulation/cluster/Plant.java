@@ -41,6 +41,12 @@ public enum Plant {
     HOLE_ANSWERS_FENCE("a worker whose log has a hole goes on with the rest"),
     QUORUM_STAYS("a partition keeps its write quorum when the cluster's changes, as long as it has enough replicas"),
     FULL_FOR_GOOD("a worker whose disk was full refuses writes when there is room again"),
+    DRAIN_BEFORE_COPY("a drained replica leaves as soon as its successor is fed"),
+    DRAIN_NEVER_SATISFIED("a drain waits for its learner to have more than the leader"),
+    GROUP_CHANGES_AT_ONCE("several controllers join in one step"),
+    GROUP_COUNTS_THE_DEAD("the group of controllers changes although no majority of the new one is alive"),
+    LEVEL_IGNORES_THE_SILENT("the level rises without the processes that are not heard"),
+    SURVIVOR_DOES_NOT_LISTEN("a controller that has outlived its group decides by its own state"),
     TWO_CONTROLLERS_DECIDE("a controller that was replaced goes on deciding, in the same terms");
 
     private final String words;

@@ -32,6 +32,7 @@ public final class SimulatedCluster {
     private final Conditions conditions;
     private final List<SimulatedWorker> workers = new ArrayList<>();
     private final SimulatedControllers controllers;
+    private final Releases releases;
     private final Coverage coverage = new Coverage();
     private final SnapshotPieces pieces = new SnapshotPieces();
     private Observer observer = new Observer() {};
@@ -52,6 +53,8 @@ public final class SimulatedCluster {
             workers.add(newWorker(i));
         }
         this.controllers = new SimulatedControllers(this, shape.controllers(), shape);
+        this.releases = new Releases(
+                seed, Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream()));
     }
 
     /** Starts every process; from now on somebody hears what they do. */
@@ -89,6 +92,10 @@ public final class SimulatedCluster {
             int controllers = Math.floorMod(seed, 2L) == 0 ? 1 : 3;
             return new Shape(Math.max(LEAST_WORKERS, replicas + spare), controllers, 4, replicas, writeQuorum);
         }
+    }
+
+    public Releases releases() {
+        return releases;
     }
 
     public Shape shape() {
@@ -153,11 +160,12 @@ public final class SimulatedCluster {
      * by its W, and no other disk has been lost since that was so.
      */
     public boolean mayLoseDisk(SimulatedWorker worker) {
-        return controllers.decided().partitions().values().stream()
-                .allMatch(partition -> configurations(partition)
-                        .filter(each -> each.contains(worker.member()))
-                        .allMatch(each -> each.writeQuorum() > 1
-                                && each.members().stream().allMatch(this::isThere)));
+        return !controllers.isStale()
+                && controllers.decided().partitions().values().stream()
+                        .allMatch(partition -> configurations(partition)
+                                .filter(each -> each.contains(worker.member()))
+                                .allMatch(each -> each.writeQuorum() > 1
+                                        && each.members().stream().allMatch(this::isThere)));
     }
 
     private static Stream<Configuration> configurations(PartitionState partition) {

@@ -7,6 +7,7 @@ import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.message.Message;
@@ -14,8 +15,10 @@ import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -32,6 +35,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     private final TreeSet<String> dialled = new TreeSet<>();
     private @Nullable ControllerCore core;
     private int appliedCommands;
+    private OptionalLong survivedMillis = OptionalLong.empty();
     private long life;
     private long lastTicket;
     private long pausedUntilNanos;
@@ -44,6 +48,10 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         this.group = group;
         this.time = world.time;
         this.shape = shape;
+    }
+
+    public boolean isPaused() {
+        return time.nanos() < pausedUntilNanos;
     }
 
     public boolean isUp() {
@@ -75,9 +83,15 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                 new UUID(shape.replicas(), time.random().nextLong()),
                 world.controllerRules());
         world.network.connect(id, this);
+        survivedMillis.ifPresent(millis -> handle(new ControllerInput.Survived(millis)));
         later(1, new ControllerInput.CaughtUp());
         long now = life;
         time.after(Now.NANOS_PER_MILLI, () -> tick(now));
+    }
+
+    /** From its next start on it knows that it has outlived its group. */
+    void survived() {
+        survivedMillis = OptionalLong.of(time.now().wallMillis());
     }
 
     public void crash() {
@@ -101,6 +115,9 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         boolean due = time.nanos() - lastTickNanos >= running.tickMillis() * Now.NANOS_PER_MILLI;
         if (time.nanos() >= pausedUntilNanos && due) {
             lastTickNanos = time.nanos();
+            if (!running.controllers().equals(group.heard())) {
+                handle(new ControllerInput.ControllersHeard(group.heard()));
+            }
             handle(new ControllerInput.Tick());
         }
         time.after(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> tick(ofLife));
@@ -138,6 +155,16 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     /** Asks for other settings of the cluster. */
     public void configure(SettingChange change) {
         handle(new ControllerInput.SettingRequested(++lastTicket, change));
+    }
+
+    /** Asks that a worker leaves, or stays after all. */
+    public void drain(String worker, boolean leave) {
+        handle(new ControllerInput.DrainRequested(++lastTicket, new WorkersDrained(List.of(worker), leave)));
+    }
+
+    /** Confirms a salvage. */
+    public void salvage(List<String> gone) {
+        handle(new ControllerInput.SalvageRequested(++lastTicket, gone));
     }
 
     private void catchUpNow() {

@@ -2,18 +2,31 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.MetadataLog.Refusal;
+import io.quorate.core.controller.state.Changes;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.GroupChange;
+import io.quorate.core.controller.state.MetadataCodec;
+import io.quorate.simulation.machine.Promise;
 import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
- * The controllers and their metadata log, which never loses what it committed.
+ * The controllers and their metadata log, which keeps what it committed on a bare majority of them.
  *
  * <p>One controller is active. When another becomes active, what the first had proposed is either committed before or
  * refused, as in a log that is replicated by consensus.
@@ -26,18 +39,28 @@ public final class SimulatedControllers {
 
     private final SimulatedCluster world;
     private final Timeline time;
-    private final Decisions decisions;
+    private final SimulatedCluster.Shape shape;
     private final List<SimulatedController> controllers = new ArrayList<>();
     private final List<Command> committed = new ArrayList<>();
+    private Decisions decisions;
+    /** The controllers that are sure to have every committed command. */
+    private List<SimulatedController> holders = List.of();
+
+    private int lastNumber;
+    /** How many commands there were after the last salvage, or once the cluster was created. */
+    private int oldestSurvivor = 1;
+
+    private boolean stale;
     private long epoch = 1;
     private Optional<SimulatedController> active = Optional.empty();
 
     SimulatedControllers(SimulatedCluster world, int count, SimulatedCluster.Shape shape) {
         this.world = world;
         this.time = world.time;
+        this.shape = shape;
         this.decisions = new Decisions(world.coverage());
         for (int i = 1; i <= count; i++) {
-            controllers.add(new SimulatedController("c" + i, world, this, shape));
+            controllers.add(newController());
         }
     }
 
@@ -70,10 +93,11 @@ public final class SimulatedControllers {
         time.within(200, 5_000, () -> {
             boolean still = active.filter(proposer::equals).isPresent() && epoch == proposedIn;
             boolean late = !still && epoch == proposedIn + 1 && active.isEmpty() && time.chance(0.5);
-            if (still || late) {
+            if (still && !hasMajority()) {
+                failOver();
+            } else if ((still || late) && hasMajority() && controllers.contains(proposer)) {
                 Command entry = new Command(committed.size() + 1L, proposedIn, command);
-                committed.add(entry);
-                world.observer().decided(decisions.committed(command, proposedIn));
+                commit(entry);
                 controllers.forEach(
                         controller -> controller.catchUp(time.random().nextLong(50, 3_000)));
                 proposer.later(
@@ -90,6 +114,141 @@ public final class SimulatedControllers {
         });
     }
 
+    private void commit(Command entry) {
+        committed.add(entry);
+        store();
+        List<SalvageMark> marks = decided().salvages();
+        Changes changes = decisions.committed(entry.bytes(), entry.epoch());
+        if (!marks.equals(decided().salvages())) {
+            stale = false;
+            oldestSurvivor = committed.size();
+            world.coverage().happened(Coverage.Happening.SALVAGED);
+        }
+        world.releases()
+                .checkReadBy(
+                        Stream.concat(ids().stream(), decided().workers().keySet().stream()),
+                        Math.max(
+                                decided().level(),
+                                MetadataCodec.decodeCommand(entry.bytes()).level()));
+        world.observer().decided(changes);
+    }
+
+    private void store() {
+        holders = up().stream().limit(majority()).toList();
+    }
+
+    private List<SimulatedController> up() {
+        return controllers.stream().filter(SimulatedController::isUp).toList();
+    }
+
+    private int majority() {
+        return controllers.size() / 2 + 1;
+    }
+
+    private boolean hasMajority() {
+        return up().size() >= majority();
+    }
+
+    private SimulatedController newController() {
+        return new SimulatedController("c" + ++lastNumber, world, this, shape);
+    }
+
+    Set<String> ids() {
+        return heardOf(controllers, _ -> Software.UNKNOWN).keySet();
+    }
+
+    /** What each member answers when it is asked what it runs. */
+    public SortedMap<String, Software> heard() {
+        return heardOf(controllers, this::answer);
+    }
+
+    private Software answer(SimulatedController controller) {
+        return controller.isUp() ? world.releases().of(controller.id) : Software.UNKNOWN;
+    }
+
+    private static SortedMap<String, Software> heardOf(
+            List<SimulatedController> asked, Function<SimulatedController, Software> answer) {
+        SortedMap<String, Software> heard = new TreeMap<>();
+        asked.forEach(each -> heard.put(each.id, answer.apply(each)));
+        return heard;
+    }
+
+    /**
+     * Changes the group if the rule of the product allows it.
+     *
+     * @param joining how many new controllers are to join
+     * @param started whether somebody has remembered to start them
+     */
+    public void change(int joining, boolean started, List<SimulatedController> leaving) {
+        if (active.isEmpty() || !hasMajority() || stale) {
+            return;
+        }
+        List<SimulatedController> fresh =
+                Stream.generate(this::newController).limit(joining).toList();
+        fresh.stream().filter(_ -> started).forEach(SimulatedController::start);
+        List<SimulatedController> next = new ArrayList<>(controllers);
+        next.removeAll(leaving);
+        next.addAll(fresh);
+        SortedMap<String, Software> heard = heardOf(
+                next,
+                each -> world.isPlanted(Plant.GROUP_COUNTS_THE_DEAD)
+                        ? world.releases().of(each.id)
+                        : answer(each));
+        boolean atOnce = world.isPlanted(Plant.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
+        if (!atOnce
+                && new GroupChange(ids(), heard.keySet())
+                        .problem(decided().level(), heard)
+                        .isPresent()) {
+            fresh.forEach(SimulatedController::crash);
+            return;
+        }
+        world.coverage()
+                .happened(joining > 0 ? Coverage.Happening.CONTROLLER_ADDED : Coverage.Happening.CONTROLLER_REMOVED);
+        world.releases().checkReadBy(ids().stream(), GroupChange.LEVEL);
+        become(next);
+        if (!hasMajority()
+                || next.stream().filter(each -> !holders.contains(each)).count() >= majority()) {
+            throw new Violation(
+                    Promise.GROUP_KEEPS_DECISIONS,
+                    "the group is %s, and only %s have all decisions"
+                            .formatted(heard(), heardOf(holders, this::answer).keySet()));
+        }
+        store();
+    }
+
+    private void become(List<SimulatedController> next) {
+        controllers.stream().filter(each -> !next.contains(each)).forEach(SimulatedController::crash);
+        controllers.clear();
+        controllers.addAll(next);
+        if (active.filter(next::contains).isEmpty()) {
+            failOver();
+        }
+    }
+
+    /** All controllers are lost but one, which goes on alone with a part of the log. */
+    public void loseMajority(RandomGenerator random) {
+        if (stale || committed.size() < oldestSurvivor) {
+            return;
+        }
+        committed
+                .subList(random.nextInt(oldestSurvivor, committed.size() + 1), committed.size())
+                .clear();
+        decisions = new Decisions(world.coverage());
+        committed.forEach(command -> decided().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
+        SimulatedController survivor = newController();
+        if (!world.isPlanted(Plant.SURVIVOR_DOES_NOT_LISTEN)) {
+            survivor.survived();
+        }
+        stale = true;
+        become(List.of(survivor));
+        survivor.start();
+    }
+
+    /** Whether decisions were lost, and no salvage has followed yet. */
+    public boolean isStale() {
+        return stale;
+    }
+
     /** The active controller is gone, or thought to be: another one is elected if there is one. */
     public void failOver() {
         epoch++;
@@ -103,9 +262,8 @@ public final class SimulatedControllers {
         long electedIn = epoch;
         time.after(ELECTION_NANOS, () -> {
             if (electedIn == epoch) {
-                List<SimulatedController> up =
-                        controllers.stream().filter(SimulatedController::isUp).toList();
-                if (up.isEmpty()) {
+                List<SimulatedController> up = up();
+                if (!hasMajority()) {
                     failOver();
                 } else {
                     activate(up.get(time.random().nextInt(up.size())));
@@ -116,6 +274,7 @@ public final class SimulatedControllers {
 
     private void activate(SimulatedController controller) {
         active = Optional.of(controller);
+        store();
         controller.catchUp(1);
         controller.later(
                 2,

@@ -1,8 +1,6 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
@@ -136,7 +134,7 @@ final class SimulatedHeartbeats {
                 everything ? core.fullReport() : core.takeReports(1_024),
                 List.copyOf(unreachable),
                 stalled,
-                new Software("simulated", Level.CURRENT),
+                world.releases().of(worker.id),
                 0,
                 worker.diskIsFull(),
                 0);
@@ -170,8 +168,12 @@ final class SimulatedHeartbeats {
         switch (refused.kind()) {
             case DUPLICATE_ID -> {}
             case OLD_COPY -> worker.startsOver();
-            case OTHER_CLUSTER, OTHER_SETTINGS ->
-                throw new Violation(Promise.CORE_CHECK, worker.id + " was refused: " + refused);
+            case OTHER_CLUSTER, OTHER_SETTINGS -> {
+                // A worker that the cluster did not count on may have been left behind by an upgrade.
+                if (!world.releases().upgrade(worker.id)) {
+                    throw new Violation(Promise.CORE_CHECK, worker.id + " was refused: " + refused);
+                }
+            }
         }
     }
 

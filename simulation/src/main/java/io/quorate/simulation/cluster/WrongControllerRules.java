@@ -2,10 +2,13 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.KeptConfiguration;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,6 +46,19 @@ record WrongControllerRules(Optional<Plant> plant) implements ControllerRules {
         return is(Plant.QUORUM_STAYS)
                 ? configuration.members().size() == settings.replicas()
                 : STANDARD.meets(configuration, settings);
+    }
+
+    @Override
+    public boolean isCopied(PeerProgress learner, long fedFromIndex) {
+        return is(Plant.DRAIN_BEFORE_COPY)
+                || STANDARD.isCopied(learner, is(Plant.DRAIN_NEVER_SATISFIED) ? fedFromIndex + 1 : fedFromIndex);
+    }
+
+    @Override
+    public int level(Collection<Software> processes) {
+        return STANDARD.level(processes.stream()
+                .filter(runs -> !is(Plant.LEVEL_IGNORES_THE_SILENT) || !runs.equals(Software.UNKNOWN))
+                .toList());
     }
 
     /** So few that partitions wait for their turn, though there are only four. */

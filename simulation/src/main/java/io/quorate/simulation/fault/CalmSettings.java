@@ -34,6 +34,7 @@ public final class CalmSettings {
         int replicas = random.nextBoolean() ? settings().replicas() : random.nextInt(1, most + 1);
         SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(random.nextInt(1, replicas + 1)));
         world.controllers().active().ifPresent(active -> active.configure(change));
+        world.time.runUntil(world.time.nanos() + PAUSE_NANOS);
     }
 
     /** Within a while every partition has them. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Stream;
 
 /**
  * Everything that is to go wrong in a run: drawn from the seed before the run begins, so that any of it can be left out
@@ -29,10 +30,11 @@ public record FaultPlan(
         long longestDelayMicros,
         boolean drift) {
     private static final long SALT = 0x51_0D_A7E5L;
-    private static final long STORE_SALT = 0x57_0E_DA_3AL;
+    private static final long RARE_SALT = 0x57_0E_DA_3AL;
     private static final double SHARE_OF_KINDS = 0.6;
-    private static final double SHARE_OF_DAMAGED = 0.4;
-    private static final long LONGEST_SOUND_NANOS = 20_000 * Now.NANOS_PER_MILLI;
+    private static final double SHARE_OF_RARE = 0.4;
+    private static final long LONGEST_GROUP_NANOS = 200_000 * Now.NANOS_PER_MILLI;
+    private static final long LONGEST_RARE_NANOS = 20_000 * Now.NANOS_PER_MILLI;
     private static final double SHARE_OF_AIMED = 0.3;
 
     /** What matters most in the middle of something. */
@@ -111,17 +113,27 @@ public record FaultPlan(
             planned.add(new Planned(planned.size(), at, kind, aim(kind, random), random.nextLong()));
             at += pause(random, longestPause);
         }
-        damageStores(generator(seed ^ STORE_SALT), nanos, planned);
+        RandomGenerator rare = generator(seed ^ RARE_SALT);
+        Stream.of(FaultKind.DAMAGED_STORE, FaultKind.DRAIN, FaultKind.GROUP)
+                .forEach(kind -> nowAndThen(kind, LONGEST_RARE_NANOS, rare, nanos, planned));
+        nowAndThen(FaultKind.LOST_CONTROLLERS, LONGEST_GROUP_NANOS, rare, nanos, planned);
+        planned.add(new Planned(
+                planned.size(),
+                rare.nextLong(LONGEST_RARE_NANOS),
+                FaultKind.RELEASE,
+                Optional.empty(),
+                rare.nextLong()));
         return new FaultPlan(planned, loss, repetition, delay, drift);
     }
 
-    /** Rare, as a store takes a while to be whole again. */
-    private static void damageStores(RandomGenerator random, long nanos, List<Planned> planned) {
-        if (random.nextDouble() >= SHARE_OF_DAMAGED) {
+    /** Plans, in some runs, what is rare because it takes a while to be over. */
+    private static void nowAndThen(
+            FaultKind kind, long longestPauseNanos, RandomGenerator random, long nanos, List<Planned> planned) {
+        if (random.nextDouble() >= SHARE_OF_RARE) {
             return;
         }
-        for (long at = random.nextLong(LONGEST_SOUND_NANOS); at < nanos; at += random.nextLong(LONGEST_SOUND_NANOS)) {
-            planned.add(new Planned(planned.size(), at, FaultKind.DAMAGED_STORE, Optional.empty(), random.nextLong()));
+        for (long at = random.nextLong(longestPauseNanos); at < nanos; at += random.nextLong(longestPauseNanos)) {
+            planned.add(new Planned(planned.size(), at, kind, Optional.empty(), random.nextLong()));
         }
     }
 

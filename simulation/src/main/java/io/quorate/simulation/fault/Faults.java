@@ -30,6 +30,7 @@ public final class Faults {
     private final Durability durability;
     private final FaultPlan plan;
     private final LinkFaults links;
+    private final Operator operator;
     private final List<Aimed> waiting = new ArrayList<>();
     private boolean over;
 
@@ -41,6 +42,7 @@ public final class Faults {
         this.time = world.time;
         this.plan = plan;
         this.links = new LinkFaults(world);
+        this.operator = new Operator(world);
     }
 
     public void begin() {
@@ -116,6 +118,9 @@ public final class Faults {
             case CONTROLLER_PAUSE -> anyController(random).pause(random.nextLong(50, 8_000) * Now.NANOS_PER_MILLI);
             case TAKEOVER -> world.controllers().failOver();
             case SETTINGS -> settings(random);
+            case GROUP -> operator.changeGroup(random);
+            case RELEASE -> operator.upgrade(random, process -> restart(process, random));
+            case LOST_CONTROLLERS -> loseControllers(random);
             case JOIN -> world.join();
             case SPLIT -> links.split(random);
             default -> world.workers().forEach(each -> crash(each, 1_000, SHORT_MICROS, random));
@@ -134,6 +139,7 @@ public final class Faults {
                         .forEach(other -> crash(other, 1_000, AT_ONCE_MICROS, random));
             }
             case ABSENCE -> crash(worker, 4_000_000, 30_000_000, random);
+            case DRAIN -> operator.drain(worker, random, () -> strikeWorker(FaultKind.ABSENCE, worker, random));
             case CUT -> links.cut(worker, any(random), random);
             case ISOLATION -> links.isolate(worker, random);
             case SLOW_LINK -> links.slow(worker, any(random), random);
@@ -189,13 +195,31 @@ public final class Faults {
                     world.controllers().active().filter(controller::equals).isPresent();
             controller.crash();
             later(random, 300_000, 2_000_000, () -> {
-                if (!controller.isUp()) {
+                if (!controller.isUp() && world.controllers().all().contains(controller)) {
                     controller.start();
                 }
             });
             if (wasActive) {
                 world.controllers().failOver();
             }
+        }
+    }
+
+    private void restart(String process, RandomGenerator random) {
+        world.workers().stream()
+                .filter(worker -> worker.id.equals(process))
+                .forEach(worker -> crash(worker, 1_000, SHORT_MICROS, random));
+        world.controllers().all().stream()
+                .filter(controller -> controller.id.equals(process))
+                .forEach(controller -> crash(controller, random));
+    }
+
+    /** A stale controller cannot tell an old copy of a disk, and may go back to a write quorum of one. */
+    private void loseControllers(RandomGenerator random) {
+        if (world.releases().older().isEmpty()
+                && isNothingDamaged()
+                && world.workers().stream().noneMatch(SimulatedWorker::isOnOldCopy)) {
+            operator.loseControllers(random);
         }
     }
 
@@ -298,6 +322,7 @@ public final class Faults {
     /** Mends everything, and makes no further faults. */
     public void end() {
         over = true;
+        operator.end();
         waiting.clear();
         world.network.healAll();
         world.workers().forEach(worker -> {

@@ -25,6 +25,10 @@ public enum Promise {
     CALM_SUCCEEDS("without faults every operation succeeds"),
     REPLICAS_BECOME_EQUAL("without faults all replicas become equal"),
     SETTINGS_REACH_ALL("after a calm time every partition has the cluster's settings"),
+    DRAIN_COPIES_FIRST("a drained replica leaves only when its successor has what was committed before the copy began"),
+    DRAIN_ENDS("without faults a drained worker comes to hold nothing"),
+    GROUP_KEEPS_DECISIONS("after a change of the controllers every majority knows every decision, and one is alive"),
+    EVERY_PROCESS_READS("nothing is decided that a process of the cluster cannot read"),
     CORE_CHECK("the core's own checks hold");
 
     private final String words;
