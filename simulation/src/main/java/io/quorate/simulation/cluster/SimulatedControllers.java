@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
@@ -77,6 +78,16 @@ public final class SimulatedControllers {
     /** The one that decides, while there is one. */
     public Optional<SimulatedController> active() {
         return active;
+    }
+
+    /** The one that a heartbeat goes to. One that wrongly goes on deciding does not send workers away. */
+    Optional<SimulatedController> asked() {
+        if (!world.isPlanted(Plant.TWO_CONTROLLERS_DECIDE) || time.chance(0.5)) {
+            return active;
+        }
+        return controllers.stream()
+                .filter(each -> each.core().filter(ControllerCore::active).isPresent())
+                .findFirst();
     }
 
     /** The state that committed decisions make. */

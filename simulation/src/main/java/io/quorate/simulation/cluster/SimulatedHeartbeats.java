@@ -87,7 +87,7 @@ final class SimulatedHeartbeats {
     }
 
     private void send() {
-        Optional<SimulatedController> controller = world.controllers().active();
+        Optional<SimulatedController> controller = world.controllers().asked();
         if (underWay || controller.isEmpty() || worker.isPaused()) {
             return;
         }
