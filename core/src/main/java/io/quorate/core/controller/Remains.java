@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is left of one partition on the workers that are heard, and how it goes on from there. */
@@ -52,7 +51,8 @@ final class Remains {
     }
 
     private boolean canBeFenced(PartitionState known) {
-        Set<Member> alive = known.fenced().stream().filter(workers::alive).collect(Collectors.toSet());
+        Set<Member> alive = known.fenced();
+        alive.removeIf(member -> !workers.alive(member));
         return ControllerRules.STANDARD.fenceIsComplete(known, alive, workers::lost);
     }
 

@@ -1,10 +1,12 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Software;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A change of the group of controllers, by their ids.
@@ -20,8 +22,8 @@ public record GroupChange(Set<String> before, Set<String> after) {
     public static final int MAX_CONTROLLERS = 6;
 
     public GroupChange {
-        before = Set.copyOf(before);
-        after = Set.copyOf(after);
+        before = Collections.unmodifiableSet(new TreeSet<>(before));
+        after = Collections.unmodifiableSet(new TreeSet<>(after));
     }
 
     /**
