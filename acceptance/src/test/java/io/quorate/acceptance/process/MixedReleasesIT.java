@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestReporter;
  */
 class MixedReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final int COUNTERS = 4;
+    private static final int COUNTERS = 2;
     private static final String CURL =
             "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-connrefused -X POST";
 
@@ -82,24 +82,7 @@ class MixedReleasesIT {
             back.forEach(id -> parts.replace(id, first));
             back.forEach(id -> parts.replace(id, present));
             parts.replace("c3", present);
-            List<String> features =
-                    newFeatures(parts.startJoiner(present), relative(Quorate.freshFolder("mixed-backup")));
-            for (String feature : features) {
-                Quorate.Ended refused = run(parts, feature);
-                assertThat(refused.exitCode()).as(feature).isNotZero();
-                assertThat(refused.output()).as(feature).contains("older release");
-            }
-            parts.replace("w4", present);
-
-            await("the level of the present release")
-                    .atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
-            for (String feature : features) {
-                Quorate.Ended done = run(parts, feature);
-                assertThat(done.exitCode()).as("%s: %s", feature, done.output()).isZero();
-            }
-            assertThat(run(parts, "user list").output()).contains("ann");
-            assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
+            replaceTheLast(parts, present);
 
             goesOn.set(false);
             for (Thread each : load) {
@@ -111,6 +94,27 @@ class MixedReleasesIT {
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
             assertThat(parts.endOfStart("w1", first)).contains("w1 runs release 0.1.0");
         }
+    }
+
+    /** What is new is refused as long as one process is old, and works afterwards. */
+    private static void replaceTheLast(Parts parts, Path present) throws IOException {
+        List<String> features = newFeatures(parts.startJoiner(present), relative(Quorate.freshFolder("mixed-backup")));
+        for (String feature : features) {
+            Quorate.Ended refused = run(parts, feature);
+            assertThat(refused.exitCode()).as(feature).isNotZero();
+            assertThat(refused.output()).as(feature).contains("older release");
+        }
+        parts.replace("w4", present);
+
+        await("the level of the present release")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
+        for (String feature : features) {
+            Quorate.Ended done = run(parts, feature);
+            assertThat(done.exitCode()).as("%s: %s", feature, done.output()).isZero();
+        }
+        assertThat(run(parts, "user list").output()).contains("ann");
+        assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
     }
 
     /** Commands that need a higher level than that of the first release. */

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -136,7 +135,7 @@ final class Salvage {
     void confirm(long ticket, List<String> gone, Now now, Consumer<ControllerEffect> effects) {
         SalvagePlan plan = plan(now);
         Optional<String> problem = plan.problem()
-                .or(() -> Set.copyOf(gone).equals(Set.copyOf(plan.gone()))
+                .or(() -> gone.stream().distinct().sorted().toList().equals(plan.gone())
                         ? Optional.empty()
                         : Optional.of("the workers that are gone are " + plan.gone() + ", not " + gone
                                 + ": look again at what would be lost"));
