@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A watch that cannot go on.
  *
  * <p>{@code position-gone}: the changes after its position are not kept any more, so the keys are to be read anew. {@code
- * bad-request}: the position is not valid, or belongs to another cluster or to other partitions. {@code value-too-large}: a
+ * bad-request}: the position is not valid, or belongs to other partitions. {@code value-too-large}: a
  * change is longer than this client takes. {@code overloaded}: this client already has the most watches that it may have. {@code
  * unreached} and what else may be {@linkplain Refusal#retryable() tried again}: nobody let it begin within the deadline
  * of a call.
