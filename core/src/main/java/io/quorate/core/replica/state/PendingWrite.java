@@ -17,8 +17,7 @@ public final class PendingWrite {
     /** The answer if the write was refused. Only the refusal was logged, so that it is remembered. */
     public final Optional<Outcome> refusal;
     /** Whether the key existed before; null until it has been looked up. */
-    @Nullable
-    public Boolean existed;
+    @Nullable public Boolean existed;
     /** Whether the write is applied and waits only for {@link #existed}. */
     public boolean committed;
 
