@@ -48,10 +48,11 @@ final class Comeback {
         return line.contains(NO_SPACE) || freeBytes.getAsLong() < ROOM_BYTES;
     }
 
-    /** Waits for more room than there is now, and starts the part as often as it is still wanted and does not start. */
+    /** Waits for room, and starts the part as often as it is still wanted and does not start. */
     void await(String id, Start start) {
         isAwaited = true;
-        long enough = freeBytes.getAsLong() + ROOM_BYTES;
+        // Room may have been made since the part ended.
+        long enough = Math.min(freeBytes.getAsLong(), ROOM_BYTES) + ROOM_BYTES;
         LOG.error("The disk of {} is full: {} starts again by itself when there is room", id, id);
         Thread.ofVirtual().name("comeback-of-" + id).start(() -> {
             while (isAwaited) {

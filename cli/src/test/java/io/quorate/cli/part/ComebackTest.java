@@ -43,4 +43,15 @@ class ComebackTest {
         free.set(0);
         assertThat(comeback.isPossible("the disk failed")).isTrue();
     }
+
+    @Test
+    void roomThatWasMadeWhileThePartEndedCounts() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
+        free.set(MUCH);
+        comeback.await("w1", () -> {
+            comeback.end();
+            started.countDown();
+        });
+        assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
+    }
 }
