@@ -20,7 +20,9 @@ import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.MalformedException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -57,6 +62,7 @@ public final class Archive {
     private static final int AT_ONCE = 8;
 
     private static final int PIECE_BYTES = 64 << 10;
+    private static final int PARTS_AT_ONCE = 4;
     private static final int PART_BYTES = 1 << 20;
     private static final Pattern S3 = Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,62})(?:/+([^?#]*?)/*)?");
     private static final Pattern NAME = Pattern.compile("[a-z]+/[0-9a-f]+(-[0-9a-f]+)+(\\.\\d+)?");
@@ -201,27 +207,39 @@ public final class Archive {
     public FullCopy copy(
             int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer pace) {
         String name = newName(COPIES);
-        ByteWriter part = new ByteWriter();
+        Deque<CompletableFuture<Integer>> writing = new ArrayDeque<>();
         int parts = 0;
         long bytes = 0;
-        Optional<Bytes> piece = source.next(PIECE_BYTES);
-        try {
-            while (piece.isPresent()) {
-                part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
-                pace.accept(piece.get().length());
-                piece = source.next(PIECE_BYTES);
-                if (piece.isEmpty() || part.size() >= PART_BYTES) {
-                    bytes += write(FullCopy.part(name, parts), part.toArray());
-                    parts++;
-                    part.truncate(0);
-                }
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (ByteWriter part = nextPart(source, pace); part.size() > 0; part = nextPart(source, pace)) {
+                String partName = FullCopy.part(name, parts++);
+                byte[] content = part.toArray();
+                writing.add(CompletableFuture.supplyAsync(() -> write(partName, content), writers));
+                bytes += writing.size() < PARTS_AT_ONCE
+                        ? 0
+                        : writing.removeFirst().join();
             }
+            bytes += writing.stream().mapToLong(CompletableFuture::join).sum();
         } catch (RuntimeException brokenOff) {
             // Each attempt would otherwise leave less room in a target that is nearly full.
             IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
-            throw brokenOff;
+            throw brokenOff.getCause() instanceof BackupException ofPart ? ofPart : brokenOff;
         }
         return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
+    }
+
+    /** Empty at the snapshot's end. */
+    private static ByteWriter nextPart(SnapshotSource source, IntConsumer pace) {
+        ByteWriter part = new ByteWriter();
+        while (part.size() < PART_BYTES) {
+            Optional<Bytes> piece = source.next(PIECE_BYTES);
+            if (piece.isEmpty()) {
+                break;
+            }
+            part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
+            pace.accept(piece.get().length());
+        }
+        return part;
     }
 
     static String newName(String folder) {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -241,10 +242,11 @@ class BadDaysTest {
     @Test
     void aFullCopyThatIsGivenUpLeavesNothing() {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
+        AtomicInteger pieces = new AtomicInteger();
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
         assertThatThrownBy(() -> cluster.archive.copy(
                         0, LogPosition.START, 0, new PieceSource(pairs.iterator(), 0, () -> {}), _ -> {
-                            if (cluster.storage.list(Archive.COPIES).size() == 2) {
+                            if (pieces.incrementAndGet() == 3) {
                                 throw new BackupException("full");
                             }
                         }))

@@ -64,7 +64,7 @@ public final class BackupVerbs extends VerbFamily {
         @Option(
                 names = "--rate",
                 paramLabel = "SIZE",
-                description = "How much each worker reads in a second for full copies. Default: 16MiB.")
+                description = "How much each worker reads in a second for full copies. Default: 32MiB.")
         private @Nullable String rate;
 
         @Override

@@ -17,9 +17,9 @@ import tools.jackson.databind.JsonNode;
 final class BackupHandler {
     private static final int MAX_BODY_BYTES = 4_096;
     private static final long EVERY_SECONDS = 6 * 3_600;
-    private static final long BYTES_PER_SECOND = 16 << 20;
+    private static final long BYTES_PER_SECOND = 32 << 20;
     private static final String START_FORM =
-            "The body is {\"target\": \"/mnt/backup\", \"everySeconds\": 21600, \"bytesPerSecond\": 16777216}."
+            "The body is {\"target\": \"/mnt/backup\", \"everySeconds\": 21600, \"bytesPerSecond\": 33554432}."
                     + " The numbers are positive, and may be left out.";
     private static final String RESTORE_FORM =
             "The body is {\"target\": \"/mnt/backup\"} with either \"page\" and \"mark\", as 'quorate backup list -o json'"
