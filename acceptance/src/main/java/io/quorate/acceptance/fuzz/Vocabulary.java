@@ -155,8 +155,9 @@ record Vocabulary(List<Operation> operations, List<JsonNode> bodies) {
         return operation
                 .path("parameters")
                 .valueStream()
-                .map(reference ->
-                        document.at(reference.path("$ref").asString("").substring(1)))
+                .map(parameter -> parameter.has("$ref")
+                        ? document.at(parameter.path("$ref").asString().substring(1))
+                        : parameter)
                 .filter(parameter -> parameter.path("in").asString("").equals("query"))
                 .map(parameter -> parameter.path("name").asString("") + "="
                         + parameter.path("example").asString(""))
