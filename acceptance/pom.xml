@@ -79,7 +79,11 @@
               <goal>verify</goal>
             </goals>
             <configuration>
+              <!-- These tests wait more than they compute. -->
+              <forkCount>2</forkCount>
+              <argLine>${quorate.jvm.flags} -XX:TieredStopAtLevel=1</argLine>
               <systemPropertyVariables>
+                <quorate.fork>1${surefire.forkNumber}</quorate.fork>
                 <quorate.dist>${project.basedir}/../cli/target/dist</quorate.dist>
               </systemPropertyVariables>
               <environmentVariables>

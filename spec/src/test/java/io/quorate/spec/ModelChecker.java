@@ -52,6 +52,10 @@ final class ModelChecker {
 
     private static List<String> command(Model model, Path folder) {
         return List.of(
+                // The tests of other modules run meanwhile, and some of them have deadlines.
+                "nice",
+                "-n",
+                "19",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 MAX_HEAP,
                 "-XX:+UseSerialGC",

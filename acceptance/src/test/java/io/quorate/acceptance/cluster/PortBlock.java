@@ -9,9 +9,11 @@ import java.util.stream.IntStream;
 
 /** Finds ports for a cluster which nobody listens on. */
 public final class PortBlock {
-    private static final int FIRST = 18_000;
+    /** Each of the two JVMs that run tests has a range of its own. */
+    private static final int FIRST = Integer.getInteger("quorate.fork", 0) % 2 == 0 ? 11_000 : 22_400;
+
     private static final int STEP = 400;
-    private static final int BLOCKS = 33;
+    private static final int BLOCKS = 22;
     private static final int[] OFFSETS = IntStream.of(0, 100, 200)
             .flatMap(controller -> IntStream.rangeClosed(controller, controller + 9))
             .flatMap(port -> IntStream.of(port - 1_000, port, port + 1_000))

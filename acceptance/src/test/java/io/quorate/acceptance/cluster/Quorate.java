@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,14 @@ public final class Quorate {
             .toList();
 
     static {
-        if (!wasRehearsed()) {
-            run("rehearse", Map.of(), List.of());
+        try (FileChannel shared = FileChannel.open(
+                        DIST.resolveSibling("rehearsal.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = shared.lock()) {
+            if (!wasRehearsed()) {
+                run("rehearse", Map.of(), List.of());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
