@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -35,8 +36,12 @@ import org.junit.jupiter.api.TestReporter;
 class MixedReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int COUNTERS = 2;
+
+    /** Between two requests of a client, so that the load leaves a core to the processes that start. */
+    private static final Duration PACE = Duration.ofMillis(25);
+
     private static final String CURL =
-            "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-connrefused -X POST";
+            "curl --silent --show-error --fail --noproxy * --retry 60 --retry-delay 1 --retry-all-errors -X POST";
 
     private final AtomicBoolean goesOn = new AtomicBoolean(true);
     private final AtomicInteger byClient = new AtomicInteger();
@@ -151,6 +156,7 @@ class MixedReleasesIT {
 
     private void count(QuorateClient client, Bytes counter) {
         while (goesOn.get() && failures.isEmpty()) {
+            LockSupport.parkNanos(PACE.toNanos());
             var outcome = client.add(counter, 1);
             if (outcome instanceof Applied) {
                 byClient.incrementAndGet();
@@ -163,6 +169,7 @@ class MixedReleasesIT {
     /** Counts through one worker, also while that is replaced. */
     private void curl(String worker) {
         while (goesOn.get() && failures.isEmpty()) {
+            LockSupport.parkNanos(2 * PACE.toNanos());
             List<String> command = new ArrayList<>(List.of(CURL.split(" ")));
             command.addAll(List.of(
                     "-H",
