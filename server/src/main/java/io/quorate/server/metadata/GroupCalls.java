@@ -20,6 +20,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 
 /** The connections that a controller opens to the others of its group: by TLS if both have certificates. */
 final class GroupCalls {
+    /** An address that a controller has left may swallow packets; its name is looked up again after this time. */
+    private static final int CONNECT_MILLIS = 3_000;
+
     private final RaftProperties properties;
     private final Whereabouts whereabouts;
     private final GroupTls tls;
@@ -49,7 +52,7 @@ final class GroupCalls {
             tls.plainInstead(id, handler.handshakeFuture().cause());
         }
         plain.add(peer.getId());
-        return connect(peer, loop);
+        return connect(peer, beginningWith());
     }
 
     private NettyRpcProxy connect(RaftPeer peer, EventLoopGroup on) throws IOException {
@@ -63,12 +66,13 @@ final class GroupCalls {
         }
     }
 
-    /** The loop, except that a channel begins with this handler: Ratis lets nobody else near its channels. */
-    private EventLoopGroup beginningWith(SslHandler handler) {
+    /** The loop, except that a channel gets our limit and these handlers: Ratis lets nobody else near its channels. */
+    private EventLoopGroup beginningWith(SslHandler... handlers) {
         return (EventLoopGroup) Proxy.newProxyInstance(
                 GroupCalls.class.getClassLoader(), new Class<?>[] {EventLoopGroup.class}, (_, method, arguments) -> {
                     if (method.getName().equals("register") && arguments[0] instanceof Channel channel) {
-                        channel.pipeline().addFirst(handler);
+                        channel.config().setConnectTimeoutMillis(CONNECT_MILLIS);
+                        channel.pipeline().addFirst(handlers);
                     }
                     try {
                         return method.invoke(loop, arguments);
