@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
@@ -65,6 +66,7 @@ public final class QuorateClientBuilder {
     private Optional<SSLContext> tls = Optional.empty();
     private Optional<Credentials> credentials = Optional.empty();
     private boolean fixed;
+    private String region = "";
     private Duration deadline = DEADLINE;
     private Duration attemptLimit = ATTEMPT_LIMIT;
     private Duration connectLimit = CONNECT_LIMIT;
@@ -122,6 +124,12 @@ public final class QuorateClientBuilder {
     /** Asks only the given addresses, which have to be those of workers, in their order and without a map. */
     public QuorateClientBuilder onlyTheseWorkers() {
         fixed = true;
+        return this;
+    }
+
+    /** Says where this client is, such as {@code eu}: bounded and local reads go to the replicas there. */
+    public QuorateClientBuilder region(String name) {
+        region = Objects.requireNonNull(name);
         return this;
     }
 
@@ -198,7 +206,7 @@ public final class QuorateClientBuilder {
             throw new IllegalStateException("a client needs the address of a controller or of a worker");
         }
         ClientSettings settings = new ClientSettings(
-                deadline, attemptLimit, connectLimit, maxInFlight, maxAttempts, maxResponseBytes, maxMapBytes);
+                deadline, attemptLimit, connectLimit, maxInFlight, maxAttempts, maxResponseBytes, maxMapBytes, region);
         return start(settings);
     }
 

@@ -119,7 +119,8 @@ public final class PartOptions {
                 encryption(Optional.of(id)),
                 audit(),
                 settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of),
-                backupSecrets());
+                backupSecrets(),
+                settings.text(Setting.LEADER_REGION));
     }
 
     private BackupSecrets backupSecrets() {

@@ -58,7 +58,7 @@ final class Attempts {
                 reply = new WireReply.NotSent(nobody.detail());
                 hopeful |= nobody.hopeful();
             } else {
-                workers = ((Candidates.Known) candidates).inTurn(turn);
+                workers = ((Candidates.Known) candidates).inTurn(turn, call.isForAnyReplica() ? settings.region() : "");
                 reply = ask(rotation.next(workers), call, deadline);
             }
             Optional<T> result = call.after(reply);

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param maxAttempts attempts of one call
  * @param maxResponseBytes the longest body of an answer to a read or a write
  * @param maxMapBytes the longest map
+ * @param region where the client is; empty if it does not say
  */
 public record ClientSettings(
         Duration deadline,
@@ -20,4 +21,5 @@ public record ClientSettings(
         int maxInFlight,
         int maxAttempts,
         int maxResponseBytes,
-        int maxMapBytes) {}
+        int maxMapBytes,
+        String region) {}

@@ -7,6 +7,7 @@ import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,10 +28,15 @@ public interface Directory {
                 this(workers, 0);
             }
 
-            /** These workers, beginning with another replica each turn. */
-            public List<KnownWorker> inTurn(int turn) {
+            /** These workers, beginning with another replica each turn: one in the region, if any is. */
+            public List<KnownWorker> inTurn(int turn, String region) {
                 List<KnownWorker> inTurn = new ArrayList<>(workers);
                 Collections.rotate(inTurn.subList(0, replicas), -Math.floorMod(turn, Math.max(1, replicas)));
+                if (!region.isEmpty()) {
+                    inTurn.subList(0, replicas)
+                            .sort(Comparator.comparing(
+                                    worker -> !worker.region().equals(region)));
+                }
                 return inTurn;
             }
         }

@@ -8,5 +8,10 @@ import java.util.Optional;
  *
  * @param id empty when only the address is known
  * @param address of its HTTP interface, without a path
+ * @param region empty for none
  */
-public record KnownWorker(Optional<String> id, Address address) {}
+public record KnownWorker(Optional<String> id, Address address, String region) {
+    public KnownWorker(Optional<String> id, Address address) {
+        this(id, address, "");
+    }
+}

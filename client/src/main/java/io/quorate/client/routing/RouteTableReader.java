@@ -39,7 +39,10 @@ final class RouteTableReader {
             if (address.isEmpty()) {
                 return Optional.empty();
             }
-            workers.put(entry.getKey(), new KnownWorker(Optional.of(entry.getKey()), address.get()));
+            String region = map.member("regions")
+                    .flatMap(all -> all.text(entry.getKey()))
+                    .orElse("");
+            workers.put(entry.getKey(), new KnownWorker(Optional.of(entry.getKey()), address.get(), region));
         }
         return Optional.of(workers);
     }

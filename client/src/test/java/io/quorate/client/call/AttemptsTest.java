@@ -101,7 +101,14 @@ class AttemptsTest {
     private WriteResult add(WireReply... replies) {
         script.addAll(List.of(replies));
         ClientSettings settings = new ClientSettings(
-                DEADLINE, Duration.ofMillis(attemptLimitMillis), Duration.ofSeconds(1), 8, MAX_ATTEMPTS, 1_000, 1_000);
+                DEADLINE,
+                Duration.ofMillis(attemptLimitMillis),
+                Duration.ofSeconds(1),
+                8,
+                MAX_ATTEMPTS,
+                1_000,
+                1_000,
+                "");
         Retryable<WriteResult> call = RetryableWrite.of(KeyRequests.unnamed(new Command.Add(KEY, 1)), "name");
         return new Attempts(new ThreeWorkers(), new Script(), timing, settings)
                 .run(KEY, call, Deadline.in(DEADLINE, timing.nanoTime()));

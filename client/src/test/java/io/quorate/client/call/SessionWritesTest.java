@@ -83,7 +83,7 @@ class SessionWritesTest {
 
     private SessionWrites writes() {
         ClientSettings settings =
-                new ClientSettings(deadline, Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000);
+                new ClientSettings(deadline, Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000, "");
         Directory directory = new OneWorker();
         return new SessionWrites(new Attempts(directory, new Script(), timing, settings), directory, timing, settings);
     }

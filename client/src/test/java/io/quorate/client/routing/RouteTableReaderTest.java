@@ -46,7 +46,7 @@ class RouteTableReaderTest {
         Directory.Candidates.Known known = read(MAP).orElseThrow().candidates(keyOf(0));
 
         assertThat(known.replicas()).isEqualTo(2);
-        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(known::inTurn))
+        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> known.inTurn(turn, "")))
                 .extracting(inTurn ->
                         inTurn.stream().map(worker -> worker.id().orElseThrow()).toList())
                 .containsExactly(
@@ -54,7 +54,8 @@ class RouteTableReaderTest {
                         List.of("w1", "w2", "w3"),
                         List.of("w2", "w1", "w3"),
                         List.of("w1", "w2", "w3"));
-        assertThat(new Directory.Candidates.Known(known.workers()).inTurn(1)).isEqualTo(known.workers());
+        assertThat(new Directory.Candidates.Known(known.workers()).inTurn(1, ""))
+                .isEqualTo(known.workers());
     }
 
     private static Bytes keyOf(int partition) {

@@ -115,7 +115,7 @@ class ResumingWatchTest {
 
     private ResumingWatch run(WatchOptions options) {
         ClientSettings settings = new ClientSettings(
-                Duration.ofSeconds(5), Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000);
+                Duration.ofSeconds(5), Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000, "");
         StreamTransport transport = (address, request, limitMillis, maxBody, maxLine) -> {
             assertThat(limitMillis).isBetween(1L, 2_500L);
             assertThat(maxLine).isEqualTo(8_000);

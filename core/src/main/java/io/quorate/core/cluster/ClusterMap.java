@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param writeQuorum W of new configurations
  * @param routes by partition; a partition without a first configuration is absent
  * @param workers addresses of the registered workers by id
+ * @param regions by id, of the workers that are in one; none below {@link #LEVEL_OF_REGIONS}
  */
 public record ClusterMap(
         long version,
@@ -23,17 +24,44 @@ public record ClusterMap(
         int replicas,
         int writeQuorum,
         Map<Integer, PartitionRoute> routes,
-        Map<String, WorkerAddress> workers) {
+        Map<String, WorkerAddress> workers,
+        Map<String, String> regions) {
+    /** From this level on workers are told the regions, and read each other's replicas. */
+    public static final int LEVEL_OF_REGIONS = 3;
+
     /** The map of a worker that has not heard from a controller. */
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());
 
     public ClusterMap {
         routes = java.util.Collections.unmodifiableMap(new TreeMap<>(routes));
         workers = java.util.Collections.unmodifiableMap(new TreeMap<>(workers));
+        regions = java.util.Collections.unmodifiableMap(new TreeMap<>(regions));
+    }
+
+    /** A map without regions. */
+    public ClusterMap(
+            long version,
+            Optional<UUID> cluster,
+            int partitions,
+            int replicas,
+            int writeQuorum,
+            Map<Integer, PartitionRoute> routes,
+            Map<String, WorkerAddress> workers) {
+        this(version, cluster, partitions, replicas, writeQuorum, routes, workers, Map.of());
+    }
+
+    /** This map with these regions. */
+    public ClusterMap in(Map<String, String> known) {
+        return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, known);
     }
 
     /** The route of the partition, if it has a configuration. */
     public Optional<PartitionRoute> route(int partition) {
         return Optional.ofNullable(routes.get(partition));
+    }
+
+    /** Whether it is a later one, or the same with the regions that the other lacks. */
+    public boolean replaces(ClusterMap other) {
+        return version > other.version || (version == other.version && regions.size() > other.regions.size());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.core.controller;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.placement.PartitionIndex;
@@ -37,7 +38,10 @@ final class Forecast {
         this.question = question;
         this.partitions = active.partitions();
         this.workers = active.workers()
-                .supposing(supposed, worker -> question.equals(new Question.LoseZone(worker.zone())), now);
+                .supposing(
+                        supposed,
+                        worker -> question instanceof Question.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
+                        now);
         this.replacement = new Replacement(supposed, workers, index, ControllerRules.STANDARD);
     }
 
@@ -64,8 +68,7 @@ final class Forecast {
                 yield requests.problem(change).or(() -> apply(requests.record(change)));
             }
             case Question.LoseZone(String zone) ->
-                supposed.workers().values().stream()
-                                .anyMatch(worker -> worker.zone().equals(zone))
+                supposed.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), zone))
                         ? Optional.empty()
                         : Optional.of("no worker is in zone " + zone);
         };

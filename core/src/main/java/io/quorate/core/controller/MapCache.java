@@ -3,6 +3,7 @@ package io.quorate.core.controller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.Elected;
@@ -14,13 +15,15 @@ import java.util.TreeMap;
 final class MapCache {
     private final ClusterState state;
     private ClusterMap map = ClusterMap.EMPTY;
+    private int level;
 
     MapCache(ClusterState state) {
         this.state = state;
     }
 
     ClusterMap map() {
-        if (map.version() != state.mapVersion()) {
+        if (map.version() != state.mapVersion() || level != state.level()) {
+            level = state.level();
             map = make();
         }
         return map;
@@ -31,6 +34,11 @@ final class MapCache {
         state.partitions().forEach((number, partition) -> routes.put(number, route(partition)));
         SortedMap<String, WorkerAddress> workers = new TreeMap<>();
         state.workers().forEach((id, worker) -> workers.put(id, worker.address()));
+        SortedMap<String, String> regions = new TreeMap<>();
+        if (state.level() >= ClusterMap.LEVEL_OF_REGIONS) {
+            state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));
+            regions.values().removeIf(String::isEmpty);
+        }
         return new ClusterMap(
                 state.mapVersion(),
                 state.cluster(),
@@ -38,7 +46,8 @@ final class MapCache {
                 state.settings().map(ClusterSettings::replicas).orElse(0),
                 state.settings().map(ClusterSettings::effectiveWriteQuorum).orElse(0),
                 routes,
-                workers);
+                workers,
+                regions);
     }
 
     private static PartitionRoute route(PartitionState partition) {

@@ -22,6 +22,7 @@ final class MapSender {
     private final Workers workers;
     private final MapCache cache;
     private long sentVersion;
+    private boolean sentRegions;
     private Optional<Long> sentNanos = Optional.empty();
 
     MapSender(ClusterState state, Workers workers, MapCache cache) {
@@ -32,9 +33,10 @@ final class MapSender {
     }
 
     void send(Now now, Consumer<ControllerEffect> effects) {
-        if (sentVersion == state.mapVersion() || !rested(now)) {
+        if (atRest() || !rested(now)) {
             return;
         }
+        sentRegions = !cache.map().regions().isEmpty();
         sentVersion = state.mapVersion();
         sentNanos = Optional.of(now.monotonicNanos());
         List<String> receivers = new ArrayList<>();
@@ -47,8 +49,10 @@ final class MapSender {
         effects.accept(new ControllerEffect.SendMap(receivers, cache.map()));
     }
 
+    /** Regions come with the cluster's level, which may rise without a new version. */
     boolean atRest() {
-        return sentVersion == state.mapVersion();
+        return sentVersion == state.mapVersion()
+                && (sentRegions || cache.map().regions().isEmpty());
     }
 
     /** The map for a worker that has an old one and to which none is on its way. */

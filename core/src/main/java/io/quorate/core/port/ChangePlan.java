@@ -25,7 +25,7 @@ public record ChangePlan(Optional<String> problem, List<Step> steps) {
         /** The cluster gets other settings. */
         record Configure(SettingChange change) implements Question {}
 
-        /** All workers of a zone are lost at once. */
+        /** All workers of a zone or region are lost at once. */
         record LoseZone(String zone) implements Question {}
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.wire;
 
+import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
@@ -20,6 +21,7 @@ final class ForwardCodecV1 {
     private static final int SCAN = 3;
     private static final int WATCH = 4;
     private static final int WRITE_WITH_TERMS = 5;
+    private static final int READ_LOCAL = 6;
 
     private static final int WRITTEN = 1;
     private static final int READ_ANSWERED = 2;
@@ -41,7 +43,7 @@ final class ForwardCodecV1 {
                 CommandCodecV1.writeRequest(writer, write);
             }
             case ClientRequest.Read(ReadRequest read) -> {
-                head(writer, READ, request);
+                head(writer, read.consistency() == Consistency.LOCAL ? READ_LOCAL : READ, request);
                 KeyCodecV1.write(writer, read.key());
             }
             case ClientRequest.Scan(ScanRequest scan) -> {
@@ -75,6 +77,7 @@ final class ForwardCodecV1 {
                         CommandCodecV1.readRequest(reader).withAcks(acks).explained(explain));
             }
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
+            case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
             case SCAN -> new ClientRequest.Scan(ScanCodecV1.readRequest(reader, partition));
             case WATCH -> new ClientRequest.Watch(WatchCodecV1.readRequest(reader, partition));
             default -> throw reader.unknown("kind of forwarded request", kind);

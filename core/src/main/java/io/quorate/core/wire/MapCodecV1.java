@@ -17,6 +17,7 @@ import java.util.UUID;
 final class MapCodecV1 {
     private static final int MIN_ROUTE_BYTES = 8;
     private static final int MIN_WORKER_BYTES = 3;
+    private static final int MAX_REGION_BYTES = 4_096;
 
     private MapCodecV1() {}
 
@@ -49,6 +50,22 @@ final class MapCodecV1 {
         int writeQuorum = reader.nonNegativeInt();
         return new ClusterMap(
                 version, cluster, partitions, replicas, writeQuorum, readRoutes(reader), readWorkers(reader));
+    }
+
+    /** What follows a map that has regions: that of each worker in their order, or an empty text. */
+    static void writeRegions(ByteWriter writer, ClusterMap map) {
+        map.workers().keySet().forEach(id -> writer.text(map.regions().getOrDefault(id, ""), MAX_REGION_BYTES));
+    }
+
+    static ClusterMap readWithRegions(ByteReader reader) {
+        ClusterMap map = read(reader);
+        Map<String, String> regions = new TreeMap<>();
+        map.workers().keySet().forEach(id -> regions.put(id, reader.text(MAX_REGION_BYTES)));
+        regions.values().removeIf(String::isEmpty);
+        if (regions.isEmpty()) {
+            throw reader.malformed("a map with regions that has none");
+        }
+        return map.in(regions);
     }
 
     private static void writeRoute(ByteWriter writer, PartitionRoute route, MembersV1.Sink members) {

@@ -1,6 +1,7 @@
 package io.quorate.core.wire;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.message.Message;
 import java.nio.ByteBuffer;
 
@@ -25,6 +26,7 @@ public final class MessageCodecV1 {
     private static final int CONTROLLERS = 10;
     private static final int FORWARD_FOR = 11;
     private static final int BACKUP = 12;
+    private static final int MAP_WITH_REGIONS = 13;
     private static final int MAX_CONTROLLERS = 16;
 
     private MessageCodecV1() {}
@@ -48,10 +50,7 @@ public final class MessageCodecV1 {
                 writer.u8(ORDER_ANSWERS);
                 OrderCodecV1.writeAnswers(writer, answers.answers());
             }
-            case Message.MapChanged changed -> {
-                writer.u8(MAP_CHANGED);
-                MapCodecV1.write(writer, changed.map());
-            }
+            case Message.MapChanged changed -> writeMap(writer, changed.map());
             case Message.ReplicationRequests requests -> {
                 writer.u8(REPLICATION_REQUESTS);
                 ReplicationRequestCodecV1.write(writer, requests.requests());
@@ -96,6 +95,14 @@ public final class MessageCodecV1 {
         }
     }
 
+    private static void writeMap(ByteWriter writer, ClusterMap map) {
+        writer.u8(map.regions().isEmpty() ? MAP_CHANGED : MAP_WITH_REGIONS);
+        MapCodecV1.write(writer, map);
+        if (!map.regions().isEmpty()) {
+            MapCodecV1.writeRegions(writer, map);
+        }
+    }
+
     private static void writeResting(ByteWriter writer, Message.Resting resting) {
         writer.nonNegative(resting.sequence());
         writer.fixed64(resting.wallMillis());
@@ -120,6 +127,7 @@ public final class MessageCodecV1 {
             case ORDERS -> new Message.Orders(OrderCodecV1.readOrders(reader));
             case ORDER_ANSWERS -> new Message.OrderAnswers(OrderCodecV1.readAnswers(reader));
             case MAP_CHANGED -> new Message.MapChanged(MapCodecV1.read(reader));
+            case MAP_WITH_REGIONS -> new Message.MapChanged(MapCodecV1.readWithRegions(reader));
             case REPLICATION_REQUESTS -> new Message.ReplicationRequests(ReplicationRequestCodecV1.read(reader));
             case REPLICATION_REPLIES -> new Message.ReplicationReplies(ReplicationReplyCodecV1.read(reader));
             case FORWARD -> new Message.Forward(ForwardCodecV1.readRequest(reader));

@@ -3,7 +3,10 @@ package io.quorate.core.worker;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
+import io.quorate.api.Revision;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.state.Positions;
@@ -35,6 +38,22 @@ final class Freshness {
     Freshness(WorkerContext context) {
         this.context = context;
         this.steps = new ClockSteps(context.now());
+    }
+
+    /** Whether a replica that has got so far may answer the read. */
+    static boolean isEnough(ReadRequest request, Revision applied, OptionalLong stalenessNanos) {
+        return applied.compareTo(request.minRevision()) >= 0
+                && switch (request.consistency()) {
+                    case LINEARIZABLE -> false;
+                    case LOCAL -> true;
+                    case BOUNDED ->
+                        stalenessNanos.isPresent()
+                                && stalenessNanos.getAsLong() <= request.maxStalenessMillis() * Now.NANOS_PER_MILLI;
+                };
+    }
+
+    static OptionalLong millis(OptionalLong nanos) {
+        return nanos.isEmpty() ? nanos : OptionalLong.of(Math.ceilDiv(nanos.getAsLong(), Now.NANOS_PER_MILLI));
     }
 
     /** Learns from what a leader answered to a request. A repeated write shows nothing. */

@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -12,6 +13,7 @@ import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
@@ -87,7 +89,7 @@ final class Gateway {
     }
 
     void map(ClusterMap newer) {
-        if (newer.version() <= map.version()) {
+        if (!newer.replaces(map)) {
             return;
         }
         map = newer;
@@ -180,17 +182,32 @@ final class Gateway {
     }
 
     void take(long ticket, ClientRequest asked, long deadlineNanos) {
+        admit(ticket, asked, deadlineNanos).ifPresent(this::dispatch);
+    }
+
+    /** Asks a neighbour. The read waits here meanwhile, and goes to the leader unless a good answer comes first. */
+    void takeNear(long ticket, ReadRequest read, long deadlineNanos, String neighbour) {
+        admit(ticket, new ClientRequest.Read(read), deadlineNanos).ifPresent(request -> {
+            var local = new ClientRequest.Read(ReadRequest.local(read.key()));
+            int partition = partitionOf(request).orElseThrow();
+            request.askedNeighbour = true;
+            keep(request, context.nanos() + NearReads.PATIENCE_NANOS);
+            context.emit(new Effect.SendForward(neighbour, new ForwardedRequest(ticket, partition, 0, 0, local)));
+        });
+    }
+
+    private Optional<GatewayRequest> admit(long ticket, ClientRequest asked, long deadlineNanos) {
         context.noteRequest();
         GatewayRequest request = new GatewayRequest(ticket, asked, context.nanos(), deadlineNanos);
         Optional<String> refusal = underWay.take(request);
         if (refusal.isPresent()) {
             context.emit(new Effect.Answer(ticket, asked.refused(Problem.OVERLOADED, refusal.get())));
-            return;
+            return Optional.empty();
         }
         requests.put(ticket, request);
         request.deadline = deadlines.add(request);
         context.wakeBy(deadlineNanos);
-        dispatch(request);
+        return Optional.of(request);
     }
 
     private void dispatch(GatewayRequest request) {
@@ -264,7 +281,7 @@ final class Gateway {
 
     void answered(ForwardedReply reply) {
         GatewayRequest request = requests.get(reply.ticket());
-        if (request == null || !(request.whereabouts instanceof Whereabouts.Forwarded)) {
+        if (request == null || !(request.askedNeighbour || request.whereabouts instanceof Whereabouts.Forwarded)) {
             return;
         }
         switch (reply) {
@@ -277,7 +294,9 @@ final class Gateway {
     }
 
     private Optional<Integer> held(GatewayRequest request) {
-        return partitionOf(request).filter(partition -> replicas.find(partition).isPresent());
+        return partitionOf(request)
+                .filter(partition ->
+                        request.askedNeighbour || replicas.find(partition).isPresent());
     }
 
     /** Takes the answer of the leader on this worker. */
@@ -291,8 +310,20 @@ final class Gateway {
     private void answer(GatewayRequest request, ClientAnswer answer) {
         switch (answer) {
             case ClientAnswer.Written(Outcome outcome) -> decided(request, outcome);
-            case ClientAnswer.Read(ReadOutcome outcome) -> finish(request, request.checked(outcome));
+            case ClientAnswer.Read(ReadOutcome outcome) -> read(request, outcome);
             case ClientAnswer.Scanned _, ClientAnswer.Watched _ -> finish(request, answer);
+        }
+    }
+
+    private void read(GatewayRequest request, ReadOutcome outcome) {
+        Optional<ReadOutcome> told = request.askedNeighbour && request.request instanceof ClientRequest.Read asked
+                ? NearReads.judged(
+                        asked.request(), outcome, partitionOf(request).orElseThrow(), freshness)
+                : Optional.of(outcome);
+        if (told.isPresent()) {
+            finish(request, request.checked(told.get()));
+        } else if (request.whereabouts instanceof Whereabouts.Waiting) {
+            dispatch(request);
         }
     }
 
@@ -318,7 +349,7 @@ final class Gateway {
         giveUpDeposed();
         GatewayRequest first = deadlines.first();
         while (first != null && first.deadlineNanos <= now) {
-            expire(first);
+            finish(first, first.expired());
             first = deadlines.first();
         }
         if (nextRetryNanos <= now) {
@@ -340,19 +371,6 @@ final class Gateway {
                     nextRetryNanos = Math.min(nextRetryNanos, retryAt);
                 }
             }
-        }
-    }
-
-    private void expire(GatewayRequest request) {
-        if (request.whereabouts instanceof Whereabouts.Waiting && !request.mayBeInLog) {
-            String where = partitionOf(request)
-                    .map(partition -> " of partition " + partition)
-                    .orElse("");
-            refuse(request, Problem.NO_LEADER, "no leader" + where + " could be reached in time");
-        } else if (request.isWrite()) {
-            finish(request, new Outcome.Unknown("the write quorum did not confirm the write in time"));
-        } else {
-            refuse(request, Problem.DEADLINE, "the leader did not answer in time");
         }
     }
 

@@ -45,6 +45,9 @@ final class GatewayRequest {
     /** Whether a leader that was lost may have logged the write. */
     boolean mayBeInLog;
 
+    /** Whether the read went to a neighbour first, whose answer may come at any time. */
+    boolean askedNeighbour;
+
     private int partition = -1;
     private boolean isChecked;
 
@@ -153,5 +156,16 @@ final class GatewayRequest {
                                 + "it may have been applied, and is not done again",
                         true)
                 : answer;
+    }
+
+    /** The answer once the deadline has passed. */
+    ClientAnswer expired() {
+        if (whereabouts instanceof Whereabouts.Waiting && !mayBeInLog) {
+            String where = partition < 0 ? "" : " of partition " + partition;
+            return request.refused(Problem.NO_LEADER, "no leader" + where + " could be reached in time");
+        }
+        return isWrite()
+                ? new ClientAnswer.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))
+                : request.refused(Problem.DEADLINE, "the leader did not answer in time");
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientAnswer;
@@ -26,6 +25,7 @@ import io.quorate.core.replica.table.Lookup;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Reads this worker's own replicas, whether they lead or not. */
@@ -50,16 +50,17 @@ final class OwnReads {
             gateway.take(ticket, asked, deadlineNanos);
             return;
         }
-        Optional<Look> look = gateway.partitionOf(request.key())
+        read(request, outcome -> answer(ticket, outcome), () -> notHere(ticket, request, deadlineNanos));
+    }
+
+    /** Answers from the replica here if that will do. */
+    void read(ReadRequest request, Consumer<ReadOutcome> answer, Runnable otherwise) {
+        gateway.partitionOf(request.key())
                 .flatMap(replicas::find)
                 .filter(this::hasAState)
                 .map(this::look)
-                .filter(found -> isEnough(request, found));
-        if (look.isPresent()) {
-            read(ticket, request, deadlineNanos, look.get());
-        } else {
-            notHere(ticket, request, deadlineNanos);
-        }
+                .filter(look -> Freshness.isEnough(request, Positions.revision(look.applied()), look.stalenessNanos()))
+                .ifPresentOrElse(look -> lookUp(request, look, answer, otherwise), otherwise);
     }
 
     private Look look(ReplicaRoles roles) {
@@ -71,52 +72,42 @@ final class OwnReads {
                 gateway.freshness().stalenessNanos(roles.partition, table.applied()));
     }
 
-    private static boolean isEnough(ReadRequest request, Look look) {
-        boolean seesMinimum = Positions.revision(look.applied()).compareTo(request.minRevision()) >= 0;
-        return seesMinimum
-                && switch (request.consistency()) {
-                    case LINEARIZABLE -> false;
-                    case LOCAL -> true;
-                    case BOUNDED ->
-                        look.stalenessNanos().isPresent()
-                                && look.stalenessNanos().getAsLong()
-                                        <= request.maxStalenessMillis() * Now.NANOS_PER_MILLI;
-                };
-    }
-
-    private void read(long ticket, ReadRequest request, long deadlineNanos, Look look) {
+    private void lookUp(ReadRequest request, Look look, Consumer<ReadOutcome> answer, Runnable otherwise) {
         Replica replica = look.roles().replica();
         switch (replica.table().lookup(Space.KEYS, request.key())) {
-            case Lookup.Found found -> answer(ticket, request, look, Optional.of(found.record()));
-            case Lookup.Absent _ -> answer(ticket, request, look, Optional.empty());
+            case Lookup.Found found -> answer.accept(outcome(request, look, Optional.of(found.record())));
+            case Lookup.Absent _ -> answer.accept(outcome(request, look, Optional.empty()));
             case Lookup.NotInMemory _ -> {
                 if (replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
-                    refuse(
-                            ticket,
+                    answer.accept(new ReadOutcome.NotServed(
                             Problem.OVERLOADED,
-                            "too many reads of partition " + replica.partition + " wait for the store");
+                            "too many reads of partition " + replica.partition + " wait for the store"));
                 } else {
                     replica.storeReads()
                             .load(
                                     Space.KEYS,
                                     request.key(),
-                                    record -> answer(ticket, request, look, record),
-                                    () -> notHere(ticket, request, deadlineNanos));
+                                    record -> answer.accept(outcome(request, look, record)),
+                                    otherwise);
                 }
             }
         }
     }
 
     private void notHere(long ticket, ReadRequest request, long deadlineNanos) {
-        if (request.consistency() == Consistency.LOCAL && request.minRevision().equals(Revision.NONE)) {
-            refuse(ticket, Problem.MISDIRECTED, "no replica here; " + replicasOf(request.key()));
+        Optional<String> neighbour = gateway.partitionOf(request.key())
+                .flatMap(gateway.map()::route)
+                .flatMap(route -> NearReads.neighbour(request, route, gateway.map(), context.self.worker()));
+        if (neighbour.isPresent()) {
+            gateway.takeNear(ticket, request, deadlineNanos, neighbour.get());
+        } else if (request.consistency() == Consistency.LOCAL
+                && request.minRevision().equals(Revision.NONE)) {
+            answer(
+                    ticket,
+                    new ReadOutcome.NotServed(Problem.MISDIRECTED, "no replica here; " + replicasOf(request.key())));
         } else {
             gateway.take(ticket, new ClientRequest.Read(request), deadlineNanos);
         }
-    }
-
-    private void refuse(long ticket, Problem problem, String detail) {
-        answer(ticket, new ReadOutcome.NotServed(problem, detail));
     }
 
     /**
@@ -151,21 +142,16 @@ final class OwnReads {
     }
 
     /** Answers as of the position at which the value was looked up, however long the store took. */
-    private void answer(long ticket, ReadRequest request, Look look, Optional<Record> found) {
-        OptionalLong staleness = look.stalenessNanos().isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.ceilDiv(look.stalenessNanos().getAsLong(), Now.NANOS_PER_MILLI));
+    private ReadOutcome outcome(ReadRequest request, Look look, Optional<Record> found) {
         var served = new ReadOutcome.Served(
                 context.self.worker(),
                 roleName(look.roles()),
                 request.consistency(),
                 Positions.revision(look.applied()),
-                staleness);
-        answer(
-                ticket,
-                found.filter(record -> !record.expiredAt(look.logTimeMillis()))
-                        .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
-                        .orElseGet(() -> new ReadOutcome.Missing(served)));
+                Freshness.millis(look.stalenessNanos()));
+        return found.filter(record -> !record.expiredAt(look.logTimeMillis()))
+                .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
+                .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 
     private void answer(long ticket, ReadOutcome outcome) {

@@ -1,7 +1,10 @@
 package io.quorate.core.worker;
 
+import io.quorate.api.Consistency;
+import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.replica.ReplicaRoles;
@@ -18,17 +21,24 @@ final class RequestDesk implements Answers {
     private final WorkerContext context;
     private final Replicas replicas;
     private final Gateway gateway;
+    private final OwnReads ownReads;
 
-    RequestDesk(WorkerContext context, Replicas replicas, Gateway gateway) {
+    RequestDesk(WorkerContext context, Replicas replicas, Gateway gateway, OwnReads ownReads) {
+        this.ownReads = ownReads;
         this.context = context;
         this.replicas = replicas;
         this.gateway = gateway;
     }
 
-    /** Takes a request from another worker, which believes that the leader is here. */
+    /** Takes a request from another worker, which believes that the leader is here, or asks its neighbour. */
     void forwarded(String from, ForwardedRequest request) {
         context.noteRequest();
         Origin origin = new Origin.Remote(from, request.ticket());
+        if (request.request() instanceof ClientRequest.Read(ReadRequest read)
+                && read.consistency() == Consistency.LOCAL) {
+            ownReads.read(read, outcome -> answer(origin, new ClientAnswer.Read(outcome)), () -> notLeader(origin, 0));
+            return;
+        }
         Optional<ReplicaRoles> replica = replicas.find(request.partition());
         Optional<Leader> leader = replica.flatMap(ReplicaRoles::leader);
         if (leader.isEmpty()) {

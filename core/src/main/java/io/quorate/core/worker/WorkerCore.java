@@ -69,8 +69,8 @@ public final class WorkerCore {
         this.reports = new ReportDesk(context, replicas);
         this.memory = new MemoryUse(context, replicas);
         this.gateway = new Gateway(context, replicas);
-        this.requests = new RequestDesk(context, replicas, gateway);
         this.ownReads = new OwnReads(context, replicas, gateway);
+        this.requests = new RequestDesk(context, replicas, gateway, ownReads);
         this.checkpoint = new Checkpoint(context, replicas);
         this.orders = new OrderDesk(context, replicas, requests, checkpoint);
         this.replication = new ReplicationDesk(context, replicas);

@@ -225,7 +225,7 @@ class RegistrationScenarioTest {
     void aControllerStartedWithOtherSettingsSaysWhichAreKept() {
         Stage stage = Stage.of(3, 3, 2);
         stage.settings = new ControllerSettings(
-                "c1", Optional.empty(), Optional.of(2), Optional.empty(), 0, 200, 6_000, 2_000, 2);
+                "c1", Optional.empty(), Optional.of(2), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");
 
         stage.failOver();
 

@@ -89,7 +89,8 @@ final class Stage {
                 200,
                 6_000,
                 2_000,
-                2);
+                2,
+                "");
         return new Stage(settings, workers).run(1_500);
     }
 

@@ -60,8 +60,7 @@ final class MessageSamples {
         Map<String, Message> samples = new LinkedHashMap<>();
         samples.put("orders", orders());
         samples.put("order-answers", answers());
-        samples.put("map-empty", new Message.MapChanged(ClusterMap.EMPTY));
-        samples.put("map", new Message.MapChanged(map()));
+        addRouting(samples);
         samples.put("resting", new Message.Resting(19, 1_750_000_000_123L, 12, 1_800));
         samples.put("heard", new Message.Heard(19, true));
         samples.put(
@@ -132,6 +131,16 @@ final class MessageSamples {
                 new OrderAnswer.LeaseReleased(4, 8, W1),
                 new OrderAnswer.TermTooOld(5, 9, W2),
                 new OrderAnswer.NotHeld(6, W1)));
+    }
+
+    private static void addRouting(Map<String, Message> samples) {
+        samples.put("map-empty", new Message.MapChanged(ClusterMap.EMPTY));
+        samples.put("map", new Message.MapChanged(map()));
+        samples.put("map-with-regions", new Message.MapChanged(map().in(Map.of("w1", "eu"))));
+        samples.put(
+                "forward-local-read",
+                new Message.Forward(new ForwardedRequest(
+                        7, 3, 0, 0, new ClientRequest.Read(ReadRequest.local(Bytes.utf8("near"))))));
     }
 
     private static ClusterMap map() {

@@ -168,7 +168,17 @@ public enum Setting {
             CONTROLLER,
             WORKER),
     /** Where a worker stands. */
-    ZONE(new Form.Text(), "", "Replicas are kept in different zones when there are enough.", WORKER),
+    ZONE(
+            new Form.Text(),
+            "",
+            "A zone, or region/zone. Replicas are kept in different ones when there are enough.",
+            WORKER),
+    /** Where leaders are to be. */
+    LEADER_REGION(
+            new Form.Text(),
+            "",
+            "The region whose workers lead whenever they can; the same on all controllers.",
+            CONTROLLER),
     /** How many workers are expected. */
     WORKERS(
             new Form.Either(new Form.Whole(1, 1_000), new Form.ListOf(new Form.HttpAddress(false), 1_000)),

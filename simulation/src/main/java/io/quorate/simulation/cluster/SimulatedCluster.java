@@ -188,4 +188,9 @@ public final class SimulatedCluster {
     Observer observer() {
         return observer;
     }
+
+    /** Every eleventh seed has its workers in two regions. */
+    String zone(String worker) {
+        return seed % 11 == 0 ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
+    }
 }

@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerEffect;
 import io.quorate.core.controller.ControllerInput;
@@ -79,7 +80,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                         200,
                         6_000,
                         2_000,
-                        2),
+                        2,
+                        Zones.region(world.zone("w1"))),
                 new UUID(shape.replicas(), time.random().nextLong()),
                 world.controllerRules());
         world.network.connect(id, this);

@@ -123,7 +123,7 @@ final class SimulatedHeartbeats {
                 worker.member().disk(),
                 worker.incarnation(),
                 new WorkerAddress("http://" + worker.id, worker.id + ":1"),
-                "",
+                world.zone(worker.id),
                 false,
                 Optional.empty(),
                 worker.now().wallMillis(),

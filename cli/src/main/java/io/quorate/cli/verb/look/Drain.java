@@ -42,7 +42,7 @@ public final class Drain extends ClientVerb {
     @Option(
             names = "--lost-zone",
             paramLabel = "ZONE",
-            description = "With --plan, in place of workers: as if all of that zone were lost at once.")
+            description = "With --plan, in place of workers: as if all of that zone or region were lost at once.")
     private @Nullable String zone;
 
     @Override

@@ -11,6 +11,7 @@ import io.quorate.cli.verb.Table;
 import io.quorate.cli.verb.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,14 +59,22 @@ public final class Status extends ClientVerb {
     }
 
     /** What the controller says, with the names that programs see. */
-    record Seen(JsonNode health, JsonNode workers, JsonNode partitions, JsonNode backup) {}
+    record Seen(
+            JsonNode health,
+            JsonNode workers,
+            JsonNode partitions,
+            JsonNode backup,
+            Map<String, JsonNode> lostRegions) {}
 
     static Seen status(ClusterClient client) throws AnswerRefusedException {
+        JsonNode health = client.controller("/health");
+        JsonNode workers = client.controller("/workers").path("workers");
         return new Seen(
-                client.controller("/health"),
-                client.controller("/workers").path("workers"),
+                health,
+                workers,
                 client.controller("/partitions").path("summary"),
-                backup(client));
+                backup(client),
+                LostRegions.plans(client, workers));
     }
 
     /** Older releases know of no backups. */
@@ -97,7 +106,10 @@ public final class Status extends ClientVerb {
                 health.path("workers_count").asInt(0) + " of "
                         + health.path("workers_registered").asInt(0) + " workers up",
                 partitions(status.partitions()),
-                releases(status) + open(health) + upkeep(status.partitions(), status.backup()),
+                releases(status)
+                        + open(health)
+                        + upkeep(status.partitions(), status.backup())
+                        + LostRegions.text(status.lostRegions()),
                 "",
                 table.toString());
     }

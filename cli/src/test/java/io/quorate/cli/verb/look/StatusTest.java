@@ -2,6 +2,7 @@ package io.quorate.cli.verb.look;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -12,7 +13,7 @@ class StatusTest {
 
     private static String text(String health, String workers, String summary) {
         JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
-        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance()));
+        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance(), Map.of()));
     }
 
     @Test

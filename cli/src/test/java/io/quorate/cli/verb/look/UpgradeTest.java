@@ -3,6 +3,7 @@ package io.quorate.cli.verb.look;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -14,7 +15,7 @@ class UpgradeTest {
 
     private static List<String> obstacles(String health, String workers, String partitions) {
         return Upgrade.obstacles(new Status.Seen(
-                JSON.readTree(health), JSON.readTree(workers), JSON.readTree(partitions), JSON.nullNode()));
+                JSON.readTree(health), JSON.readTree(workers), JSON.readTree(partitions), JSON.nullNode(), Map.of()));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.quorate.core.controller.state.Elected;
 import io.quorate.core.controller.state.KeptConfiguration;
 import io.quorate.core.controller.state.Members;
 import io.quorate.core.controller.state.PartitionState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -113,10 +114,12 @@ public final class Election {
         return workers.good(member) && !watch.isDamaged(member) && !watch.avoided.equals(Optional.of(member));
     }
 
-    /** Desirable members first, then the others, in the order of the configuration. */
+    /** Desirable members first, then the others: those in the leaders' region, then in the configuration's order. */
     private Optional<Member> candidate(Configuration configuration, List<Member> holders, PartitionWatch watch) {
-        List<Member> inOrder =
-                configuration.members().stream().filter(holders::contains).toList();
+        List<Member> inOrder = configuration.members().stream()
+                .filter(holders::contains)
+                .sorted(Comparator.comparing(member -> !workers.atHome(member)))
+                .toList();
         return inOrder.stream()
                 .filter(member -> desirable(watch, member))
                 .findFirst()

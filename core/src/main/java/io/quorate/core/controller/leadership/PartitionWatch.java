@@ -121,4 +121,9 @@ public final class PartitionWatch {
         fenced.keySet().removeIf(member -> member.worker().equals(worker));
         missing.removeIf(member -> member.worker().equals(worker));
     }
+
+    /** Has somebody else lead the next term, if anybody can. */
+    public void avoidNext(Member leader) {
+        avoidedNext = Optional.of(leader);
+    }
 }

@@ -51,7 +51,7 @@ public final class Tenure {
         }
         Optional<String> trouble = trouble(partition, elected.leader(), watch, now);
         if (trouble.isPresent()) {
-            watch.avoidedNext = Optional.of(elected.leader());
+            watch.avoidNext(elected.leader());
             batch.start(partition, watch.termOnDisk, partition.configuration(), trouble.get());
             return true;
         }

@@ -3,6 +3,7 @@ package io.quorate.core.controller.liveness;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.liveness.WorkerWatch.Condition;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerSettings;
@@ -180,6 +181,21 @@ public final class Workers {
     /** Whether the member is alive and nothing speaks against it as a leader. */
     public boolean good(Member member) {
         return onItsDisk(member) && is(member.worker(), WorkerWatch::good) && !drained(member);
+    }
+
+    /** Where leaders are to be; empty for anywhere. */
+    public String leaderRegion() {
+        return settings.leaderRegion();
+    }
+
+    /** Whether there is a region for leaders, and the member is in it. */
+    public boolean atHome(Member member) {
+        return !leaderRegion().isEmpty() && Zones.isIn(zone(member), leaderRegion());
+    }
+
+    /** Empty for none. */
+    public String zone(Member member) {
+        return state.worker(member.worker()).map(RegisteredWorker::zone).orElse("");
     }
 
     /** Whether the member's worker gives its replicas away. */

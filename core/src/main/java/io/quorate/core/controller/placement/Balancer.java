@@ -3,10 +3,12 @@ package io.quorate.core.controller.placement;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.Elected;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
@@ -14,15 +16,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Spreads the load while nothing is wrong: leaders return to their preferred primaries, preferred primaries and
- * replicas go from those that have many to those that have few, and out of a zone that has two.
+ * replicas go from those that have many to those that have few, and out of crowded regions and zones.
  *
- * <p>Everything is paced by MOVES_AT_ONCE, and leadership moves only when the logs are equal.
+ * <p>Everything is paced by MOVES_AT_ONCE, and within a region leadership moves only when the logs are equal.
  */
 public final class Balancer {
     /** Leaderships that return at a time are at most one for so many partitions, or MOVES_AT_ONCE if that is more. */
@@ -40,6 +46,7 @@ public final class Balancer {
     private final Replacement replacement;
     private final IntFunction<PartitionWatch> watches;
     private final int movesAtOnce;
+    private final Crowding crowding;
 
     public Balancer(
             ClusterState state,
@@ -54,6 +61,7 @@ public final class Balancer {
         this.replacement = replacement;
         this.watches = watches;
         this.movesAtOnce = movesAtOnce;
+        this.crowding = new Crowding(workers.leaderRegion());
     }
 
     public void decide(Now now, DecisionBatch batch) {
@@ -65,9 +73,18 @@ public final class Balancer {
                         .map(watch -> watch.steady(now))
                         .orElse(false))
                 .toList();
-        returnLeaders(steady, now, batch);
+        List<RegisteredWorker> home = steady.stream()
+                .filter(worker -> workers.atHome(worker.member()))
+                .toList();
+        List<RegisteredWorker> leading = home.isEmpty() ? steady : home;
+        if (!home.isEmpty()) {
+            bringHome(home, now, batch);
+        }
         if (batch.isEmpty()) {
-            spreadPrimaries(steady, now, batch);
+            returnLeaders(leading, now, batch);
+        }
+        if (batch.isEmpty()) {
+            spreadPrimaries(leading, now, batch);
         }
         if (batch.isEmpty()) {
             spreadZones(steady, batch);
@@ -94,10 +111,42 @@ public final class Balancer {
         return index.balances().cardinality() + batch.balances() + batch.starts() < atOnce;
     }
 
-    private void returnLeaders(List<RegisteredWorker> steady, Now now, DecisionBatch batch) {
-        int atOnce = Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_RETURN);
+    /** Under load no log far away ever equals the leader's, so the leader is replaced once one is close. */
+    private void bringHome(List<RegisteredWorker> home, Now now, DecisionBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
-            if (!free(batch, atOnce)) {
+            PartitionWatch watch = watches.apply(partition.partition());
+            List<Member> members = partition.configuration().members();
+            Optional<Member> away = partition.elected().map(Elected::leader).filter(leader -> !workers.atHome(leader));
+            if ((away.isPresent() || !workers.atHome(members.getFirst()))
+                    && free(batch, returnsAtOnce())
+                    && partition.move().isEmpty()
+                    && now.isPast(watch.termSinceNanos, RETURN_PAUSE_MILLIS)) {
+                members.stream()
+                        .filter(member -> contains(home, member) && isClose(partition, member, watch))
+                        .findFirst()
+                        .ifPresent(heir -> {
+                            away.ifPresent(watch::avoidNext);
+                            putFirst(partition, heir, "leaders belong in " + workers.leaderRegion(), batch);
+                        });
+            }
+        }
+    }
+
+    private static boolean isClose(PartitionState partition, Member member, PartitionWatch watch) {
+        return !watch.isDamaged(member)
+                && (partition.isLedBy(member)
+                        || watch.leaderReport(partition).stream()
+                                .flatMap(report -> report.peers().stream())
+                                .anyMatch(peer -> peer.member().equals(member) && peer.close()));
+    }
+
+    private int returnsAtOnce() {
+        return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_RETURN);
+    }
+
+    private void returnLeaders(List<RegisteredWorker> steady, Now now, DecisionBatch batch) {
+        for (PartitionState partition : state.partitions().values()) {
+            if (!free(batch, returnsAtOnce())) {
                 return;
             }
             Member preferred = partition.configuration().members().getFirst();
@@ -140,7 +189,7 @@ public final class Balancer {
                     .filter(partition -> mayGoFirst(partition, pair, now))
                     .findFirst();
             if (found.isPresent()) {
-                putFirst(found.get(), pair.less, batch);
+                putFirst(found.get(), pair.less, "leaderships are spread", batch);
                 return;
             }
         }
@@ -155,13 +204,13 @@ public final class Balancer {
                 && (partition.isLedBy(pair.less) || mayLead(partition, pair.less, watch, now));
     }
 
-    private void putFirst(PartitionState partition, Member first, DecisionBatch batch) {
+    private void putFirst(PartitionState partition, Member first, String reason, DecisionBatch batch) {
         List<Member> members = new ArrayList<>(partition.configuration().members());
         Collections.swap(members, 0, members.indexOf(first));
         Configuration next =
                 new Configuration(members, partition.configuration().writeQuorum());
         long termOnDisk = watches.apply(partition.partition()).termOnDisk;
-        batch.start(partition, termOnDisk, next, "leaderships are spread");
+        batch.start(partition, termOnDisk, next, reason);
     }
 
     /** A worker that carries more than it need, and one that carries less. */
@@ -181,8 +230,9 @@ public final class Balancer {
     }
 
     private void spreadZones(List<RegisteredWorker> steady, DecisionBatch batch) {
-        long zones = steady.stream().map(RegisteredWorker::zone).distinct().count();
-        if (zones < 2) {
+        List<String> zones =
+                steady.stream().map(RegisteredWorker::zone).distinct().toList();
+        if (zones.size() < 2) {
             return;
         }
         for (PartitionState partition : state.partitions().values()) {
@@ -190,37 +240,55 @@ public final class Balancer {
                 return;
             }
             if (partition.move().isEmpty()) {
-                crowded(partition).ifPresent(member -> elsewhere(partition, member, batch));
+                partition.configuration().members().reversed().stream()
+                        .filter(member -> !partition.isLedBy(member) && isCrowded(partition, member, zones))
+                        .flatMap(member -> elsewhere(partition, member).stream())
+                        .findFirst()
+                        .ifPresent(pair -> move(partition, pair.more, pair.less, batch));
             }
         }
     }
 
-    /** A member, not the leader, whose zone has another one. */
-    private Optional<Member> crowded(PartitionState partition) {
-        List<Member> members = partition.configuration().members();
-        return members.reversed().stream()
-                .filter(member -> !partition.isLedBy(member) && !zone(member).isEmpty())
-                .filter(member -> members.stream()
-                        .anyMatch(other -> !other.equals(member) && zone(other).equals(zone(member))))
-                .findFirst();
+    /** Whether one of these zones would be a better place for the member's replica. */
+    private boolean isCrowded(PartitionState partition, Member member, List<String> zones) {
+        List<String> others = zonesBeside(partition, member);
+        int present = crowding.of(workers.zone(member), others);
+        return present > 0 && zones.stream().anyMatch(zone -> crowding.of(zone, others) < present);
     }
 
-    private void elsewhere(PartitionState partition, Member member, DecisionBatch batch) {
+    private Optional<Pair> elsewhere(PartitionState partition, Member member) {
         List<Member> others = new ArrayList<>(partition.configuration().members());
         others.remove(member);
-        replacement
+        return replacement
                 .placement()
                 .spare(partition.partition(), others, worker -> index.replicas(worker.id()))
-                .filter(spare -> others.stream().noneMatch(other -> zone(other).equals(zone(spare))))
-                .ifPresent(spare -> move(partition, member, spare, batch));
+                .filter(spare -> gain(partition, member, spare) > 0)
+                .map(spare -> new Pair(member, spare));
     }
 
-    private String zone(Member member) {
-        return state.worker(member.worker()).map(RegisteredWorker::zone).orElse("");
+    /** How much less crowded a replica would be after a move. */
+    private int gain(PartitionState partition, Member from, Member to) {
+        List<String> others = zonesBeside(partition, from);
+        return crowding.of(workers.zone(from), others) - crowding.of(workers.zone(to), others);
     }
 
+    private List<String> zonesBeside(PartitionState partition, Member member) {
+        return partition.configuration().members().stream()
+                .filter(other -> !other.equals(member))
+                .map(workers::zone)
+                .toList();
+    }
+
+    /** Each region has a turn of its own, since the greatest differences may lie between regions and have to stay. */
     private void spreadReplicas(List<RegisteredWorker> steady, DecisionBatch batch) {
-        for (Pair pair : pairs(steady, worker -> index.replicas(worker.id()))) {
+        Map<String, List<RegisteredWorker>> regions = steady.stream()
+                .collect(Collectors.groupingBy(
+                        worker -> Zones.region(worker.zone()), TreeMap::new, Collectors.toList()));
+        List<Pair> uneven = Stream.concat(Stream.of(steady), regions.values().stream())
+                .distinct()
+                .flatMap(some -> pairs(some, worker -> index.replicas(worker.id())).stream())
+                .toList();
+        for (Pair pair : uneven) {
             Optional<PartitionState> found = state.partitions().values().stream()
                     .filter(partition -> movable(partition, pair.more, pair.less))
                     .findFirst();
@@ -237,10 +305,7 @@ public final class Balancer {
                 && configuration.contains(from)
                 && !partition.isLedBy(from)
                 && configuration.memberOf(to.worker()).isEmpty()
-                && (zone(to).isEmpty()
-                        || configuration.members().stream()
-                                .noneMatch(other ->
-                                        !other.equals(from) && zone(other).equals(zone(to))));
+                && gain(partition, from, to) >= 0;
     }
 
     private void move(PartitionState partition, Member from, Member to, DecisionBatch batch) {

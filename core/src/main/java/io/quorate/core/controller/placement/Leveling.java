@@ -19,11 +19,13 @@ final class Leveling {
 
     private final List<RegisteredWorker> workers;
     private final int[][] proposal;
+    private final Crowding crowding;
 
     /**
      * @param proposal the members of each partition, changed in place
      */
-    Leveling(List<RegisteredWorker> workers, int[][] proposal) {
+    Leveling(List<RegisteredWorker> workers, int[][] proposal, Crowding crowding) {
+        this.crowding = crowding;
         this.workers = workers;
         this.proposal = proposal;
     }
@@ -54,7 +56,8 @@ final class Leveling {
         }
         level(loads, (members, from, to) -> {
             int place = indexOf(members, to);
-            boolean fits = members[0] == from && place > 0;
+            boolean fits =
+                    members[0] == from && place > 0 && (crowding.isHome(zone(to)) || !crowding.isHome(zone(from)));
             if (fits) {
                 members[0] = to;
                 members[place] = from;
@@ -104,16 +107,15 @@ final class Leveling {
     }
 
     private boolean zoneFree(int[] members, int from, int to) {
-        String zone = workers.get(to).zone();
-        if (zone.isEmpty() || zone.equals(workers.get(from).zone())) {
-            return true;
-        }
-        for (int member : members) {
-            if (workers.get(member).zone().equals(zone)) {
-                return false;
-            }
-        }
-        return true;
+        List<String> others = IntStream.of(members)
+                .filter(member -> member != from)
+                .mapToObj(this::zone)
+                .toList();
+        return crowding.of(zone(to), others) <= crowding.of(zone(from), others);
+    }
+
+    private String zone(int worker) {
+        return workers.get(worker).zone();
     }
 
     private static int indexOf(int[] members, int worker) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Proposes which workers keep a partition: those that it meets first on the ring, in different zones as far as there
- * are enough, none of them loaded beyond its share.
+ * Proposes which workers keep a partition: those that it meets first on the ring, in different regions and zones as far as
+ * there are enough, none of them loaded beyond its share.
  *
  * <p>V. Mirrokni, M. Thorup, M. Zadimoghaddam: "Consistent Hashing with Bounded Loads", SODA 2018. The same workers
  * always give the same proposal.
@@ -21,11 +21,13 @@ final class Placement {
 
     private final List<RegisteredWorker> workers;
     private final Ring ring;
+    private final Crowding crowding;
 
     /**
      * @param workers those that can be given something to carry
      */
-    Placement(List<RegisteredWorker> workers) {
+    Placement(List<RegisteredWorker> workers, String leaderRegion) {
+        this.crowding = new Crowding(leaderRegion);
         this.workers = List.copyOf(workers);
         this.ring = new Ring(workers);
     }
@@ -53,7 +55,7 @@ final class Placement {
                 carried[next]++;
             }
         }
-        Leveling leveling = new Leveling(workers, proposal);
+        Leveling leveling = new Leveling(workers, proposal, crowding);
         leveling.levelReplicas();
         leveling.levelPrimaries();
         return Arrays.stream(proposal).map(this::members).toList();
@@ -87,15 +89,21 @@ final class Placement {
         return next == NOBODY ? Optional.empty() : Optional.of(workers.get(next).member());
     }
 
-    /** The first met that is in a new zone and below its share, else in a new zone, else below its share, else any. */
+    /** Of those in the least crowded places, the first met that is below its share, else the first met. */
     private int next(int[] met, boolean[] taken, int[] loads, int most) {
+        List<String> zones = new ArrayList<>();
+        for (int worker = 0; worker < taken.length; worker++) {
+            if (taken[worker]) {
+                zones.add(workers.get(worker).zone());
+            }
+        }
         int best = NOBODY;
         int bestRank = Integer.MAX_VALUE;
         for (int worker : met) {
             if (taken[worker]) {
                 continue;
             }
-            int rank = (zoneTaken(worker, taken) ? 2 : 0) + (loads[worker] < most ? 0 : 1);
+            int rank = 2 * crowding.of(workers.get(worker).zone(), zones) + (loads[worker] < most ? 0 : 1);
             if (rank < bestRank) {
                 best = worker;
                 bestRank = rank;
@@ -105,20 +113,6 @@ final class Placement {
             }
         }
         return best;
-    }
-
-    /** A worker that says no zone is in one of its own. */
-    private boolean zoneTaken(int worker, boolean[] taken) {
-        String zone = workers.get(worker).zone();
-        if (zone.isEmpty()) {
-            return false;
-        }
-        for (int other = 0; other < taken.length; other++) {
-            if (taken[other] && workers.get(other).zone().equals(zone)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private int share(int of) {

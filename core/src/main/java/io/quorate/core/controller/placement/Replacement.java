@@ -41,7 +41,7 @@ public final class Replacement {
     private final Workers workers;
     private final PartitionIndex index;
     private final ControllerRules rules;
-    private Placement placement = new Placement(List.of());
+    private Placement placement = new Placement(List.of(), "");
 
     /** The partitions that are not as they should be and wait for a worker or for their turn. */
     private final BitSet wanting = new BitSet();
@@ -61,7 +61,7 @@ public final class Replacement {
     Placement placement() {
         List<RegisteredWorker> good = workers.goodOnes();
         if (!good.equals(placement.workers())) {
-            placement = new Placement(good);
+            placement = new Placement(good, workers.leaderRegion());
         }
         return placement;
     }

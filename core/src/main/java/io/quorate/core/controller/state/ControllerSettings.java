@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param heartbeatTimeoutMillis HEARTBEAT_TIMEOUT
  * @param checkIntervalMillis CHECK_INTERVAL
  * @param movesAtOnce MOVES_AT_ONCE
+ * @param leaderRegion LEADER_REGION; empty for none
  */
 public record ControllerSettings(
         String id,
@@ -26,7 +27,8 @@ public record ControllerSettings(
         long heartbeatIntervalMillis,
         long heartbeatTimeoutMillis,
         long checkIntervalMillis,
-        int movesAtOnce) {
+        int movesAtOnce,
+        String leaderRegion) {
     /** PARTITIONS of a new cluster when nobody says it. */
     public static final int DEFAULT_PARTITIONS = 64;
 
@@ -81,6 +83,6 @@ public record ControllerSettings(
     /** A controller that was given nothing but its id. */
     public static ControllerSettings defaults(String id) {
         return new ControllerSettings(
-                id, Optional.empty(), Optional.empty(), Optional.empty(), 0, 200, 6_000, 2_000, 2);
+                id, Optional.empty(), Optional.empty(), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");
     }
 }

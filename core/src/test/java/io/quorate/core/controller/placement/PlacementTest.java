@@ -19,7 +19,7 @@ class PlacementTest {
     @ParameterizedTest
     @CsvSource({"1,1,64", "2,2,64", "3,3,64", "4,3,64", "4,3,4", "5,3,64", "7,5,128", "10,3,1024", "40,3,1024"})
     void everyWorkerCarriesAndLeadsItsShare(int workers, int replicas, int partitions) {
-        List<List<Member>> all = new Placement(workers(workers, 0)).all(partitions, replicas);
+        List<List<Member>> all = new Placement(workers(workers, 0), "").all(partitions, replicas);
 
         List<Member> carried = all.stream().flatMap(List::stream).toList();
         List<Member> led = all.stream().map(List::getFirst).toList();
@@ -37,7 +37,7 @@ class PlacementTest {
     void replicasAreInDifferentZonesWhenThereAreEnough() {
         List<RegisteredWorker> workers = workers(9, 3);
 
-        List<List<Member>> all = new Placement(workers).all(256, 3);
+        List<List<Member>> all = new Placement(workers, "").all(256, 3);
 
         assertThat(all)
                 .allSatisfy(members -> assertThat(zones(members, workers)).hasSize(3));
@@ -47,7 +47,7 @@ class PlacementTest {
     void twoZonesAreBothUsedByThreeReplicas() {
         List<RegisteredWorker> workers = workers(6, 2);
 
-        List<List<Member>> all = new Placement(workers).all(64, 3);
+        List<List<Member>> all = new Placement(workers, "").all(64, 3);
 
         assertThat(all)
                 .allSatisfy(members -> assertThat(zones(members, workers)).hasSize(2));
@@ -55,7 +55,7 @@ class PlacementTest {
 
     @Test
     void theSameWorkersGiveTheSameProposal() {
-        assertThat(new Placement(workers(5, 0)).all(64, 3)).isEqualTo(new Placement(workers(5, 0)).all(64, 3));
+        assertThat(new Placement(workers(5, 0), "").all(64, 3)).isEqualTo(new Placement(workers(5, 0), "").all(64, 3));
     }
 
     @Test
@@ -76,11 +76,11 @@ class PlacementTest {
         List<Member> three =
                 workers.stream().map(RegisteredWorker::member).limit(3).toList();
 
-        assertThat(new Placement(workers).spare(7, three, worker -> 0))
+        assertThat(new Placement(workers, "").spare(7, three, worker -> 0))
                 .contains(workers.getLast().member());
-        assertThat(new Placement(workers.subList(0, 3)).spare(7, three, worker -> 0))
+        assertThat(new Placement(workers.subList(0, 3), "").spare(7, three, worker -> 0))
                 .isEmpty();
-        assertThat(new Placement(List.of()).spare(7, three, worker -> 0)).isEmpty();
+        assertThat(new Placement(List.of(), "").spare(7, three, worker -> 0)).isEmpty();
     }
 
     @Test
@@ -90,10 +90,10 @@ class PlacementTest {
                 workers.stream().map(RegisteredWorker::member).limit(2).toList();
 
         for (int partition = 0; partition < 50; partition++) {
-            assertThat(new Placement(workers)
+            assertThat(new Placement(workers, "")
                             .spare(partition, two, worker -> worker.id().equals("w04") ? 2 : 10))
                     .hasValueSatisfying(spare -> assertThat(spare.worker()).isIn("w04", "w03", "w05"));
-            assertThat(new Placement(workers)
+            assertThat(new Placement(workers, "")
                             .spare(partition, two, worker -> worker.id().equals("w04") ? 100 : 10))
                     .hasValueSatisfying(spare -> assertThat(spare.worker()).isNotEqualTo("w04"));
         }

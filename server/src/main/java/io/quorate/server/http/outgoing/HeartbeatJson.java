@@ -115,6 +115,9 @@ public final class HeartbeatJson {
         if (received.path("software") instanceof ObjectNode members && !members.has(CERTIFIED)) {
             members.put(CERTIFIED, false);
         }
+        if (received.path("map") instanceof ObjectNode map) {
+            map.withObjectProperty("regions");
+        }
         return LATER_MEMBERS.deepCopy().setAll(received);
     }
 

@@ -101,7 +101,8 @@ public final class ControllerNode {
                 options.heartbeatIntervalMillis(),
                 options.heartbeatTimeoutMillis(),
                 options.checkIntervalMillis(),
-                MOVES_AT_ONCE);
+                MOVES_AT_ONCE,
+                options.leaderRegion());
         this.loop = new ControllerLoop(
                 vertx,
                 context,

@@ -29,6 +29,7 @@ import java.util.Set;
  * @param encryption its certificate, for clients and other processes; empty if it talks in plain
  * @param audit what the audit log has
  * @param adminPasswordFile has the password that the user admin is to have, if one is given
+ * @param leaderRegion where leaders are to be; empty for anywhere
  */
 public record ControllerOptions(
         String id,
@@ -49,7 +50,8 @@ public record ControllerOptions(
         Optional<Encryption> encryption,
         AuditLog.Extent audit,
         Optional<Path> adminPasswordFile,
-        BackupSecrets backupSecrets) {
+        BackupSecrets backupSecrets,
+        String leaderRegion) {
     public ControllerOptions {
         group = List.copyOf(group);
         allowedHosts = Set.copyOf(allowedHosts);
