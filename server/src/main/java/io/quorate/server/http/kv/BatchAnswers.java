@@ -63,6 +63,7 @@ final class BatchAnswers {
         return json -> {
             json.writeNumberProperty("status", 200);
             ValueForms.writeWhole(json, key, record);
+            json.writeNumberProperty("modifiedMillis", record.modifiedMillis());
         };
     }
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 sealed interface BatchOperation {
     /** The members that each operation takes, beside those that all of them take. */
     Map<String, Set<String>> MEMBERS = Map.of(
-            "put", Set.of("value", "valueBase64", "contentType", "ttl", "ifMatch", "ifNoneMatch"),
+            "put", Set.of("value", "valueBase64", "contentType", "ttl", "expiresMillis", "ifMatch", "ifNoneMatch"),
             "get", Set.of("ifMatch", "ifNoneMatch"),
             "delete", Set.of("ifMatch", "ifNoneMatch"),
             "add", Set.of("add", "ifMatch", "ifNoneMatch"),
@@ -99,6 +99,15 @@ sealed interface BatchOperation {
 
     private static Optional<Lifetime> lifetime(JsonNode object) {
         JsonNode ttl = object.path("ttl");
+        JsonNode until = object.path("expiresMillis");
+        if (!until.isMissingNode()) {
+            long millis = until.isIntegralNumber() && until.canConvertToLong() ? until.longValue() : -1;
+            if (millis < 0 || millis == Long.MAX_VALUE || !ttl.isMissingNode()) {
+                throw ProblemException.badRequest(
+                        "expiresMillis is a whole number of milliseconds since 1970, in place of ttl.");
+            }
+            return Optional.of(new Lifetime.Until(millis));
+        }
         return ttl.isMissingNode()
                 ? Optional.empty()
                 : Optional.of(WriteTerms.lifetime(ttl.isString() ? ttl.stringValue() : ttl.toString()));
