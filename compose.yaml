@@ -1,21 +1,25 @@
-# A controller and four workers. Build the distribution first: ./quorate --version
-# Then: docker compose up -d --build
+# A controller and four workers: docker compose up -d --build
 version: "3.7"
 
-x-worker: &worker
+x-process: &process
   image: quorate:local
-  command: ["worker"]
   restart: unless-stopped
+  read_only: true
+  # Native libraries are unpacked there.
+  tmpfs: ["/tmp:exec,mode=1777"]
+
+x-worker: &worker
+  <<: *process
+  command: ["worker"]
   stop_grace_period: 15s
   depends_on:
     - controller
 
 services:
   controller:
-    image: quorate:local
+    <<: *process
     build: .
     command: ["controller"]
-    restart: unless-stopped
     stop_grace_period: 10s
     environment:
       ID: c1

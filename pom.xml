@@ -6,7 +6,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A distributed key-value store: every acknowledged write is on a quorum, and the cluster heals itself.</description>
@@ -19,11 +19,14 @@
   <modules>
     <module>api</module>
     <module>client</module>
+    <module>junit</module>
+    <module>bom</module>
     <module>core</module>
     <module>server</module>
     <module>simulation</module>
     <module>spec</module>
     <module>cli</module>
+    <module>deploy</module>
     <module>acceptance</module>
     <module>benchmarks</module>
   </modules>
@@ -35,8 +38,14 @@
     <!-- What every JVM of Quorate needs: RocksDB, zstd and Netty load native code, Netty and Ratis use Unsafe; an archive
          of classes fits one kind of object headers, and one that does not fit is no news. -->
     <quorate.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=5000 -XX:ArchiveRelocationMode=0 -Xlog:aot*=off -Xlog:cds*=off</quorate.jvm.flags>
-    <!-- Whoever works on Quorate mends warnings; whoever starts it (the script does, with -nowarn) is not held up. -->
-    <quorate.warnings>-Werror</quorate.warnings>
+    <!-- The time of every file in a jar or an archive, so that two builds give the same bytes. -->
+    <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
+    <!-- Most tests are over before the second compiler pays off. -->
+    <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
+    <!-- They take minutes, and some need root: see docs/testing.md. -->
+    <excludedGroups>long</excludedGroups>
+    <!-- The script tells it. -->
+    <quorate.commit>unknown</quorate.commit>
     <!-- Further flags of Error Prone for one module; it ignores an empty one. -->
     <quorate.errorprone></quorate.errorprone>
 
@@ -65,6 +74,7 @@
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <jclouds.version>2.7.0</jclouds.version>
+    <fabric8.version>7.4.0</fabric8.version>
     <tlatools.version>1.1.0</tlatools.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -104,6 +114,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-test</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -216,6 +231,11 @@
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
       </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-csv</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
 
       <dependency>
         <groupId>org.junit.jupiter</groupId>
@@ -236,6 +256,23 @@
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
         <version>${jedis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client-api</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.21.5</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>2.22</version>
       </dependency>
       <!-- It finds the Netty that Vert.x brings. -->
       <dependency>
@@ -430,6 +467,35 @@
           <version>3.6.1</version>
         </plugin>
         <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <quiet>true</quiet>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalOptions>--no-fonts</additionalOptions>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
@@ -500,7 +566,7 @@
           </annotationProcessorPaths>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-path,-this-escape</arg>
-            <arg>${quorate.warnings}</arg>
+            <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:AvoidCommonTypeNames:OFF ${quorate.errorprone}</arg>
@@ -524,7 +590,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${quorate.jvm.flags}</argLine>
+          <argLine>${quorate.jvm.flags} ${quorate.test.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -532,7 +598,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${quorate.jvm.flags}</argLine>
+          <argLine>${quorate.jvm.flags} ${quorate.test.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -540,6 +606,26 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Whoever works on Quorate mends warnings; whoever only starts it does not wait for the checks. -->
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <annotationProcessorPaths combine.self="override"/>
+              <compilerArgs combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- palantir-java-format runs inside Maven's own JVM, so it needs Maven itself on 25. -->
       <id>format</id>

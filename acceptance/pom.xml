@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>quorate-acceptance</artifactId>
   <name>Quorate acceptance tests</name>
@@ -35,8 +35,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client-api</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -81,10 +86,10 @@
             <configuration>
               <!-- These tests wait more than they compute. -->
               <forkCount>2</forkCount>
-              <argLine>${quorate.jvm.flags} -XX:TieredStopAtLevel=1</argLine>
               <systemPropertyVariables>
                 <quorate.fork>1${surefire.forkNumber}</quorate.fork>
                 <quorate.dist>${project.basedir}/../cli/target/dist</quorate.dist>
+                <quorate.home>${project.basedir}/../cli/target/dist</quorate.home>
               </systemPropertyVariables>
               <environmentVariables>
                 <PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>

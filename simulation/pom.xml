@@ -6,10 +6,14 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>quorate-simulation</artifactId>
   <name>Quorate simulation</name>
+
+  <properties>
+    <quorate.test.flags>-XX:+TieredCompilation</quorate.test.flags>
+  </properties>
 
   <dependencies>
     <dependency>

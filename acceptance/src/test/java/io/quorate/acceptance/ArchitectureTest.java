@@ -99,7 +99,7 @@ class ArchitectureTest {
 
     /**
      * Everything directly in {@code io.quorate.server} and in {@code wiring} puts the adapters together; {@code text}
-     * touches nothing, it reads what several of them are given.
+     * touches nothing, it reads what several of them are given, and {@code fault} stands for the machine under them.
      */
     @Test
     void adaptersDoNotKnowEachOther() {
@@ -107,7 +107,8 @@ class ArchitectureTest {
                 .should()
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.quorate.server.wiring.."), alwaysTrue())
-                .ignoreDependency(alwaysTrue(), resideInAPackage("io.quorate.server.text.."))
+                .ignoreDependency(
+                        alwaysTrue(), resideInAnyPackage("io.quorate.server.text..", "io.quorate.server.fault.."))
                 .because("adapters meet in wiring: take a port of core as a constructor argument")
                 .allowEmptyShould(true)
                 .check(PRODUCT);

@@ -31,7 +31,7 @@ class HealthCheckTest {
         Matcher check = CHECK.matcher(Files.readString(Path.of("../Dockerfile")));
         assertThat(check.find()).isTrue();
         String script =
-                settings + "\ncurl() { echo \"$2\"; }\n" + check.group(1).replace("\\\n", "");
+                settings + "\nwget() { echo \"$2\"; }\n" + check.group(1).replace("\\\n", "");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
         builder.environment().clear();
         Process shell = builder.start();

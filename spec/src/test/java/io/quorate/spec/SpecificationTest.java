@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -30,15 +32,31 @@ class SpecificationTest {
     /** The losses of {@code Healing.tla}, in the order of the README's columns. */
     private static final List<String> LOSSES = List.of("a", "b", "c", "a, b", "a, c", "b, c");
 
+    /** These have more than half of all states. */
+    private static final Set<String> LARGE =
+            Set.of("Moves", "HealingW3", "LeaseW2", "WithoutBarrierFirst", "SlowDisks", "LeaseW3");
+
     private static final ExecutorService PROCESSORS =
             Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
 
     private final ModelChecker checker = new ModelChecker(SPECIFICATIONS, SPECIFICATIONS.resolve("target"));
     private final List<Model> models = Model.all(SPECIFICATIONS.resolve("models"));
 
-    /** The models are checked beside each other, one for each processor. */
     @TestFactory
-    Stream<DynamicTest> everyModel() {
+    Stream<DynamicTest> smallModels() {
+        return checked(
+                models.stream().filter(model -> !LARGE.contains(model.name())).toList());
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> largeModels() {
+        return checked(
+                models.stream().filter(model -> LARGE.contains(model.name())).toList());
+    }
+
+    /** The models are checked beside each other, one for each processor. */
+    private Stream<DynamicTest> checked(List<Model> models) {
         List<Future<Run>> runs = models.stream()
                 .map(model -> PROCESSORS.submit(() -> checker.check(model)))
                 .toList();

@@ -138,6 +138,13 @@ public final class WorkerPart implements Part {
         }
     }
 
+    /** Ends it without handing anything over. */
+    public synchronized void abort() {
+        comeback.end();
+        Optional.ofNullable(node).ifPresent(WorkerNode::abort);
+        node = null;
+    }
+
     @Override
     public boolean isRunning() {
         return node != null || comeback.isAwaited();

@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
+import io.quorate.server.fault.Staged;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameCodec;
 import io.quorate.server.peer.frame.FrameDecoder;
@@ -48,7 +49,7 @@ final class TcpTransport implements Transport {
     }
 
     private void read(Buffer piece, Receiver receiver) {
-        if (!open) {
+        if (!open || breaksOff()) {
             return;
         }
         receiver.heard();
@@ -67,6 +68,14 @@ final class TcpTransport implements Transport {
         }
     }
 
+    private boolean breaksOff() {
+        if (Staged.isCut()) {
+            close();
+            return true;
+        }
+        return false;
+    }
+
     @Override
     public void agreed(int agreedVersion) {
         version = agreedVersion;
@@ -75,6 +84,9 @@ final class TcpTransport implements Transport {
 
     @Override
     public Future<Void> write(List<Frame> frames) {
+        if (breaksOff()) {
+            return Future.succeededFuture();
+        }
         ByteBuf out = socket.channelHandlerContext().alloc().directBuffer(FrameCodec.sizeBytes(frames));
         frames.forEach(frame -> FrameCodec.encode(frame, version, out));
         return socket.writeMessage(out);

@@ -1,6 +1,7 @@
 package io.quorate.server.wiring;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.server.fault.Staged;
 
 /** The clocks of a process. */
 public interface Clock {
@@ -8,5 +9,5 @@ public interface Clock {
     Now now();
 
     /** The machine's clocks. */
-    Clock SYSTEM = () -> new Now(System.nanoTime(), System.currentTimeMillis());
+    Clock SYSTEM = () -> new Now(Staged.monotonicNanos(), Staged.wallMillis());
 }

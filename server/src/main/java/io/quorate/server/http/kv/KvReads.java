@@ -12,6 +12,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.port.WorkerService;
+import io.quorate.server.fault.Staged;
 import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -149,7 +150,7 @@ final class KvReads {
 
     /** How long a key still lives, at least {@code 1ms}, as what is answered has not expired. */
     private static String left(long expiresMillis) {
-        return Math.max(1, expiresMillis - System.currentTimeMillis()) + "ms";
+        return Math.max(1, expiresMillis - Staged.wallMillis()) + "ms";
     }
 
     private static void served(Exchange exchange, Served served) {

@@ -1,5 +1,6 @@
 package io.quorate.server.http.outgoing;
 
+import io.quorate.server.fault.Staged;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
@@ -23,6 +24,9 @@ public interface Dialling {
 
     /** Begins a request, on a connection that is open or a new one. */
     default Future<HttpClientRequest> begin(HttpClient client, String address, RequestOptions options) {
+        if (Staged.isCut()) {
+            return Future.failedFuture("cut off");
+        }
         return dial(
                 address, tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));
     }

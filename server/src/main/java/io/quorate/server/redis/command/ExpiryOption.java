@@ -2,6 +2,7 @@ package io.quorate.server.redis.command;
 
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
+import io.quorate.server.fault.Staged;
 import io.quorate.server.redis.protocol.Errors;
 import io.quorate.server.redis.protocol.RefusedException;
 import java.util.Optional;
@@ -50,7 +51,7 @@ final class ExpiryOption {
         try {
             long millis = Math.multiplyExact(number, form.unitMillis);
             if (!form.isMoment) {
-                Math.addExact(millis, System.currentTimeMillis());
+                Math.addExact(millis, Staged.wallMillis());
             }
             return millis;
         } catch (ArithmeticException tooLong) {
@@ -63,7 +64,7 @@ final class ExpiryOption {
         if (!form.isMoment && millis <= Lifetime.MAX_MILLIS) {
             return new Lifetime.For(millis);
         }
-        long moment = form.isMoment ? millis : System.currentTimeMillis() + millis;
+        long moment = form.isMoment ? millis : Staged.wallMillis() + millis;
         return new Lifetime.Until(Math.min(moment, LAST_MOMENT));
     }
 

@@ -3,6 +3,7 @@ package io.quorate.server.redis.command;
 import static io.quorate.server.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.fault.Staged;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.Arguments;
 import io.quorate.server.redis.protocol.Errors;
@@ -35,7 +36,7 @@ final class ServerCommands {
     }
 
     private static Reply time() {
-        long millis = System.currentTimeMillis();
+        long millis = Staged.wallMillis();
         return new Reply.Many(List.of(
                 Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MICROS))));
     }

@@ -12,6 +12,7 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.PartitionScans;
+import io.quorate.server.fault.Staged;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -71,7 +72,7 @@ public final class Cluster {
 
     /** The time by this worker's clock, in milliseconds since 1970. */
     long nowMillis() {
-        return System.currentTimeMillis();
+        return Staged.wallMillis();
     }
 
     public void after(long millis, Runnable step) {

@@ -9,12 +9,12 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /** RocksDB's native library, loaded once from an unpacked copy. */
-final class RocksLibrary {
+public final class RocksLibrary {
     private static boolean loaded;
 
     private RocksLibrary() {}
 
-    static synchronized void load() throws StoreRefusedException {
+    public static synchronized void load() throws StoreRefusedException {
         if (loaded) {
             return;
         }

@@ -1,0 +1,93 @@
+package io.quorate.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files of a release, used as the manual says. */
+@SuppressWarnings("NullAway.Init")
+class ReleaseIT {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+    @TempDir
+    Path folder;
+
+    private String shell(String script) throws IOException {
+        Path output = folder.resolve("output.txt");
+        ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("RELEASE", ROOT.resolve("target/release").toString());
+        Process shell = builder.start();
+        try {
+            assertThat(shell.onExit()).succeedsWithin(Duration.ofMinutes(5));
+        } finally {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+        assertThat(shell.exitValue()).as(Files.readString(output)).isZero();
+        return Files.readString(output);
+    }
+
+    @Test
+    void theArchiveRunsASecureClusterWithoutAJdk() throws IOException {
+        assertThat(shell("""
+        (cd "$RELEASE" && sha256sum --quiet -c SHA256SUMS)
+        mkdir 'with space' && cd 'with space'
+        tar -xf "$RELEASE/quorate-$VERSION-$PLATFORM.tar.gz" --strip-components=1
+        export JAVA_HOME=/nowhere QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1
+        ./quorate --version
+        ./quorate up --secure --workers 2 --partitions 2 --port 4600 --until-ready
+        . share/bash-completion/completions/quorate
+        cat licenses/README share/man/man1/quorate-backup-start.1
+        """))
+                .contains(
+                        "quorate " + System.getenv("VERSION") + " (commit ",
+                        "\nready\n",
+                        "rocksdbjni",
+                        "OpenJDK",
+                        "TARGET");
+    }
+
+    @Test
+    void theBomAndTheManualHaveThisVersion() {
+        assertThat(List.of("bom/pom.xml", "docs/java-client.md"))
+                .allSatisfy(file -> assertThat(ROOT.resolve(file))
+                        .content()
+                        .contains("<version>" + System.getenv("VERSION") + "</version>"));
+    }
+
+    @Test
+    @Tag("long")
+    void theProjectsOfTheManualWork() throws IOException {
+        String pom = block("java-client.md", "xml");
+        write("pom.xml", pom);
+        write("src/main/java/Hello.java", block("java-client.md", "java"));
+        String maven = "mvn -B -ntp -Dmaven.repo.local=repository ";
+        assertThat(shell("cp -r \"$RELEASE/maven\" . && " + maven
+                        + "-q compile dependency:copy-dependencies; ls target/dependency"))
+                .matches("(?s)[^q]*quorate-api\\S+\nquorate-client\\S+\n");
+
+        write("pom.xml", pom.replace("\n  </dependencies>", block("junit.md", "xml") + "</dependencies>"));
+        write("src/test/java/VisitsTest.java", block("junit.md", "java"));
+        assertThat(shell(maven + "test")).contains("Tests run: 2, Failures: 0, Errors: 0");
+    }
+
+    private static String block(String page, String language) throws IOException {
+        return Files.readString(ROOT.resolve("docs").resolve(page))
+                .split("```" + language + "\n", 2)[1]
+                .split("```", 2)[0];
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(folder.resolve(file).resolveSibling(""));
+        Files.writeString(folder.resolve(file), text);
+    }
+}

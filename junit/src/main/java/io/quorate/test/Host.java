@@ -1,0 +1,139 @@
+package io.quorate.test;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A process of {@code quorate test-host}. It serves one cluster at a time, and is kept for the next. */
+final class Host {
+    private static final long ANSWER_SECONDS = 60;
+    private static final String DONE = "done";
+    private static final String REFUSED = "refused ";
+    private static final Set<Host> ALL = ConcurrentHashMap.newKeySet();
+    private static final Map<String, Deque<Host>> IDLE = new ConcurrentHashMap<>();
+
+    private final String role;
+    private final Process process;
+    private final Path log;
+    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private int unanswered;
+
+    private Host(String role) throws IOException {
+        this.role = role;
+        this.log = Files.createTempFile(Installation.folder(), role, ".log");
+        ProcessBuilder builder =
+                new ProcessBuilder(Installation.program().toString(), "test-host").redirectError(log.toFile());
+        // Agents and options for the JVM of the tests are not meant for this one.
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        this.process = builder.start();
+        ALL.add(this);
+        Thread listener = new Thread(this::listen, "quorate-test");
+        listener.setDaemon(true);
+        listener.start();
+    }
+
+    /** One that has had that role before, or a new one. */
+    static Host take(String role) {
+        Host kept = idle(role).poll();
+        return kept == null ? launch(role) : kept;
+    }
+
+    static Host launch(String role) {
+        try {
+            return new Host(role);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Deque<Host> idle(String role) {
+        return IDLE.computeIfAbsent(role, any -> new ConcurrentLinkedDeque<>());
+    }
+
+    private void listen() {
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            lines.lines()
+                    .filter(line -> line.equals(DONE) || line.startsWith(REFUSED))
+                    .forEach(answers::add);
+            answers.add(REFUSED + "The process has ended: " + log());
+        } catch (IOException | UncheckedIOException closed) {
+            answers.add(REFUSED + closed);
+        }
+    }
+
+    /** Sends a command without waiting for it. */
+    Host tell(String... words) {
+        unanswered++;
+        try {
+            process.outputWriter(StandardCharsets.UTF_8)
+                    .append(String.join("\t", words))
+                    .append('\n')
+                    .flush();
+        } catch (IOException ended) { // The answer says so.
+        }
+        return this;
+    }
+
+    /** Waits until all commands are done. */
+    void await() {
+        try {
+            for (; unanswered > 0; unanswered--) {
+                String answer = answers.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+                if (!DONE.equals(answer)) {
+                    kill();
+                    throw new IllegalStateException(
+                            answer == null
+                                    ? "A " + role + " does not answer: " + log()
+                                    : answer.substring(REFUSED.length()));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    String log() {
+        try {
+            return Files.readString(log);
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+
+    void signal(String name) {
+        Installation.run("sh", "-c", "kill -" + name + " " + process.pid());
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+        ALL.remove(this);
+    }
+
+    static void killAll() {
+        ALL.forEach(Host::kill);
+    }
+
+    /** Leaves it to the next cluster, unless it is broken. */
+    void release() {
+        try {
+            if (process.isAlive()) {
+                await();
+                idle(role).addFirst(this);
+            }
+        } catch (IllegalStateException broken) {
+            kill();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.test;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The runtime that tests start, and the folder for all that they write, which goes when this JVM ends. */
+final class Installation {
+    private static final String ARCHIVE = "/quorate-runtime.tar.gz";
+
+    private static @Nullable Path folder;
+    private static @Nullable Path home;
+
+    private Installation() {}
+
+    static synchronized Path folder() throws IOException {
+        if (folder == null) {
+            Path made = Files.createTempDirectory("quorate-test-");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                Host.killAll();
+                delete(made);
+            }));
+            folder = made;
+        }
+        return folder;
+    }
+
+    static synchronized Path program() throws IOException {
+        if (home == null) {
+            String given = System.getProperty("quorate.home", System.getenv("QUORATE_HOME"));
+            home = given == null ? unpack() : Path.of(given);
+        }
+        return home.resolve("bin/quorate");
+    }
+
+    private static Path unpack() throws IOException {
+        try (InputStream archive = Installation.class.getResourceAsStream(ARCHIVE)) {
+            if (archive == null) {
+                throw new IllegalStateException(
+                        "There is no Quorate to start: add io.quorate:quorate-runtime with the classifier linux-x64,"
+                                + " or set QUORATE_HOME to an unpacked archive.");
+            }
+            Path into = Files.createTempDirectory(folder(), "runtime-");
+            Path packed = into.resolve("packed");
+            Files.copy(archive, packed);
+            run("tar", "-xzf", packed.toString(), "--strip-components=1", "-C", into.toString());
+            return into;
+        }
+    }
+
+    static void delete(Path all) {
+        run("rm", "-rf", all.toString());
+    }
+
+    static void run(String... command) {
+        try {
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException(String.join(" ", command) + " failed: " + said);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.test;
+
+import io.quorate.client.QuorateClient;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Starts a cluster when a test first asks for it, and ends it with the test. */
+final class QuorateExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(Quorate.class);
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return List.of(TestCluster.class, QuorateClient.class)
+                .contains(parameter.getParameter().getType());
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        TestCluster cluster = context.getStore(OURS).get(TestCluster.class, TestCluster.class);
+        if (cluster == null) {
+            Quorate wanted = wanted(context);
+            cluster = TestCluster.launch(wanted.workers(), wanted.settings());
+            context.getStore(OURS).put(TestCluster.class, cluster);
+        }
+        return parameter.getParameter().getType() == TestCluster.class ? cluster : cluster.client();
+    }
+
+    private static Quorate wanted(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getElement(), Quorate.class)
+                .orElseGet(() -> wanted(context.getParent().orElseThrow()));
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        Optional.ofNullable(context.getStore(OURS).remove(TestCluster.class, TestCluster.class))
+                .ifPresent(TestCluster::close);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        afterEach(context);
+    }
+}

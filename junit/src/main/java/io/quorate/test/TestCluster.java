@@ -1,0 +1,289 @@
+package io.quorate.test;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A controller, {@code c1}, and workers, {@code w1} and so on: each a process, on loopback ports and in a folder of its own.
+ * A fault is in force when its method returns. Thread-safe.
+ */
+public final class TestCluster implements AutoCloseable {
+    private static final String CONTROLLER = "c1";
+    private static final int MAX_WORKERS = 16;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration MAX_AHEAD = Duration.ofDays(36_500);
+    private static final Pattern HEALTHY = Pattern.compile(
+            "\"summary\":\\{\"partitions\":[1-9].*?\"underReplicated\":0,\"leaderless\":0,\"moving\":0");
+    private static final Pattern LEADER = Pattern.compile("\"primaryId\":\"(\\w+)\"");
+    private static final HttpClient HTTP = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
+
+    /** The ports of all clusters in this JVM, bound or not. */
+    private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
+
+    private record Ports(int http, int peer, int redis) {}
+
+    private final Path folder = Files.createTempDirectory(Installation.folder(), "cluster-");
+    private final Map<String, Ports> ports = new LinkedHashMap<>();
+    private final Map<String, Host> running = new TreeMap<>();
+    private final Set<String> paused = new HashSet<>();
+    private final Set<String> cut = new HashSet<>();
+    private final List<String> settings = new ArrayList<>();
+    private final QuorateClient client;
+    private Duration ahead = Duration.ZERO;
+
+    private TestCluster(int workers, List<String> given) throws IOException {
+        for (int number = 0; number <= workers; number++) {
+            ports.put(number == 0 ? CONTROLLER : "w" + number, new Ports(freePort(), freePort(), freePort()));
+        }
+        settings.addAll(List.of(
+                "WORKERS=" + workers,
+                "REPLICAS=" + Math.min(3, workers),
+                "WRITE_QUORUM=" + Math.min(2, workers),
+                "PARTITIONS=8",
+                "CONTROLLER=" + address(CONTROLLER)));
+        settings.addAll(given);
+        QuorateClientBuilder builder = QuorateClient.builder();
+        ports.keySet().forEach(id -> builder.address(address(id)));
+        client = builder.build();
+    }
+
+    /**
+     * Starts a cluster without JUnit, and returns when it is healthy.
+     *
+     * @param workers 1 to 16
+     * @param settings such as {@code WRITE_QUORUM=3}
+     * @throws IllegalStateException with the reason, if it does not start
+     */
+    public static TestCluster launch(int workers, String... settings) {
+        if (workers < 1 || workers > MAX_WORKERS) {
+            throw new IllegalArgumentException("a test has 1 to " + MAX_WORKERS + " workers, not " + workers);
+        }
+        try {
+            return new TestCluster(workers, List.of(settings)).startAll();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized TestCluster startAll() {
+        try {
+            ports.keySet().forEach(this::begin);
+            running.values().forEach(Host::await);
+            awaitHealthy();
+            return this;
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return TAKEN.add(socket.getLocalPort()) ? socket.getLocalPort() : freePort();
+        }
+    }
+
+    private void begin(String id) {
+        String role = id.equals(CONTROLLER) ? "controller" : "worker";
+        Ports own = ports(id);
+        running.put(
+                id,
+                Host.take(role)
+                        .tell("ahead", Long.toString(ahead.toMillis()))
+                        .tell(
+                                role,
+                                String.join("\t", settings),
+                                "ID=" + id,
+                                "DATA_DIR=" + folder.resolve(id),
+                                "PORT=" + own.http(),
+                                "PEER_PORT=" + own.peer(),
+                                "REDIS_PORT=" + own.redis()));
+    }
+
+    /** A client, which is closed with the cluster. */
+    public QuorateClient client() {
+        return client;
+    }
+
+    /** The ids of all workers, whether they run or not. */
+    public List<String> workers() {
+        return ports.keySet().stream().skip(1).toList();
+    }
+
+    /** The HTTP address of a process. */
+    public String address(String id) {
+        return "http://127.0.0.1:" + ports(id).http();
+    }
+
+    /** Where Redis clients reach a worker. */
+    public String redisAddress(String worker) {
+        return "redis://127.0.0.1:" + ports(worker).redis();
+    }
+
+    /** The worker that the controller names as the leader of a key; waits until there is one. */
+    public String leaderOf(String key) {
+        return await(
+                        CONTROLLER,
+                        "/map?key="
+                                + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20"),
+                        LEADER)
+                .group(1);
+    }
+
+    /** Ends a process with SIGKILL. Its data stays. */
+    public synchronized void kill(String id) {
+        host(id).kill();
+        running.remove(id);
+        paused.remove(id);
+        cut.remove(id);
+    }
+
+    /** Starts a killed process again. */
+    public synchronized void start(String id) {
+        if (running.containsKey(id)) {
+            throw new IllegalStateException(id + " runs already");
+        }
+        begin(id);
+        host(id).await();
+    }
+
+    /** Suspends a process with SIGSTOP: it keeps its connections and answers nobody. */
+    public synchronized void pause(String id) {
+        host(id).signal("STOP");
+        paused.add(id);
+    }
+
+    /** Lets a suspended process go on. */
+    public synchronized void resume(String id) {
+        host(id).signal("CONT");
+        paused.remove(id);
+        host(id).await();
+    }
+
+    /** Cuts a worker off from the rest of the cluster. Clients still reach it. */
+    public synchronized void cut(String worker) {
+        if (worker.equals(CONTROLLER)) {
+            throw new IllegalArgumentException("only workers are cut off: pause the controller instead");
+        }
+        tell(worker, "cut", "true");
+        cut.add(worker);
+    }
+
+    /** Ends all cuts. */
+    public synchronized void reconnect() {
+        cut.forEach(id -> tell(id, "cut", "false"));
+        cut.clear();
+    }
+
+    /** Turns the clocks of all processes forward, so that keys expire. Requests that are under way may time out. */
+    public synchronized void advance(Duration time) {
+        if (time.isNegative() || ahead.plus(time).compareTo(MAX_AHEAD) > 0) {
+            throw new IllegalArgumentException("clocks go forward, by a hundred years at most, not by " + time);
+        }
+        ahead = ahead.plus(time);
+        running.keySet().forEach(id -> tell(id, "ahead", Long.toString(ahead.toMillis())));
+    }
+
+    /** The time by the cluster's clocks. */
+    public synchronized Instant now() {
+        return Instant.now().plus(ahead);
+    }
+
+    /** Waits, for a minute at most, until every partition has a leader and all its replicas. */
+    public synchronized void awaitHealthy() {
+        running.keySet().stream()
+                .filter(id -> !paused.contains(id) && !cut.contains(id))
+                .forEach(id -> await(id, "/readyz", Pattern.compile("")));
+        await(CONTROLLER, "/partitions", HEALTHY);
+    }
+
+    /** What a process has logged, for earlier tests too. */
+    public synchronized String log(String id) {
+        return host(id).log();
+    }
+
+    private Matcher await(String id, String target, Pattern wanted) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address(id) + target))
+                .timeout(PATIENCE)
+                .build();
+        String last = "";
+        for (long begun = System.nanoTime();
+                System.nanoTime() - begun < PATIENCE.toNanos();
+                LockSupport.parkNanos(POLL.toNanos())) {
+            try {
+                HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+                last = answer.body();
+                Matcher found = wanted.matcher(last);
+                if (answer.statusCode() == 200 && found.find()) {
+                    return found;
+                }
+            } catch (IOException unanswered) {
+                last = unanswered.toString();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        throw new IllegalStateException(id + " still answers " + target + " with " + last);
+    }
+
+    private void tell(String id, String... words) {
+        host(id).tell(words);
+        if (!paused.contains(id)) {
+            host(id).await();
+        }
+    }
+
+    private Host host(String id) {
+        return Optional.ofNullable(running.get(id))
+                .orElseThrow(() -> new IllegalStateException(id + " does not run; " + running.keySet() + " do"));
+    }
+
+    private Ports ports(String id) {
+        return Optional.ofNullable(ports.get(id))
+                .orElseThrow(() -> new IllegalArgumentException(id + " is none of " + ports.keySet()));
+    }
+
+    /** Ends the cluster and deletes its data. */
+    @Override
+    public synchronized void close() {
+        client.close();
+        paused.forEach(id -> host(id).signal("CONT"));
+        running.values().forEach(host -> host.tell("end"));
+        running.values().forEach(Host::release);
+        running.clear();
+        paused.clear();
+        ports.values().forEach(own -> TAKEN.removeAll(Set.of(own.http(), own.peer(), own.redis())));
+        Installation.delete(folder);
+    }
+}
