@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class ClusterClient implements AutoCloseable {
     private final Http http;
     private final Set<String> controllers;
     private final Duration limit;
+
+    /** The workers that batches go to; asked for again after one has failed. */
+    private volatile List<String> batchWorkers = List.of();
 
     /**
      * @param controllers their HTTP addresses
@@ -108,8 +112,24 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Sends a batch to any worker. */
     public JsonNode batch(String body) throws AnswerRefusedException {
-        return worker(workersFor(""), new Http.Asked("POST", "/batch", Optional.of(body)))
-                .json();
+        return batch("", body);
+    }
+
+    /** Sends a batch to any worker, to the one at that address if it is up. */
+    public JsonNode batch(String best, String body) throws AnswerRefusedException {
+        List<String> workers = new ArrayList<>(batchWorkers);
+        if (workers.isEmpty()) {
+            workers.addAll(workersFor(""));
+            batchWorkers = List.copyOf(workers);
+        }
+        Collections.rotate(workers, -Math.max(0, workers.indexOf(best)));
+        try {
+            return worker(workers, new Http.Asked("POST", "/batch", Optional.of(body)))
+                    .json();
+        } catch (AnswerRefusedException refused) {
+            batchWorkers = List.of();
+            throw refused;
+        }
     }
 
     /**

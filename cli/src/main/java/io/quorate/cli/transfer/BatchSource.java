@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * Gathers records into batches, of different keys each, as the items of one are done at the same time. Not thread-safe.
  */
 final class BatchSource {
-    /** The most records of a batch. */
+    /** The most records of one request. */
     static final int MAX_RECORDS = WriteRequest.MAX_COMMANDS;
 
     /** A batch has at most so many bytes of keys and values, or one record. */
@@ -63,12 +63,12 @@ final class BatchSource {
         this.notes = notes;
     }
 
-    Batch next() throws IOException {
+    Batch next(int mostRecords) throws IOException {
         List<Item> items = new ArrayList<>();
         Set<Bytes> keys = new HashSet<>();
         ImportCounts passed = ImportCounts.NONE;
         long bytes = 0;
-        for (int lines = 0; items.size() < MAX_RECORDS && lines < MAX_PASSED; lines++) {
+        for (int lines = 0; items.size() < mostRecords && lines < MAX_PASSED; lines++) {
             Optional<Read> next = waiting.isPresent() ? waiting : source.next();
             waiting = Optional.empty();
             if (next.isEmpty()) {
@@ -80,7 +80,7 @@ final class BatchSource {
                 case Reading.Broken(String why) -> {
                     return new Batch(items, passed, place, Optional.of(read.where() + ": " + why), true);
                 }
-                case Reading.TooLong(String why) -> {
+                case Reading.Unfit(String why) -> {
                     notes.accept(read.where() + ": " + why);
                     passed = passed.plus(ImportCounts.REFUSED);
                 }

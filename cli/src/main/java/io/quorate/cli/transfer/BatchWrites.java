@@ -1,15 +1,23 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.Http;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,26 +25,40 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes records of different keys by batches that are not atomic, and sends again what failed for a reason that passes:
- * to put the same value twice does no harm.
+ * Writes records of different keys by several requests at once, and sends again what failed for a reason that passes: to
+ * put the same value twice does no harm. Records of one partition go together, and so make one entry of its log.
  */
 final class BatchWrites {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final int CONDITION_FAILED = 412;
+    private static final int REQUESTS_AT_ONCE = 16;
+    private static final int RECORDS_AT_ONCE = 7_000;
+
+    /** With more partitions, each would get too few records for a request of its own. */
+    private static final int MAX_PARTITIONS_APART = 256;
+
+    private static final int ANY_PARTITION = -1;
 
     private final ImportRun.Door door;
     private final Patience patience;
     private final LongSupplier clockMillis;
     private final boolean onlyAbsent;
+    private final int partitions;
 
     /**
      * @param onlyAbsent whether only keys that do not exist are to be written
      */
-    BatchWrites(ImportRun.Door door, Patience patience, LongSupplier clockMillis, boolean onlyAbsent) {
+    BatchWrites(ImportRun.Door door, Patience patience, LongSupplier clockMillis, boolean onlyAbsent, int partitions) {
+        this.partitions = partitions;
         this.door = door;
         this.patience = patience;
         this.clockMillis = clockMillis;
         this.onlyAbsent = onlyAbsent;
+    }
+
+    /** How many records {@link #write} should be given. */
+    int mostRecords() {
+        return partitions == 0 ? BatchSource.MAX_RECORDS : RECORDS_AT_ONCE;
     }
 
     /** What became of each, in their order. */
@@ -75,20 +97,43 @@ final class BatchWrites {
         };
     }
 
-    /** A batch that is refused as a whole for what one of its items is, is sent again in halves. */
     private List<Fate> once(List<KeyedRecord> records) {
+        record Request(int partition, List<KeyedRecord> records) {}
+        boolean apart = partitions > 0 && partitions <= MAX_PARTITIONS_APART;
+        Partitioning partitioning = new Partitioning(Math.max(1, partitions));
+        List<Request> requests = new ArrayList<>();
+        records.stream()
+                .collect(Collectors.groupingBy(each -> apart ? partitioning.of(each.key()) : ANY_PARTITION))
+                .forEach((partition, all) -> all.stream()
+                        .gather(Gatherers.windowFixed(BatchSource.MAX_RECORDS))
+                        .forEach(some -> requests.add(new Request(partition, some))));
+        Iterator<Fate> told = requests.stream()
+                .gather(Gatherers.mapConcurrent(REQUESTS_AT_ONCE, each -> send(each.partition(), each.records())))
+                .flatMap(List::stream)
+                .toList()
+                .iterator();
+        Map<Bytes, Fate> fates = new HashMap<>();
+        requests.forEach(request -> request.records().forEach(each -> fates.put(each.key(), told.next())));
+        return records.stream()
+                .map(each -> Objects.requireNonNull(fates.get(each.key())))
+                .toList();
+    }
+
+    /** A batch that is refused as a whole for what one of its items is, is sent again in halves. */
+    private List<Fate> send(int partition, List<KeyedRecord> records) {
+
         try {
-            JsonNode items = door.batch(body(records)).path("items");
+            JsonNode items = door.batch(partition, body(records)).path("items");
             return items.size() == records.size()
-                    ? items.values().stream().map(BatchWrites::fate).toList()
+                    ? items.valueStream().map(BatchWrites::fate).toList()
                     : all(records, new Fate.Undone(ExitCode.UNKNOWN, true, "The answer to a batch is not understood."));
         } catch (AnswerRefusedException refused) {
             if (refused.exitCode() != ExitCode.USAGE || records.size() == 1) {
                 return all(records, fate(refused));
             }
             int half = records.size() / 2;
-            List<Fate> fates = new ArrayList<>(once(records.subList(0, half)));
-            fates.addAll(once(records.subList(half, records.size())));
+            List<Fate> fates = new ArrayList<>(send(partition, records.subList(0, half)));
+            fates.addAll(send(partition, records.subList(half, records.size())));
             return fates;
         }
     }

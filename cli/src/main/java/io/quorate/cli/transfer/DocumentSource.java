@@ -12,13 +12,8 @@ final class DocumentSource implements RecordSource {
     private final WrittenJson documents;
     private long number;
 
-    /** Begins at the place, for which it reads what is before. */
-    DocumentSource(Reader reader, Place begin) throws IOException {
+    DocumentSource(Reader reader) {
         this.documents = new WrittenJson(reader, RecordLine.MAX_BYTES);
-        boolean more = true;
-        while (more && number < begin.number()) {
-            more = next().isPresent();
-        }
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class ExportRun {
         for (JsonNode item : page.path("items")) {
             switch (RecordLine.read(item)) {
                 case Reading.Found(KeyedRecord record) -> records.add(record);
-                case Reading.Nothing _, Reading.Broken _, Reading.TooLong _ ->
+                case Reading.Nothing _, Reading.Broken _, Reading.Unfit _ ->
                     throw notUnderstood("an item is not a record");
                 case Reading.Malformed(String why) -> throw notUnderstood("of an item, " + why);
             }

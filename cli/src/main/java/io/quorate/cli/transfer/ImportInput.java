@@ -7,11 +7,14 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -30,38 +33,65 @@ public sealed interface ImportInput {
         return "";
     }
 
-    /** Lines of JSON or other documents, packed with gzip or not. */
-    private static RecordSource source(InputStream in, RecordSource.Place begin) throws IOException {
+    /** Tells the form by its beginning, packed with gzip or not. */
+    private static RecordSource source(InputStream in, String name, RecordSource.Place begin) throws IOException {
         BufferedInputStream all = new BufferedInputStream(WrittenText.unpacked(in));
         all.mark(Lines.LOOK_BYTES);
         byte[] first = all.readNBytes(Lines.LOOK_BYTES);
         all.reset();
-        boolean lines = WrittenText.encoding(first).equals(StandardCharsets.UTF_8)
-                && !Lines.OTHER_DOCUMENTS
-                        .matcher(new String(first, StandardCharsets.UTF_8))
-                        .lookingAt();
-        return lines ? new LineSource(all, begin) : new DocumentSource(WrittenText.reader(all), begin);
+        Charset encoding = WrittenText.encoding(first);
+        String head = new String(first, encoding).replaceFirst("^\uFEFF", "");
+        Matcher table = CsvSource.BEGINNING.matcher(head);
+        RecordSource source;
+        if (ForeignExport.BEGINNING.matcher(head).lookingAt()) {
+            source = new ForeignExport(WrittenText.reader(all));
+        } else if (table.lookingAt() && (CsvSource.namesKeys(head) || name.matches("(?i).*\\.[ct]sv(\\.gz)?"))) {
+            source = new CsvSource(WrittenText.reader(all), table.group(1).charAt(0));
+        } else if (!encoding.equals(StandardCharsets.UTF_8)
+                || Lines.OTHER_DOCUMENTS.matcher(head).lookingAt()) {
+            source = new DocumentSource(WrittenText.reader(all));
+        } else {
+            return new LineSource(all, begin);
+        }
+        long passed = 0;
+        while (passed < begin.number() && source.next().isPresent()) {
+            passed++;
+        }
+        return source;
     }
 
     /** The standard input. */
     record Flow(InputStream in) implements ImportInput {
         @Override
         public RecordSource open(RecordSource.Place begin) throws IOException {
-            return source(in, begin);
+            return source(in, "", begin);
         }
     }
 
-    /** A file with one JSON object per line. */
+    /**
+     * A running Redis or Valkey.
+     *
+     * @param password for an address that has none
+     * @param asJson whether collections come as JSON
+     */
+    record Redis(URI address, Optional<String> password, boolean asJson) implements ImportInput {
+        @Override
+        public RecordSource open(RecordSource.Place begin) throws IOException {
+            return new RedisSource(this);
+        }
+    }
+
+    /** A file. */
     record Lines(Path file) implements ImportInput {
         private static final int TAIL_BYTES = 4_096;
         private static final int LOOK_BYTES = 4_096;
 
         /** An array, or an object that does not end on its line. */
-        private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\uFEFF?\\s*(\\[|\\{[ \\t]*\\r?\\n)");
+        private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*\\r?\\n)");
 
         @Override
         public RecordSource open(RecordSource.Place begin) throws IOException {
-            return source(Files.newInputStream(file), begin);
+            return source(Files.newInputStream(file), file.toString(), begin);
         }
 
         /** Empty, as a pipe can be read only once. */

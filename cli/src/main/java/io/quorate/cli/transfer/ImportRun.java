@@ -1,11 +1,13 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.KeyedRecord;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -19,17 +21,30 @@ public final class ImportRun {
     /** The most records of which it is told why they were not written. */
     static final int MAX_NOTES = 20;
 
+    private static final int SAMPLE_RECORDS = 10;
+
     private final ImportPlan plan;
     private final BatchWrites writes;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
     private final LongConsumer progress;
+    private final List<KeyedRecord> sample = new ArrayList<>();
     private int noted;
 
     /** Takes batches of writes. */
     public interface Door {
         /** What is answered to a {@code POST /batch} with this body. */
         JsonNode batch(String body) throws AnswerRefusedException;
+
+        /** The same for keys that are all in one partition. */
+        default JsonNode batch(int partition, String body) throws AnswerRefusedException {
+            return batch(body);
+        }
+
+        /** How many partitions the cluster has. With 0, for not known, batches are sent one at a time. */
+        default int partitions() {
+            return 0;
+        }
     }
 
     /**
@@ -52,7 +67,8 @@ public final class ImportRun {
             Consumer<String> notes,
             LongConsumer progress) {
         this.plan = plan;
-        this.writes = new BatchWrites(door, patience, clockMillis, plan.onlyAbsent());
+        this.writes =
+                new BatchWrites(door, patience, clockMillis, plan.onlyAbsent(), plan.dryRun() ? 0 : door.partitions());
         this.clockMillis = clockMillis;
         this.notes = notes;
         this.progress = progress;
@@ -67,7 +83,7 @@ public final class ImportRun {
             BatchSource batches = new BatchSource(source, done.place(), plan, clockMillis, this::note);
             boolean more = true;
             while (more) {
-                Batch batch = batches.next();
+                Batch batch = batches.next(writes.mostRecords());
                 if (batch.malformed().isPresent()) {
                     journal.keep(done);
                     return new Ending(done.counts(), ExitCode.USAGE, batch.malformed());
@@ -84,13 +100,23 @@ public final class ImportRun {
                 progress.accept(done.counts().total());
                 more = !batch.isLast();
             }
+            source.remarks().forEach(notes);
         }
         journal.forget();
         boolean wrong = done.counts().refused() > 0 || (done.counts().malformed() > 0 && !plan.skipMalformed());
         return new Ending(done.counts(), wrong ? ExitCode.USAGE : ExitCode.DONE, Optional.empty());
     }
 
+    /** The first records that were read. */
+    public List<KeyedRecord> sample() {
+        return List.copyOf(sample);
+    }
+
     private List<Fate> fates(Batch batch) {
+        batch.items().stream()
+                .limit((long) SAMPLE_RECORDS - sample.size())
+                .map(Item::record)
+                .forEach(sample::add);
         if (batch.items().isEmpty() || plan.dryRun()) {
             return Collections.nCopies(batch.items().size(), new Fate.Written());
         }

@@ -62,7 +62,7 @@ public final class LineSource implements RecordSource {
 
     private Reading reading(ByteArrayOutputStream line, long length) {
         if (length > RecordLine.MAX_BYTES) {
-            return new Reading.TooLong("it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
+            return new Reading.Unfit("it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
         }
         Bytes content = Bytes.wrap(line.toByteArray());
         boolean marked = number == 1 && content.startsWith(BYTE_ORDER_MARK);

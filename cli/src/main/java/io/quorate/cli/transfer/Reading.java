@@ -1,9 +1,24 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Limits;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
 
 /** What came of reading one line or file of an import. */
 public sealed interface Reading {
+    /** A key of another store, if Quorate can have it. */
+    static Reading of(byte[] key, Value value, long expiresMillis) {
+        if (key.length == 0 || key.length > Limits.MAX_KEY_BYTES) {
+            return new Unfit("a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+        }
+        return value.bytes().length() > Limits.MAX_VALUE_BYTES
+                ? new Unfit("a value has at most " + Limits.MAX_VALUE_BYTES + " bytes")
+                : new Found(new KeyedRecord(Bytes.wrap(key), new Record(value, Revision.NONE, 0, expiresMillis, "")));
+    }
+
     /** The text is a record. */
     record Found(KeyedRecord record) implements Reading {}
 
@@ -16,6 +31,6 @@ public sealed interface Reading {
     /** Neither, so that nothing behind it can be read; says why. */
     record Broken(String why) implements Reading {}
 
-    /** The text is longer than any record can be. */
-    record TooLong(String why) implements Reading {}
+    /** No cluster could take it, for example because it is too long. */
+    record Unfit(String why) implements Reading {}
 }

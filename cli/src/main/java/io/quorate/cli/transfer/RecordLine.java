@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  * A record as one JSON object: {@code key} or {@code keyBase64}, {@code value} or {@code valueBase64},
  * {@code contentType} of a value that is stored as bytes, {@code revision}, {@code expiresMillis} if it has one.
  */
-final class RecordLine {
+public final class RecordLine {
     /** The longest line that is read: each byte of the longest key and value may be written as an escape. */
     static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
 
     private static final String FORM = "; a record is such as {\"key\":\"a\",\"value\":\"1\"}";
 
-    private static final Set<String> MEMBERS =
+    public static final Set<String> MEMBERS =
             Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -72,7 +72,7 @@ final class RecordLine {
     }
 
     /** A member with the bytes as text, or under {@code <name>Base64} when they are not UTF-8. */
-    static void put(ObjectNode object, String name, Bytes bytes) {
+    public static void put(ObjectNode object, String name, Bytes bytes) {
         bytes.asUtf8()
                 .ifPresentOrElse(
                         text -> object.put(name, text),
@@ -80,7 +80,7 @@ final class RecordLine {
     }
 
     /** Adds the members that say the value. */
-    static void putValue(ObjectNode object, Value value) {
+    public static void putValue(ObjectNode object, Value value) {
         put(object, "value", value.bytes());
         if (value.form() == ValueForm.RAW) {
             object.put("contentType", value.contentType());
@@ -104,7 +104,7 @@ final class RecordLine {
     }
 
     /** Reads a JSON object. */
-    static Reading read(JsonNode object) {
+    public static Reading read(JsonNode object) {
         try {
             return new Reading.Found(record(object));
         } catch (NoRecordException none) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Where an import reads from, one after the other. */
@@ -27,6 +28,11 @@ public interface RecordSource extends AutoCloseable {
 
     /** The next one, after the last empty. */
     Optional<Read> next() throws IOException;
+
+    /** What the source had that does not come along, in sentences. */
+    default List<String> remarks() {
+        return List.of();
+    }
 
     @Override
     void close() throws IOException;

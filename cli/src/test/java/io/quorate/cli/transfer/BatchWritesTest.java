@@ -40,7 +40,7 @@ class BatchWritesTest {
     }
 
     private List<Fate> write(boolean onlyAbsent) {
-        return new BatchWrites(cluster, new Patience(3, 0, 0), () -> NOW_MILLIS, onlyAbsent)
+        return new BatchWrites(cluster, new Patience(3, 0, 0), () -> NOW_MILLIS, onlyAbsent, 0)
                 .write(List.of(record("a"), record("b"), record("c")));
     }
 

@@ -114,7 +114,7 @@ class ImportFormsTest {
 
     @Test
     void anotherFormIsToldWhichIsWanted() throws Exception {
-        for (String other : List.of("key,value\na,1\n", "{\"a\":\"1\",\"b\":\"2\"}", "{\"value\": NaN}", "<a/>")) {
+        for (String other : List.of("a=1\n", "{\"a\":\"1\",\"b\":\"2\"}", "{\"value\": NaN}", "<a/>")) {
             assertThat(read(PLAN, text(other)).stopped().orElse(""))
                     .startsWith("line 1: ")
                     .contains("{\"key\":\"a\",\"value\":\"1\"}")

@@ -9,6 +9,7 @@ import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportPlan;
 import io.quorate.cli.transfer.ImportRun;
+import io.quorate.cli.transfer.LeadersDoor;
 import io.quorate.cli.transfer.Patience;
 import io.quorate.cli.transfer.TransferRefusedException;
 import io.quorate.cli.verb.ClientVerb;
@@ -113,7 +114,7 @@ public final class RestoreVerb extends ClientVerb {
         KeysPace pace = new KeysPace(out, " It can be run again.");
         ImportRun run = new ImportRun(
                 new ImportPlan(keyPrefix, !overwrite, false, false, false),
-                client::batch,
+                new LeadersDoor(client),
                 Patience.USUAL,
                 System::currentTimeMillis,
                 out::note,

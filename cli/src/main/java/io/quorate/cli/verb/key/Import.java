@@ -7,11 +7,13 @@ import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportPlan;
 import io.quorate.cli.transfer.ImportRun;
+import io.quorate.cli.transfer.LeadersDoor;
 import io.quorate.cli.transfer.Patience;
 import io.quorate.cli.transfer.TransferRefusedException;
 import io.quorate.cli.verb.ClientVerb;
 import io.quorate.cli.verb.Output;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Option;
         description = {
             "Reads an export, or the data folder of the Python prototype or of STORAGE=json, into the"
                     + " cluster: values, content types and the time left until they expire.",
+            "FILE may also be redis://HOST:PORT/DATABASE, a table in CSV, or what 'etcdctl get -w json' or"
+                    + " 'consul kv export' wrote.",
             "This is not atomic: what was written before it stopped stays written. It can be run again, which"
                     + " writes the same values."
         })
@@ -37,7 +41,7 @@ public final class Import extends ClientVerb {
     @Option(names = "--if-absent", description = "Writes only keys that do not exist yet.")
     private boolean onlyAbsent;
 
-    @Option(names = "--dry-run", description = "Reads everything and writes nothing.")
+    @Option(names = "--dry-run", description = "Reads everything, shows the first keys, and writes nothing.")
     private boolean dryRun;
 
     @Option(names = "--resume", description = "Continues an interrupted import, or starts one if there is none.")
@@ -48,15 +52,24 @@ public final class Import extends ClientVerb {
             description = "Skips what is not a record. Default: stops before the batch that contains it.")
     private boolean skipMalformed;
 
+    @Option(
+            names = "--as-json",
+            description = "Stores hashes, lists, sets and sorted sets of a Redis as JSON. Default: refuses them.")
+    private boolean asJson;
+
     @Override
     protected void run(ClusterClient client, Output out) throws CommandRefusedException {
         place.check();
         if (dryRun && resume) {
             throw CommandRefusedException.usage("--dry-run reads all of it: leave --resume out.");
         }
+        if (place.redis().isPresent() ? resume : asJson) {
+            throw CommandRefusedException.usage("--as-json is for a Redis, --resume for files and folders.");
+        }
         ImportPlan plan = new ImportPlan(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
         KeysPace pace = new KeysPace(out, again());
-        ImportRun run = new ImportRun(plan, client::batch, Patience.USUAL, System::currentTimeMillis, out::note, pace);
+        ImportRun run = new ImportRun(
+                plan, new LeadersDoor(client), Patience.USUAL, System::currentTimeMillis, out::note, pace);
         ImportRun.Ending ending;
         try {
             ending = run.run(input());
@@ -67,6 +80,11 @@ public final class Import extends ClientVerb {
         } finally {
             pace.end();
         }
+        if (dryRun && !out.isJson()) {
+            run.sample()
+                    .forEach(each -> out.note(KeyText.shown(each.key(), KeyText.MAX_VALUE_CHARS) + " = "
+                            + KeyText.shown(each.record().value().bytes(), KeyText.MAX_VALUE_CHARS)));
+        }
         Map<String, Object> json = ending.counts().json();
         ending.stopped().ifPresent(why -> json.put("stopped", why));
         out.print((dryRun ? "Nothing is written; it would be: " : "") + ending.counts(), json);
@@ -76,18 +94,23 @@ public final class Import extends ClientVerb {
     }
 
     private ImportInput input() throws CommandRefusedException {
+        Optional<URI> redis = place.redis();
+        if (redis.isPresent()) {
+            return new ImportInput.Redis(redis.get(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")), asJson);
+        }
         if (place.isStandard()) {
             return new ImportInput.Flow(System.in);
         }
         return place.isFolder() ? new ImportInput.Folder(place.path()) : new ImportInput.Lines(place.path());
     }
 
-    private String again() {
-        return place.isStandard() || dryRun ? "" : " Go on with --resume.";
+    private String again() throws CommandRefusedException {
+        return place.isStandard() || place.redis().isPresent() || dryRun ? "" : " Go on with --resume.";
     }
 
-    private String ended(Optional<String> stopped) {
-        return stopped.map(why -> "The import stopped at " + Sentence.ended(why) + again())
-                .orElse("Some records are not fit for the cluster; they are named above.");
+    private String ended(Optional<String> stopped) throws CommandRefusedException {
+        return stopped.isPresent()
+                ? "The import stopped at " + Sentence.ended(stopped.get()) + again()
+                : "Some records are not fit for the cluster; they are named above.";
     }
 }

@@ -1,8 +1,13 @@
 package io.quorate.cli.verb.key;
 
 import io.quorate.cli.CommandRefusedException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,13 +42,28 @@ final class TransferPlace {
         return STANDARD.equals(file);
     }
 
+    /** The address of a Redis, if FILE is meant as one. */
+    Optional<URI> redis() throws CommandRefusedException {
+        if (file == null || !file.matches("(?s)(redis|valkey)s?://.*")) {
+            return Optional.empty();
+        }
+        try {
+            URI address = new URI(file.replaceFirst("^valkey", "redis")).parseServerAuthority();
+            if (address.getHost() != null && address.getPath().matches("(/\\d{0,9})?")) {
+                return Optional.of(address);
+            }
+        } catch (URISyntaxException malformed) { // Its message would show the password.
+        }
+        throw CommandRefusedException.usage(shown() + " is not an address such as redis://localhost:6379/0.");
+    }
+
     boolean isFolder() {
         return folder != null;
     }
 
-    /** The place as it was given. */
+    /** The place as it was given, without a password. */
     String shown() {
-        return isStandard() ? "the standard output or input" : given();
+        return isStandard() ? "the standard output or input" : given().replaceFirst("://.*@", "://");
     }
 
     private String given() {
@@ -59,6 +79,11 @@ final class TransferPlace {
     }
 
     static String reason(Exception e) {
-        return e.getClass().getSimpleName().replace("Exception", "") + " (" + e.getMessage() + ")";
+        if (e instanceof CharacterCodingException) {
+            return "it is not UTF-8 or UTF-16; save it as UTF-8";
+        }
+        return e.getClass() == IOException.class
+                ? String.valueOf(e.getMessage()).replaceFirst("\\.$", "")
+                : e.getClass().getSimpleName().replace("Exception", "") + " (" + e.getMessage() + ")";
     }
 }

@@ -1,0 +1,37 @@
+package io.quorate.cli.transfer;
+
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.ClusterClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+/** Takes the batches of each partition to the worker that led it at first. A wrong guess costs one more hop. */
+public final class LeadersDoor implements ImportRun.Door {
+    private final ClusterClient client;
+    private JsonNode map = NullNode.getInstance();
+
+    public LeadersDoor(ClusterClient client) {
+        this.client = client;
+    }
+
+    @Override
+    public int partitions() {
+        try {
+            map = client.controller("/map");
+            return map.path("partitions").asInt(0);
+        } catch (AnswerRefusedException toldByTheFirstBatch) {
+            return 0;
+        }
+    }
+
+    @Override
+    public JsonNode batch(String body) throws AnswerRefusedException {
+        return client.batch(body);
+    }
+
+    @Override
+    public JsonNode batch(int partition, String body) throws AnswerRefusedException {
+        String leader = map.at("/routes/" + partition + "/leader/worker").asString("");
+        return client.batch(map.path("workers").path(leader).path("http").asString(""), body);
+    }
+}
