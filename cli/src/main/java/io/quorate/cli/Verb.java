@@ -8,6 +8,7 @@ import io.quorate.cli.verb.key.DeletePrefix;
 import io.quorate.cli.verb.key.Export;
 import io.quorate.cli.verb.key.Import;
 import io.quorate.cli.verb.key.KeyVerbs;
+import io.quorate.cli.verb.key.MirrorVerb;
 import io.quorate.cli.verb.key.Scan;
 import io.quorate.cli.verb.key.WatchVerb;
 import io.quorate.cli.verb.key.WriteVerbs;
@@ -24,6 +25,7 @@ import io.quorate.cli.verb.run.Down;
 import io.quorate.cli.verb.run.PartVerbs;
 import io.quorate.cli.verb.run.SettingFlags;
 import io.quorate.cli.verb.run.Simulate;
+import io.quorate.cli.verb.run.TestHost;
 import io.quorate.cli.verb.run.Up;
 import io.quorate.cli.verb.run.WorkerVerb;
 import io.quorate.cli.verb.trust.Cert;
@@ -60,6 +62,7 @@ enum Verb {
     WATCH(WatchVerb.class),
     EXPORT(Export.class),
     IMPORT(Import.class),
+    MIRROR(MirrorVerb.class),
     BACKUP(BackupVerbs.class),
     RESTORE(RestoreVerb.class),
     HISTORY(HistoryVerb.class),
@@ -76,7 +79,8 @@ enum Verb {
     WHOAMI(WhoAmI.class),
     CERT(Cert.class),
     DEMO(Demo.class),
-    SIMULATE(Simulate.class);
+    SIMULATE(Simulate.class),
+    TEST_HOST(TestHost.class);
 
     private final Class<?> command;
 

@@ -52,7 +52,16 @@ public final class ControllerOption {
                             + " CREDENTIALS.")
     private @Nullable Path credentials;
 
-    ClusterClient client() throws SettingsRefusedException, CommandRefusedException {
+    /** A second cluster, which a verb names by options of its own. */
+    public static ControllerOption of(String controllers, @Nullable Path authority, @Nullable Path credentials) {
+        ControllerOption other = new ControllerOption();
+        other.controllers = controllers;
+        other.authority = authority;
+        other.credentials = credentials;
+        return other;
+    }
+
+    public ClusterClient client() throws SettingsRefusedException, CommandRefusedException {
         List<String> controllers = addresses();
         try {
             Trust trust = Trust.of(

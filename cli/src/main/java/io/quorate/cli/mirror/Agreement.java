@@ -1,0 +1,91 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.core.wire.RecordCodecV1;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The versions that a key had when both sides were last equal: the base of a three-way merge. */
+record Agreement(Half from, Half to) {
+    /** Of a key that neither side had. */
+    static final Agreement NONE = of(Revision.NONE, Revision.NONE);
+
+    static final int MAX_SENT = 1_024;
+
+    /**
+     * One side's part.
+     *
+     * @param sent digests of what the mirror has tried to write here since, so that it never takes its own write for a client's
+     */
+    record Half(Revision revision, List<Long> sent) {
+        boolean isChanged(Optional<Record> now) {
+            return !revision.equals(revisionOf(now));
+        }
+
+        boolean isOwnWrite(Optional<Record> now) {
+            return isChanged(now) && !sent.isEmpty() && sent.contains(digest(now));
+        }
+    }
+
+    static Agreement of(Revision from, Revision to) {
+        return new Agreement(new Half(from, List.of()), new Half(to, List.of()));
+    }
+
+    static Revision revisionOf(Optional<Record> record) {
+        return record.map(Record::revision).orElse(Revision.NONE);
+    }
+
+    /** Whether that side has nothing to look at. */
+    boolean holds(Side side, Revision listed) {
+        return side.pick(from, to).equals(new Half(listed, List.of()));
+    }
+
+    /** The side whose version both are to have, given that they differ. */
+    Side winner(Optional<Record> atFrom, Optional<Record> atTo) {
+        if (to.isOwnWrite(atTo) != from.isOwnWrite(atFrom)) {
+            return to.isOwnWrite(atTo) ? Side.FROM : Side.TO;
+        }
+        if (from.isChanged(atFrom) != to.isChanged(atTo)) {
+            return from.isChanged(atFrom) ? Side.FROM : Side.TO;
+        }
+        return writtenMillis(atFrom) >= writtenMillis(atTo) ? Side.FROM : Side.TO;
+    }
+
+    /** Nobody knows when a key was deleted, so any write wins over that. */
+    private static long writtenMillis(Optional<Record> record) {
+        return record.map(Record::modifiedMillis).orElse(Long.MIN_VALUE);
+    }
+
+    /** What is noted before a version is sent to a side, to replace the one there. */
+    Agreement sending(Side target, Optional<Record> version, Optional<Record> replaced) {
+        Half half = target.pick(from, to);
+        Stream<Long> known =
+                half.isOwnWrite(replaced) ? Stream.of(digest(version), digest(replaced)) : Stream.of(digest(version));
+        Half noted = new Half(
+                half.revision(),
+                Stream.concat(known, half.sent().stream())
+                        .distinct()
+                        .limit(MAX_SENT)
+                        .toList());
+        return new Agreement(target.pick(noted, from), target.pick(to, noted));
+    }
+
+    /** Whether value and expiry are the same. */
+    static boolean areEqual(Optional<Record> one, Optional<Record> other) {
+        return one.map(Agreement::content).equals(other.map(Agreement::content));
+    }
+
+    private static Record content(Record record) {
+        return new Record(record.value(), Revision.NONE, 0, record.expiresMillis(), "");
+    }
+
+    private static long digest(Optional<Record> version) {
+        return version.map(record -> UUID.nameUUIDFromBytes(
+                                RecordCodecV1.encode(content(record)).toArray())
+                        .getMostSignificantBits())
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** What a mirror has yet to look at, and since when. Thread-safe. */
+final class Backlog {
+    /** With more than this, a side is compared as a whole instead. */
+    static final int MAX_KEYS = 50_000;
+
+    /** A watch that is alive says so every five seconds. */
+    private static final long SILENCE_MILLIS = 7_000;
+
+    private final LongSupplier clockMillis;
+    private final SequencedMap<Bytes, Long> keys = new LinkedHashMap<>();
+    private final Map<Side, Long> comparisons = new EnumMap<>(Side.class);
+    private final Map<Side, Long> heard = new EnumMap<>(Side.class);
+    private final Set<Side> watched = EnumSet.noneOf(Side.class);
+    private long takenSinceMillis = Long.MAX_VALUE;
+
+    /** Keys to look at, and sides to compare. */
+    record Work(List<Bytes> keys, List<Side> sides) {}
+
+    Backlog(LongSupplier clockMillis) {
+        this.clockMillis = clockMillis;
+        Stream.of(Side.values()).forEach(side -> heard.put(side, clockMillis.getAsLong()));
+    }
+
+    /** A watch has said something. What came before its first event has to be found by a comparison. */
+    synchronized void heard(Side side, Optional<Bytes> changed) {
+        long now = clockMillis.getAsLong();
+        long last = Objects.requireNonNull(heard.put(side, now));
+        if (watched.add(side) || (changed.isPresent() && keys.size() >= MAX_KEYS)) {
+            comparisons.putIfAbsent(side, last);
+        } else {
+            changed.ifPresent(key -> keys.putIfAbsent(key, now - last > SILENCE_MILLIS ? last : now));
+        }
+        notifyAll();
+    }
+
+    synchronized void watchEnded(Side side) {
+        watched.remove(side);
+    }
+
+    /** Waits for work. What was taken before counts as done. */
+    synchronized Work take(int mostKeys) throws InterruptedException {
+        takenSinceMillis = Long.MAX_VALUE;
+        while (keys.isEmpty() && comparisons.isEmpty()) {
+            wait();
+        }
+        takenSinceMillis = oldestMillis();
+        Work work = new Work(
+                keys.keySet().stream()
+                        .limit(comparisons.isEmpty() ? mostKeys : MAX_KEYS)
+                        .toList(),
+                List.copyOf(comparisons.keySet()));
+        work.keys().forEach(keys::remove);
+        comparisons.clear();
+        return work;
+    }
+
+    /** Puts keys back that are not equal yet. */
+    synchronized void again(List<Bytes> some) {
+        some.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
+    }
+
+    private long oldestMillis() {
+        return Stream.concat(keys.values().stream().limit(1), comparisons.values().stream())
+                .reduce(takenSinceMillis, Math::min);
+    }
+
+    /** How long the oldest change that may be missing has waited; 0 only if there is none. */
+    synchronized long lagMillis() {
+        long now = clockMillis.getAsLong();
+        long oldest = heard.entrySet().stream()
+                .filter(last -> !watched.contains(last.getKey()) || now - last.getValue() > SILENCE_MILLIS)
+                .map(Map.Entry::getValue)
+                .reduce(oldestMillis(), Math::min);
+        return oldest == Long.MAX_VALUE ? 0 : Math.max(1, now - oldest);
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.Http;
+import io.quorate.cli.transfer.Reading;
+import io.quorate.cli.transfer.RecordLine;
+import io.quorate.client.QuorateClient;
+import io.quorate.core.cluster.ClusterMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A running cluster.
+ *
+ * @param id its UUID when the mirror began
+ */
+public record ClusterSite(String id, ClusterClient http, QuorateClient client) implements Site {
+    /** Asks who the cluster is, and whether it can be mirrored. */
+    public static ClusterSite of(ClusterClient http, QuorateClient client) throws AnswerRefusedException {
+        JsonNode health = http.controller("/health");
+        if (health.path("clusterLevel").asInt(0) < ClusterMap.LEVEL_OF_REGIONS) {
+            throw AnswerRefusedException.notApplied(
+                    Problem.NOT_READY, "A cluster is still starting, or has processes of an older release.");
+        }
+        return new ClusterSite(health.path("cluster").asString(""), http, client);
+    }
+
+    @Override
+    public void confirm() throws AnswerRefusedException {
+        if (!of(http, client).id().equals(id)) {
+            throw AnswerRefusedException.notApplied(
+                    Problem.INTERNAL,
+                    "Another cluster answers in place of " + id
+                            + ": to fill it, start the mirror with another --state.");
+        }
+    }
+
+    @Override
+    public List<Optional<Record>> read(List<Bytes> keys) throws AnswerRefusedException {
+        List<Optional<Record>> records = new ArrayList<>();
+        for (JsonNode item : batch(keys.stream().map(key -> item("get", key)).toList())) {
+            records.add(
+                    succeeded(item, Problem.KEY_NOT_FOUND) ? Optional.of(record((ObjectNode) item)) : Optional.empty());
+        }
+        return records;
+    }
+
+    private static Record record(ObjectNode item) throws AnswerRefusedException {
+        long modifiedMillis = item.path("modifiedMillis").asLong(0);
+        if (RecordLine.read(item.retain(RecordLine.MEMBERS))
+                instanceof Reading.Found(KeyedRecord(Bytes _, Record read))) {
+            return new Record(read.value(), read.revision(), modifiedMillis, read.expiresMillis(), "");
+        }
+        throw notUnderstood();
+    }
+
+    @Override
+    public List<Optional<Revision>> write(List<Copy> copies) throws AnswerRefusedException {
+        JsonNode items = batch(copies.stream().map(ClusterSite::item).toList());
+        List<Optional<Revision>> revisions = new ArrayList<>();
+        for (Copy copy : copies) {
+            JsonNode item = items.get(revisions.size());
+            Optional<Revision> now = copy.version().isEmpty()
+                    ? Optional.of(Revision.NONE)
+                    : Revision.parse(item.path("revision").asString(""));
+            revisions.add(succeeded(item, Problem.CONDITION_FAILED) ? now : Optional.empty());
+        }
+        return revisions;
+    }
+
+    private static ObjectNode item(Copy copy) {
+        ObjectNode item = item(copy.version().isPresent() ? "put" : "delete", copy.key());
+        copy.version().ifPresent(record -> RecordLine.putValue(item, record.value()));
+        copy.version()
+                .map(Record::expiresMillis)
+                .filter(millis -> millis != Record.NEVER)
+                .ifPresent(millis -> item.put("expiresMillis", millis));
+        return copy.over().equals(Revision.NONE)
+                ? item.put("ifNoneMatch", "*")
+                : item.put("ifMatch", copy.over().toString());
+    }
+
+    private static ObjectNode item(String operation, Bytes key) {
+        ObjectNode item = JsonNodeFactory.instance.objectNode().put("op", operation);
+        RecordLine.put(item, "key", key);
+        return item;
+    }
+
+    private JsonNode batch(List<ObjectNode> items) throws AnswerRefusedException {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putArray("items").addAll(items);
+        JsonNode answers = http.batch(body.toString()).path("items");
+        if (answers.size() != items.size()) {
+            throw notUnderstood();
+        }
+        return answers;
+    }
+
+    /** False for the expected problem; any other is thrown. */
+    private static boolean succeeded(JsonNode item, Problem expected) throws AnswerRefusedException {
+        int status = item.path("status").asInt(0);
+        if (status / 100 != 2 && status != expected.httpStatus()) {
+            throw AnswerRefusedException.answered(new Http.Reply.Answered(status, item.toString()));
+        }
+        return status / 100 == 2;
+    }
+
+    private static AnswerRefusedException notUnderstood() {
+        return AnswerRefusedException.undecided("The answer to a batch is not understood.");
+    }
+}

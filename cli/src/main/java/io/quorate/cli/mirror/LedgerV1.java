@@ -1,0 +1,147 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.client.ListedKey;
+import io.quorate.core.wire.ByteReader;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.rocksdb.RocksLibrary;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+
+/**
+ * The agreement on each key, in a RocksDB of its own, which has the checksums. The empty key holds the version and what is
+ * mirrored. Thread-safe.
+ */
+public final class LedgerV1 implements AutoCloseable {
+    private static final String VERSION = "1 ";
+    private static final int TEXT_LOGS = 2;
+
+    private final org.rocksdb.Options options = new org.rocksdb.Options()
+            .setCreateIfMissing(true)
+            .setKeepLogFileNum(TEXT_LOGS)
+            .setAllowFAllocate(false);
+    private final org.rocksdb.WriteOptions synced = new org.rocksdb.WriteOptions().setSync(true);
+    private final RocksDB db;
+
+    private LedgerV1(Path folder) throws RocksDBException {
+        this.db = RocksDB.open(options, folder.toString());
+    }
+
+    /** @param purpose what is mirrored; the ledger of anything else is refused, since it would have keys deleted */
+    public static LedgerV1 open(Path folder, String purpose) throws CommandRefusedException {
+        try {
+            RocksLibrary.load();
+            LedgerV1 ledger = new LedgerV1(Files.createDirectories(folder.resolve("ledger")));
+            Bytes wanted = Bytes.utf8(VERSION + purpose);
+            byte[] kept = ledger.db.get(new byte[0]);
+            if (kept != null && !wanted.equals(Bytes.wrap(kept))) {
+                ledger.close();
+                throw CommandRefusedException.usage(
+                        folder
+                                + " is for other clusters, another prefix, or a newer release: name another folder with --state.");
+            }
+            ledger.db.put(ledger.synced, new byte[0], wanted.toArray());
+            return ledger;
+        } catch (RocksDBException | IOException | StoreRefusedException e) {
+            throw new CommandRefusedException(
+                    folder + " cannot be opened, or another mirror uses it: " + e.getMessage());
+        }
+    }
+
+    Agreement of(Bytes key) {
+        try {
+            byte[] kept = db.get(key.toArray());
+            return kept == null ? Agreement.NONE : decode(Bytes.wrap(kept));
+        } catch (RocksDBException e) {
+            throw broken(e);
+        }
+    }
+
+    /** They are on disk on return. */
+    void keep(Map<Bytes, Agreement> agreements) {
+        if (agreements.isEmpty()) {
+            return;
+        }
+        try (WriteBatch batch = new WriteBatch()) {
+            for (Map.Entry<Bytes, Agreement> each : agreements.entrySet()) {
+                if (each.getValue().equals(Agreement.NONE)) {
+                    batch.delete(each.getKey().toArray());
+                } else {
+                    batch.put(each.getKey().toArray(), encode(each.getValue()).toArray());
+                }
+            }
+            db.write(synced, batch);
+        } catch (RocksDBException e) {
+            throw broken(e);
+        }
+    }
+
+    /** Goes through a side's keys, which are in order, and names those that are not as agreed, missing ones included. */
+    void compare(Side side, Iterable<ListedKey> listing, Consumer<Bytes> differing) {
+        try (RocksIterator rows = db.newIterator()) {
+            rows.seek(new byte[1]);
+            for (ListedKey listed : listing) {
+                for (; rows.isValid() && Bytes.wrap(rows.key()).compareTo(listed.key()) < 0; rows.next()) {
+                    differing.accept(Bytes.wrap(rows.key()));
+                }
+                boolean known = rows.isValid() && Bytes.wrap(rows.key()).equals(listed.key());
+                if (!known || !decode(Bytes.wrap(rows.value())).holds(side, listed.revision())) {
+                    differing.accept(listed.key());
+                }
+                if (known) {
+                    rows.next();
+                }
+            }
+            for (; rows.isValid(); rows.next()) {
+                differing.accept(Bytes.wrap(rows.key()));
+            }
+            rows.status();
+        } catch (RocksDBException e) {
+            throw broken(e);
+        }
+    }
+
+    static Bytes encode(Agreement agreement) {
+        ByteWriter writer = new ByteWriter();
+        for (Agreement.Half half : List.of(agreement.from(), agreement.to())) {
+            writer.nonNegative(half.revision().term());
+            writer.nonNegative(half.revision().index());
+            writer.list(half.sent(), Agreement.MAX_SENT, ByteWriter::fixed64);
+        }
+        return writer.toBytes();
+    }
+
+    static Agreement decode(Bytes row) {
+        ByteReader reader = new ByteReader(row);
+        return new Agreement(half(reader), half(reader));
+    }
+
+    private static Agreement.Half half(ByteReader reader) {
+        return new Agreement.Half(
+                new Revision(reader.nonNegative(), reader.nonNegative()),
+                reader.list(Agreement.MAX_SENT, Long.BYTES, ByteReader::fixed64));
+    }
+
+    private static UncheckedIOException broken(RocksDBException e) {
+        return new UncheckedIOException(e.getMessage(), new IOException(e));
+    }
+
+    @Override
+    public void close() {
+        db.close();
+        synced.close();
+        options.close();
+    }
+}

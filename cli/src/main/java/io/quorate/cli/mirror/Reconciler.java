@@ -1,0 +1,91 @@
+package io.quorate.cli.mirror;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.cli.client.AnswerRefusedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Makes keys equal on both sides. It may be broken off anywhere and repeated. Thread-safe for different keys. */
+final class Reconciler {
+    final AtomicLong copied = new AtomicLong();
+
+    private final Site from;
+    private final Site to;
+    private final LedgerV1 ledger;
+    private final boolean bothWays;
+
+    private record Step(Side target, Site.Copy copy, Agreement before) {}
+
+    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays) {
+        this.from = from;
+        this.to = to;
+        this.ledger = ledger;
+        this.bothWays = bothWays;
+    }
+
+    /** Answers the keys that somebody changed meanwhile, which need another look. */
+    List<Bytes> reconcile(List<Bytes> keys) throws AnswerRefusedException {
+        List<Optional<Record>> allFrom = from.read(keys);
+        List<Optional<Record>> allTo = to.read(keys);
+        Map<Bytes, Agreement> noted = new HashMap<>();
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            Bytes key = keys.get(i);
+            Optional<Record> atFrom = allFrom.get(i);
+            Optional<Record> atTo = allTo.get(i);
+            Agreement before = ledger.of(key);
+            if (Agreement.areEqual(atFrom, atTo)) {
+                noted.put(key, Agreement.of(Agreement.revisionOf(atFrom), Agreement.revisionOf(atTo)));
+                noted.remove(key, before);
+            } else if (bothWays || atFrom.isPresent() || !before.equals(Agreement.NONE)) {
+                Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
+                Optional<Record> version = target.pick(atTo, atFrom);
+                Optional<Record> replaced = target.pick(atFrom, atTo);
+                noted.put(key, before.sending(target, version, replaced));
+                steps.add(new Step(target, new Site.Copy(key, version, Agreement.revisionOf(replaced)), before));
+            }
+        }
+        ledger.keep(noted);
+        List<Bytes> again = new ArrayList<>();
+        for (Side target : Side.values()) {
+            again.addAll(write(
+                    target,
+                    steps.stream().filter(step -> step.target() == target).toList()));
+        }
+        return again;
+    }
+
+    private List<Bytes> write(Side target, List<Step> steps) throws AnswerRefusedException {
+        if (steps.isEmpty()) {
+            return List.of();
+        }
+        // To a mirror, a new cluster at the old address looks like one whose keys were all deleted.
+        target.pick(to, from).confirm();
+        Iterator<Optional<Revision>> written = target.pick(from, to)
+                .write(steps.stream().map(Step::copy).toList())
+                .iterator();
+        Map<Bytes, Agreement> agreed = new HashMap<>();
+        List<Bytes> again = new ArrayList<>();
+        for (Step step : steps) {
+            Revision source = Agreement.revisionOf(step.copy().version());
+            Optional<Revision> copy = written.next();
+            agreed.put(
+                    step.copy().key(),
+                    copy.map(now -> target.pick(Agreement.of(now, source), Agreement.of(source, now)))
+                            .orElse(step.before()));
+            if (copy.isEmpty()) {
+                again.add(step.copy().key());
+            }
+        }
+        ledger.keep(agreed);
+        copied.addAndGet((long) steps.size() - again.size());
+        return again;
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.cli.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The lag of a mirror is 0 only when nothing can be missing. */
+class BacklogTest {
+    private final AtomicLong millis = new AtomicLong();
+    private final Backlog backlog = new Backlog(millis::get);
+
+    @Test
+    void aWatchThatBeginsHasItsSideComparedAndWorkCountsUntilItIsDone() throws InterruptedException {
+        backlog.heard(Side.FROM, Optional.empty());
+        backlog.heard(Side.TO, Optional.empty());
+        assertThat(backlog.take(1).sides()).containsExactly(Side.FROM, Side.TO);
+        millis.set(3_000);
+        backlog.heard(Side.TO, Optional.of(Bytes.utf8("k")));
+        assertThat(backlog.lagMillis()).isEqualTo(3_000);
+        assertThat(backlog.take(1)).isEqualTo(new Backlog.Work(List.of(Bytes.utf8("k")), List.of()));
+        millis.set(4_000);
+        assertThat(backlog.lagMillis()).isEqualTo(1_000);
+        millis.set(9_000);
+        assertThat(backlog.lagMillis()).as("since a silent watch was heard").isEqualTo(9_000);
+    }
+
+    @Test
+    void tooManyKeysBecomeAComparison() throws InterruptedException {
+        backlog.heard(Side.FROM, Optional.empty());
+        backlog.take(1);
+        IntStream.rangeClosed(0, Backlog.MAX_KEYS)
+                .forEach(i -> backlog.heard(Side.FROM, Optional.of(Bytes.utf8("k" + i))));
+        assertThat(backlog.take(1).sides()).containsExactly(Side.FROM);
+    }
+}

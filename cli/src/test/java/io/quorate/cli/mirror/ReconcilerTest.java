@@ -1,0 +1,207 @@
+package io.quorate.cli.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.client.ListedKey;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two clusters in memory, whose answers get lost. */
+@SuppressWarnings("NullAway.Init")
+class ReconcilerTest {
+    private static final Bytes KEY = Bytes.utf8("k");
+
+    @TempDir
+    Path folder;
+
+    private final Memory from = new Memory();
+    private final Memory to = new Memory();
+    private LedgerV1 ledger;
+    private long clock;
+
+    private final class Memory implements Site {
+        final SortedMap<Bytes, Record> records = new TreeMap<>();
+        Runnable beforeWrite = () -> {};
+        boolean losesRequests;
+        boolean losesAnswers;
+
+        /** An empty text deletes. */
+        void set(Bytes key, String text) {
+            store(key, Optional.of(Value.json(text)).filter(_ -> !text.isEmpty()));
+        }
+
+        String text(Bytes key) {
+            return at(key).flatMap(record -> record.value().bytes().asUtf8()).orElse("");
+        }
+
+        private Optional<Record> at(Bytes key) {
+            return Optional.ofNullable(records.get(key));
+        }
+
+        private Revision store(Bytes key, Optional<Value> value) {
+            clock++;
+            records.remove(key);
+            value.ifPresent(
+                    given -> records.put(key, new Record(given, new Revision(1, clock), clock, Record.NEVER, "")));
+            return Agreement.revisionOf(at(key));
+        }
+
+        @Override
+        public List<Optional<Record>> read(List<Bytes> keys) {
+            return keys.stream().map(this::at).toList();
+        }
+
+        @Override
+        public List<Optional<Revision>> write(List<Copy> copies) throws AnswerRefusedException {
+            beforeWrite.run();
+            var revisions = copies.stream()
+                    .map(copy -> Optional.of(copy.key())
+                            .filter(key -> !losesRequests && copy.over().equals(Agreement.revisionOf(at(key))))
+                            .map(key -> store(key, copy.version().map(Record::value))))
+                    .toList();
+            if (losesRequests || losesAnswers) {
+                throw AnswerRefusedException.undecided("lost");
+            }
+            return revisions;
+        }
+
+        @Override
+        public void confirm() {}
+    }
+
+    @BeforeEach
+    void open() throws CommandRefusedException {
+        ledger = LedgerV1.open(folder, "a b");
+    }
+
+    @AfterEach
+    void close() {
+        ledger.close();
+    }
+
+    /** Does what a mirror does when it starts; answers whether there was nothing to do. */
+    private boolean pass(boolean bothWays) {
+        Set<Bytes> differing = new TreeSet<>();
+        for (Side side : Side.values()) {
+            ledger.compare(
+                    side,
+                    side.pick(from, to).records.entrySet().stream()
+                            .map(each -> new ListedKey(
+                                    each.getKey(),
+                                    Optional.empty(),
+                                    each.getValue().revision(),
+                                    OptionalLong.empty()))
+                            .toList(),
+                    differing::add);
+        }
+        try {
+            return new Reconciler(from, to, ledger, bothWays)
+                            .reconcile(List.copyOf(differing))
+                            .isEmpty()
+                    && differing.isEmpty();
+        } catch (AnswerRefusedException lost) {
+            return false;
+        }
+    }
+
+    /** {@code <a} writes a at the source, {@code >} alone deletes at the other side, and a dot is a pass. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, <a >b, b, b",
+        "true, >b <a, a, a",
+        "true, <a . >, '', ''",
+        "true, <a . >b <, b, b",
+        "true, <a . <b . >c, c, c",
+        "false, <a . >b, a, a",
+        "false, <a . >, a, a",
+        "false, <a . <, '', ''",
+        "false, >b, '', b"
+    })
+    void whoWins(boolean bothWays, String script, String atFrom, String atTo) {
+        for (String step : (script + " .").split(" ", -1)) {
+            if (step.equals(".")) {
+                pass(bothWays);
+            } else {
+                (step.startsWith("<") ? from : to).set(KEY, step.substring(1));
+            }
+        }
+        assertThat(List.of(from.text(KEY), to.text(KEY))).containsExactly(atFrom, atTo);
+    }
+
+    @Test
+    void aWriteBetweenReadingAndCopyingIsNotOverwritten() {
+        from.set(KEY, "earlier");
+        to.beforeWrite = () -> to.set(KEY, "later");
+        pass(true);
+        pass(true);
+        assertThat(List.of(from.text(KEY), to.text(KEY))).containsOnly("later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aKeyThatOneSideWritesEndsAsItsLastWriteWhateverIsLost(long seed) {
+        Random random = new Random(seed);
+        Map<Bytes, String> last = new TreeMap<>();
+        Runnable write = () -> {
+            int number = random.nextInt(4);
+            Bytes key = Bytes.utf8("k" + number);
+            String text = List.of("", "a", "b", "c").get(random.nextInt(4));
+            (number < 2 ? from : to).set(key, text);
+            last.put(key, text);
+        };
+        for (int round = 1; round <= 400; round++) {
+            boolean calm = round % 8 == 0;
+            write.run();
+            for (Memory side : List.of(from, to)) {
+                side.beforeWrite = calm ? () -> {} : write;
+                side.losesRequests = !calm && random.nextInt(3) == 0;
+                side.losesAnswers = !calm && random.nextBoolean();
+            }
+            pass(true);
+            if (calm) {
+                last.forEach((key, text) ->
+                        assertThat(List.of(from.text(key), to.text(key))).containsOnly(text));
+                assertThat(pass(true)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void theLedgerOfOtherClustersIsRefused() {
+        ledger.close();
+        assertThatThrownBy(() -> LedgerV1.open(folder, "a c")).hasMessageContaining("--state");
+    }
+
+    @Test
+    void aRowKeepsItsForm() {
+        Agreement row = new Agreement(
+                new Agreement.Half(new Revision(1, 2), List.of()),
+                new Agreement.Half(new Revision(3, 300), List.of(-1L)));
+        Bytes golden = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff"));
+        assertThat(LedgerV1.encode(row)).isEqualTo(golden);
+        assertThat(LedgerV1.decode(golden)).isEqualTo(row);
+    }
+}
