@@ -1,0 +1,25 @@
+# promtool test rules alerts-test.yml: all is well for 20 minutes, then everything goes wrong.
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'quorate_controller_active{job="q"}', values: 1+0x20 0+0x20}
+      - {series: 'quorate_partitions_leaderless{job="q"}', values: 0+0x20 3+0x20}
+      - {series: 'quorate_salvage_awaited{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_workers_up{job="q"}', values: 4+0x20 3+0x20}
+      - {series: 'quorate_workers_registered{job="q"}', values: 4+0x20 4+0x20}
+      - {series: 'quorate_controllers_up{job="q"}', values: 3+0x20 2+0x20}
+      - {series: 'quorate_controllers{job="q"}', values: 3+0x20 3+0x20}
+      - {series: 'quorate_partitions_under_replicated{job="q"}', values: 0+0x20 9+0x20}
+      - {series: 'quorate_disk_low{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_partitions_damaged{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_backup_lag_seconds{job="q"}', values: 2+0x20 90+0x20}
+      - {series: 'quorate_mirror_lag_seconds{job="q"}', values: 0+0x20 90+0x20}
+      - {series: 'quorate_tls_certificate_end_time_seconds{job="q"}', values: 9000000+0x20 90000+0x20}
+      - {series: 'quorate_open{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_http_requests_seconds_count{job="q",route="/kv",status="200"}', values: 0+1000x41}
+      - {series: 'quorate_http_requests_seconds_count{job="q",route="/kv",status="503"}', values: 0+1x20 100+100x20}
+    promql_expr_test:
+      - {eval_time: 20m, expr: ALERTS, exp_samples: []}
+      - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 13}]}
