@@ -30,7 +30,7 @@ public record RunTag(long pid) {
     }
 
     /** For a bridge, an interface or a file system: at most 15 characters with an id of three. */
-    String of(String id) {
+    public String of(String id) {
         return text() + "-" + id;
     }
 

@@ -1,0 +1,112 @@
+package io.quorate.acceptance.elsewhere;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.api.Bytes;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.test.Quorate;
+import io.quorate.test.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
+
+/** Keys come from a real Redis and from the export of a real etcd. */
+@Quorate(workers = 1)
+class MovingInIT {
+    private static final int KEYS = 10_000;
+
+    private final int port = PortBlock.free();
+
+    @Test
+    void aRedisComesWithItsBytesAndTimesToLive(TestCluster cluster) throws IOException {
+        try (Programs programs = new Programs()) {
+            programs.start(
+                    "redis",
+                    Map.of(),
+                    Programs.words("redis-server --bind 127.0.0.1 --requirepass secret --port " + port));
+            Programs.eventually(() -> assertThat(programs.printed("redis")).containsIgnoringCase("ready to accept"));
+            long endMillis = System.currentTimeMillis() + 3_600_000;
+            Map<Bytes, Bytes> wanted = fill(endMillis);
+            String verb = "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
+
+            assertThat(programs.start("dry", Map.of(), Programs.words(verb + " --dry-run"))
+                            .onExit()
+                            .join()
+                            .exitValue())
+                    .isEqualTo(2);
+            assertThat(programs.printed("dry"))
+                    .contains("it is a hash", "Database 3 has keys")
+                    .doesNotContain("secret");
+            assertThat(values(cluster)).isEmpty();
+            programs.run(Programs.words(verb + " --as-json"));
+
+            assertThat(values(cluster)).isEqualTo(wanted);
+            assertThat(cluster.client().list(ListOptions.of(Bytes.EMPTY)).stream()
+                            .flatMapToLong(each -> each.expiresMillis().stream()))
+                    .hasSize(KEYS / 2)
+                    .allMatch(millis -> Math.abs(millis - endMillis) < 30_000);
+        }
+    }
+
+    private Map<Bytes, Bytes> fill(long endMillis) {
+        Map<Bytes, Bytes> wanted = new HashMap<>();
+        Random random = new Random(1);
+        try (Jedis redis = new Jedis("127.0.0.1", port)) {
+            redis.auth("secret");
+            try (var pipeline = redis.pipelined()) {
+                for (int i = 0; i < KEYS; i++) {
+                    byte[] key = new byte[12];
+                    byte[] value = new byte[i % 100];
+                    random.nextBytes(key);
+                    random.nextBytes(value);
+                    pipeline.set(key, value, i % 2 == 0 ? new SetParams() : new SetParams().pxAt(endMillis));
+                    wanted.put(Bytes.wrap(key), Bytes.wrap(value));
+                }
+            }
+            redis.hset("hash", "a", "ü");
+            redis.rpush("list", "b", "a");
+            redis.sadd("set", "b", "a");
+            redis.zadd("zset", 1.5, "a");
+            redis.select(3);
+            redis.set("other", "database");
+        }
+        Map.of("hash", "{'a':'ü'}", "list", "['b','a']", "set", "['a','b']", "zset", "{'a':1.5}")
+                .forEach((key, json) -> wanted.put(Bytes.utf8(key), Bytes.utf8(json.replace('\'', '"'))));
+        return wanted;
+    }
+
+    private static Map<Bytes, Bytes> values(TestCluster cluster) {
+        return cluster.client().list(ListOptions.of(Bytes.EMPTY).withValues()).stream()
+                .collect(Collectors.toMap(
+                        ListedKey::key, each -> each.value().orElseThrow().bytes()));
+    }
+
+    @Test
+    void anExportOfEtcdComes(TestCluster cluster) throws IOException {
+        try (Programs programs = new Programs()) {
+            String at = "http://127.0.0.1:" + port;
+            programs.start(
+                    "etcd",
+                    Map.of("ETCD_UNSUPPORTED_ARCH", "arm64"),
+                    Programs.words(
+                            "etcd --listen-client-urls %s --advertise-client-urls %1$s --listen-peer-urls http://127.0.0.1:%d"
+                                    .formatted(at, port + 1)));
+            Programs.eventually(() -> programs.run(Programs.words("etcdctl put /a/b c --endpoints " + at)));
+            Files.writeString(
+                    programs.folder.resolve("etcd.json"),
+                    programs.run(Programs.words("etcdctl get / --prefix -w json --endpoints " + at)));
+
+            programs.run(Programs.words("quorate import etcd.json --controller " + cluster.address("c1")));
+
+            assertThat(values(cluster)).isEqualTo(Map.of(Bytes.utf8("/a/b"), Bytes.utf8("c")));
+        }
+    }
+}
