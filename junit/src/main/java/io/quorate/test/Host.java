@@ -49,7 +49,7 @@ final class Host {
         return kept == null ? launch(role) : kept;
     }
 
-    static Host launch(String role) {
+    private static Host launch(String role) {
         try {
             return new Host(role);
         } catch (IOException e) {

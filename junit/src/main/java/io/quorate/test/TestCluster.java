@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -41,20 +43,28 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration MAX_AHEAD = Duration.ofDays(36_500);
     private static final Pattern HEALTHY = Pattern.compile(
             "\"summary\":\\{\"partitions\":[1-9].*?\"underReplicated\":0,\"leaderless\":0,\"moving\":0");
+    private static final Pattern LED = Pattern.compile("\"summary\":\\{\"partitions\":[1-9].*?\"leaderless\":0");
     private static final Pattern LEADER = Pattern.compile("\"primaryId\":\"(\\w+)\"");
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
 
-    /** The ports of all clusters in this JVM, bound or not. */
-    private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
+    /** A controller waits this long for a worker; a slower start may have left one without its replicas. */
+    private static final Duration JOIN_PATIENCE = Duration.ofSeconds(3);
+
+    /** The ports of all clusters in this JVM, bound or not, each with its cluster's folder. */
+    private static final Map<Integer, Path> TAKEN = new ConcurrentHashMap<>();
 
     private record Ports(int http, int peer, int redis) {}
 
     private final Path folder = Files.createTempDirectory(Installation.folder(), "cluster-");
     private final Map<String, Ports> ports = new LinkedHashMap<>();
     private final Map<String, Host> running = new TreeMap<>();
+
+    /** For each killed worker, a JVM that is getting ready to take its place. */
+    private final Map<String, Host> spares = new HashMap<>();
+
     private final Set<String> paused = new HashSet<>();
     private final Set<String> cut = new HashSet<>();
     private final List<String> settings = new ArrayList<>();
@@ -78,7 +88,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster without JUnit, and returns when it is healthy.
+     * Starts a cluster without JUnit, and returns when it serves every key.
      *
      * @param workers 1 to 16
      * @param settings such as {@code WRITE_QUORUM=3}
@@ -97,9 +107,13 @@ public final class TestCluster implements AutoCloseable {
 
     private synchronized TestCluster startAll() {
         try {
+            long begunNanos = System.nanoTime();
             ports.keySet().forEach(this::begin);
             running.values().forEach(Host::await);
-            awaitHealthy();
+            awaitPartitions(LED);
+            if (System.nanoTime() - begunNanos > JOIN_PATIENCE.toNanos()) {
+                awaitHealthy();
+            }
             return this;
         } catch (RuntimeException e) {
             close();
@@ -107,18 +121,19 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private static int freePort() throws IOException {
+    private int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return TAKEN.add(socket.getLocalPort()) ? socket.getLocalPort() : freePort();
+            return TAKEN.putIfAbsent(socket.getLocalPort(), folder) == null ? socket.getLocalPort() : freePort();
         }
     }
 
     private void begin(String id) {
         String role = id.equals(CONTROLLER) ? "controller" : "worker";
         Ports own = ports(id);
+        Host spare = spares.remove(id);
         running.put(
                 id,
-                Host.take(role)
+                (spare == null ? Host.take(role) : spare)
                         .tell("ahead", Long.toString(ahead.toMillis()))
                         .tell(
                                 role,
@@ -166,6 +181,27 @@ public final class TestCluster implements AutoCloseable {
         running.remove(id);
         paused.remove(id);
         cut.remove(id);
+        if (!id.equals(CONTROLLER)) {
+            spares.put(id, warmedUp());
+        }
+    }
+
+    /** A host that starts and ends a worker of no cluster, and so has loaded its classes. */
+    private Host warmedUp() {
+        try {
+            String nobody = "http://127.0.0.1:" + ports(CONTROLLER).redis();
+            return Host.take("worker")
+                    .tell(
+                            "worker",
+                            "CONTROLLER=" + nobody,
+                            "DATA_DIR=" + folder.resolve(UUID.randomUUID().toString()),
+                            "PORT=" + freePort(),
+                            "PEER_PORT=" + freePort(),
+                            "REDIS_PORT=off")
+                    .tell("end");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Starts a killed process again. */
@@ -221,10 +257,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits, for a minute at most, until every partition has a leader and all its replicas. */
     public synchronized void awaitHealthy() {
+        awaitPartitions(HEALTHY);
+    }
+
+    private void awaitPartitions(Pattern wanted) {
         running.keySet().stream()
                 .filter(id -> !paused.contains(id) && !cut.contains(id))
                 .forEach(id -> await(id, "/readyz", Pattern.compile("")));
-        await(CONTROLLER, "/partitions", HEALTHY);
+        await(CONTROLLER, "/partitions", wanted);
     }
 
     /** What a process has logged, for earlier tests too. */
@@ -281,9 +321,11 @@ public final class TestCluster implements AutoCloseable {
         paused.forEach(id -> host(id).signal("CONT"));
         running.values().forEach(host -> host.tell("end"));
         running.values().forEach(Host::release);
+        spares.values().forEach(Host::release);
+        spares.clear();
         running.clear();
         paused.clear();
-        ports.values().forEach(own -> TAKEN.removeAll(Set.of(own.http(), own.peer(), own.redis())));
+        TAKEN.values().removeIf(folder::equals);
         Installation.delete(folder);
     }
 }

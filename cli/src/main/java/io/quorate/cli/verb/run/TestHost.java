@@ -1,6 +1,7 @@
 package io.quorate.cli.verb.run;
 
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.LogSetup;
 import io.quorate.cli.part.ControllerPart;
 import io.quorate.cli.part.EventLoops;
 import io.quorate.cli.part.Part;
@@ -39,6 +40,7 @@ public final class TestHost implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        LogSetup.want("text", "info");
         Vertx vertx = EventLoops.open(1);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -92,7 +94,7 @@ public final class TestHost implements Callable<Integer> {
             variables.put(pair[0], pair[1]);
         }
         Settings settings = Settings.of(role, Map.of(), variables, PropertiesFile.NONE);
-        SettingFlags.applyToLogs(settings);
+
         return new PartOptions(settings, false);
     }
 }
