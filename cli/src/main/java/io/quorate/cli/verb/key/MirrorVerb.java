@@ -3,8 +3,10 @@ package io.quorate.cli.verb.key;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.mirror.ClusterSite;
 import io.quorate.cli.mirror.LedgerV1;
 import io.quorate.cli.mirror.Mirror;
@@ -76,7 +78,7 @@ public final class MirrorVerb extends AskingVerb {
     protected void ask(ControllerOption cluster, Output out)
             throws AnswerRefusedException, CommandRefusedException, SettingsRefusedException {
         ClusterSite here = site(cluster);
-        ClusterSite there = site(ControllerOption.of(to, toAuthority, toCredentials));
+        ClusterSite there = otherSite();
         if (here.id().equals(there.id())) {
             throw CommandRefusedException.usage("--to names this same cluster.");
         }
@@ -94,6 +96,22 @@ public final class MirrorVerb extends AskingVerb {
             follow(mirror, out);
         } finally {
             signal.cancel();
+        }
+    }
+
+    /** What is wrong with it is told in terms of its own options. */
+    private ClusterSite otherSite() throws CommandRefusedException {
+        try {
+            ClusterSite site = site(ControllerOption.of(to, toAuthority, toCredentials));
+            site.http().anyWorker("GET", "/kv?limit=1&prefix=" + ClusterClient.encoded(prefix));
+            return site;
+        } catch (AnswerRefusedException | SettingsRefusedException wrong) {
+            throw new CommandRefusedException(
+                    wrong instanceof AnswerRefusedException refused ? refused.exitCode() : ExitCode.USAGE,
+                    String.valueOf(wrong.getMessage())
+                            .replace("--controller or CONTROLLER", "--to")
+                            .replace("--credentials or CREDENTIALS", "--to-credentials")
+                            .replace("--ca", "--to-ca"));
         }
     }
 
