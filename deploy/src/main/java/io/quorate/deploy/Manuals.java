@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Manual pages and completions, made of what {@code --help} says. */
 record Manuals(CommandLine quorate) {
+    @SuppressWarnings("InlineFormatString")
     private static final String ZSH = """
         #compdef quorate
         local -A next=(
@@ -26,6 +27,8 @@ record Manuals(CommandLine quorate) {
         done
         compadd -- ${=next[$verb]} || _files
         """;
+
+    @SuppressWarnings("InlineFormatString")
     private static final String FISH = """
         function __quorate_at
             set -l verb quorate

@@ -36,6 +36,8 @@ import picocli.CommandLine.Option;
 public final class MirrorVerb extends AskingVerb {
     private static final long LOOK_MILLIS = 200;
     private static final int LOOKS_PER_LINE = 25;
+
+    @SuppressWarnings("InlineFormatString")
     private static final String METRICS = """
         # HELP quorate_mirror_lag_seconds How long the oldest change that may be missing has waited.
         # TYPE quorate_mirror_lag_seconds gauge
