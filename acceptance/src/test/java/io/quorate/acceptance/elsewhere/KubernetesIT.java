@@ -58,12 +58,12 @@ class KubernetesIT {
         String yaml = programs.run(List.of(
                 "kubectl",
                 "kustomize",
-                Path.of("../deploy/kubernetes", folder).toRealPath().toString()));
+                Path.of("../deploy", folder).toRealPath().toString()));
         return new KubernetesSerialization().unmarshal(yaml);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {".", "secure"})
+    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
     void everyFieldIsOneThatKubernetesKnows(String folder) throws IOException {
         assertThat(manifests(folder))
                 .hasSize(7)
@@ -75,7 +75,7 @@ class KubernetesIT {
     @Test
     @Tag("long")
     void everyPodComesBackUnderANewAddressAndNoRequestFails() throws IOException {
-        manifests(".").stream()
+        manifests("kubernetes").stream()
                 .filter(StatefulSet.class::isInstance)
                 .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
         List<String> places =

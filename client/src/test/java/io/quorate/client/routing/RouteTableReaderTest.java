@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.client.http.Address;
 import io.quorate.client.json.JsonReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,5 +116,20 @@ class RouteTableReaderTest {
     void whatIsImpossibleIsNoMap(String part, String instead) {
         assertThat(MAP).contains(part);
         assertThat(read(MAP.replace(part, instead))).isEmpty();
+    }
+
+    @Test
+    void replicasInTheClientsRegionComeFirstInEveryTurn() {
+        List<KnownWorker> workers = Stream.of("eu", "eu", "us", "us")
+                .map(region -> new KnownWorker(
+                        Optional.empty(),
+                        Address.parse("http://" + region + ":1").orElseThrow(),
+                        region))
+                .toList();
+        for (int turn = 0; turn < 3; turn++) {
+            assertThat(new Directory.Candidates.Known(workers, 3).inTurn(turn, "us"))
+                    .extracting(KnownWorker::region)
+                    .containsExactly("us", "eu", "eu", "us");
+        }
     }
 }
