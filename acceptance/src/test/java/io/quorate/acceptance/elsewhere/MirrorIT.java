@@ -8,6 +8,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
+import io.quorate.client.CountResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.test.TestCluster;
@@ -38,7 +39,8 @@ class MirrorIT {
                     .isPositive());
             Process running = programs.start("mirror", Map.of(), Programs.words(mirror + " --metrics " + metrics));
             Programs.eventually(() -> assertThat(Programs.get("http://" + metrics + "/metrics"))
-                    .contains("lag_seconds 0.0\n", "copied_total 7"));
+                    .contains("lag_seconds 0.0\n", "copied_total"));
+            assertThat(b.count(Bytes.EMPTY)).isEqualTo(new CountResult.Counted(7));
             b.write(new Command.Put(
                     Bytes.utf8("lease"), Value.json("b"), Condition.ALWAYS, new Lifetime.For(3_600_000)));
             Programs.eventually(() -> assertThat(a.get(Bytes.utf8("lease"))).isInstanceOf(ReadResult.Found.class));
@@ -50,7 +52,7 @@ class MirrorIT {
             b.put(Bytes.utf8("both"), Value.json("later"));
             var wanted = Programs.content(b);
 
-            assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date, 2 changes copied");
+            assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
         }
     }

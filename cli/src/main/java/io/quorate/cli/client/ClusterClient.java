@@ -19,12 +19,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Asks the controllers who has a key, and the workers for it. */
 public final class ClusterClient implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
+    private static final Duration SLOW_BATCH = Duration.ofSeconds(1);
 
     private final Http http;
     private final Set<String> controllers;
     private final Duration limit;
 
-    /** The workers that batches go to; asked for again after one has failed. */
+    /** The workers that batches go to; asked for again after one has failed, or was slow. */
     private volatile List<String> batchWorkers = List.of();
 
     /**
@@ -123,12 +124,17 @@ public final class ClusterClient implements AutoCloseable {
             batchWorkers = List.copyOf(workers);
         }
         Collections.rotate(workers, -Math.max(0, workers.indexOf(best)));
+        long begunNanos = System.nanoTime();
+        boolean smooth = false;
         try {
-            return worker(workers, new Http.Asked("POST", "/batch", Optional.of(body)))
+            JsonNode answer = worker(workers, new Http.Asked("POST", "/batch", Optional.of(body)))
                     .json();
-        } catch (AnswerRefusedException refused) {
-            batchWorkers = List.of();
-            throw refused;
+            smooth = System.nanoTime() - begunNanos < SLOW_BATCH.toNanos();
+            return answer;
+        } finally {
+            if (!smooth) {
+                batchWorkers = List.of();
+            }
         }
     }
 

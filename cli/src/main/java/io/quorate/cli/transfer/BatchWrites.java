@@ -34,8 +34,8 @@ final class BatchWrites {
     private static final int REQUESTS_AT_ONCE = 16;
     private static final int RECORDS_AT_ONCE = 7_000;
 
-    /** With more partitions, each would get too few records for a request of its own. */
-    private static final int MAX_PARTITIONS_APART = 256;
+    /** Fewer records than this are not worth a request for each partition. */
+    private static final int MIN_RECORDS_APART = 16;
 
     private static final int ANY_PARTITION = -1;
 
@@ -99,7 +99,7 @@ final class BatchWrites {
 
     private List<Fate> once(List<KeyedRecord> records) {
         record Request(int partition, List<KeyedRecord> records) {}
-        boolean apart = partitions > 0 && partitions <= MAX_PARTITIONS_APART;
+        boolean apart = partitions > 0 && records.size() / partitions >= MIN_RECORDS_APART;
         Partitioning partitioning = new Partitioning(Math.max(1, partitions));
         List<Request> requests = new ArrayList<>();
         records.stream()

@@ -83,7 +83,12 @@ class BatchHttpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"op\":\"add\",\"add\":4e7777777777", "\"op\":\"expire\",\"ttl\":4e7777777777"})
+    @ValueSource(
+            strings = {
+                "\"op\":\"add\",\"add\":4e7777777777",
+                "\"op\":\"expire\",\"ttl\":4e7777777777",
+                "\"op\":\"put\",\"value\":1,\"expiresMillis\":9223372036854775807"
+            })
     void aNumberWithoutEndIsRefused(String members) throws IOException {
         ReceivedAnswer answer = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
 
