@@ -77,8 +77,14 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
 
     /** Runs the seed and tells what happens, line by line. */
     public Report run(Consumer<String> trace) {
+        return watched(cluster -> cluster.time.listen(event -> event.line()
+                .ifPresent(line -> trace.accept("%.6f s  %s".formatted(cluster.time.nanos() / 1e9, line)))));
+    }
+
+    /** Runs the seed after somebody has been shown its cluster, to listen to it and look at it. */
+    public Report watched(Consumer<SimulatedCluster> watcher) {
         Simulation simulation = simulation();
-        simulation.time().tracedTo(trace);
+        watcher.accept(simulation.cluster());
         return run(simulation);
     }
 

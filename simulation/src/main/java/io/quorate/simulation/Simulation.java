@@ -14,6 +14,7 @@ import io.quorate.simulation.check.Durability;
 import io.quorate.simulation.check.Redundancy;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.cluster.Conditions;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Observer;
 import io.quorate.simulation.cluster.Plant;
@@ -49,7 +50,7 @@ final class Simulation implements Observer {
     Simulation(long seed, SimulatedCluster.Shape shape, FaultPlan plan, Optional<Plant> plant) {
         this.seed = seed;
         this.plan = plan;
-        this.cluster = new SimulatedCluster(seed, shape, plan.drift(), plant);
+        this.cluster = new SimulatedCluster(seed, shape, plan.drift(), plant, Conditions::drawn);
         this.time = cluster.time;
         this.invariants = new ReplicaChecks(cluster, shape.partitions());
         this.durability = new Durability(cluster);
@@ -168,10 +169,7 @@ final class Simulation implements Observer {
 
     private LogPosition appliedBy(Member member, int partition) {
         return cluster.worker(member.worker())
-                .core()
-                .flatMap(core -> core.inspect().stream()
-                        .filter(replica -> replica.partition() == partition)
-                        .findFirst())
+                .inspect(partition)
                 .map(Inspection::applied)
                 .orElse(LogPosition.START);
     }

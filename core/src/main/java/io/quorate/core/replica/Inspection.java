@@ -121,6 +121,18 @@ public final class Inspection {
         return replica.log().last();
     }
 
+    /** The last entries of the log, as far as they are in memory. */
+    public List<Entry> lastEntries(int most) {
+        return replica.log().lastEntries(most);
+    }
+
+    /** How many members' disks a leader knows to have the entry; 0 unless the replica leads. */
+    public int acknowledgements(long index) {
+        return roles.leader()
+                .map(leader -> leader.term().acknowledgements(index))
+                .orElse(0);
+    }
+
     /** The position of the last applied entry. */
     public LogPosition applied() {
         return replica.table().applied();

@@ -148,14 +148,6 @@ public final class Clients {
     private void ask(Asked asked) {
         underWay.put(asked.ticket(), asked);
         SimulatedWorker worker = asked.worker();
-        world.time.note(() -> "client: call %d, %s of %s at %s"
-                .formatted(
-                        asked.ticket(),
-                        asked.commands().isEmpty()
-                                ? asked.read().toString()
-                                : asked.commands().toString(),
-                        asked.key(),
-                        worker.id));
         ClientRequest request = asked.write()
                 .<ClientRequest>map(ClientRequest.Write::new)
                 .orElseGet(() -> new ClientRequest.Read(asked.read()));
@@ -212,7 +204,6 @@ public final class Clients {
         if (asked == null) {
             return;
         }
-        world.time.note(() -> "client: call " + ticket + " is " + outcome);
         if (outcome instanceof Outcome.Applied done) {
             applied++;
             scans.acknowledged(asked.partition(), done.revision().index());
@@ -243,7 +234,6 @@ public final class Clients {
         if (asked == null) {
             return;
         }
-        world.time.note(() -> "client: call " + ticket + " is " + outcome);
         if (!(outcome instanceof ReadOutcome.NotServed)) {
             served++;
         }

@@ -87,7 +87,6 @@ final class ScanCalls {
                         acknowledged.getOrDefault(partition, 0L),
                         invariants.establishedTerm(partition),
                         calm));
-        world.time.note(() -> "client: call %d, %s at %s".formatted(ticket, request, worker.id));
         worker.request(ticket, new ClientRequest.Scan(request), timeoutNanos);
     }
 
@@ -96,7 +95,6 @@ final class ScanCalls {
         if (scan == null) {
             return;
         }
-        world.time.note(() -> "client: call " + ticket + " is " + outcome);
         switch (outcome) {
             case ScanOutcome.Page page -> check(scan, page);
             case ScanOutcome.NotServed not -> {

@@ -61,7 +61,6 @@ final class WatchCalls {
         for (WatchRequest request : watcher.ask()) {
             long ticket = tickets.getAsLong();
             underWay.put(ticket, new Poll(watcher, watcher.stay(), request.partition()));
-            world.time.note(() -> "client: call %d, %s at %s".formatted(ticket, request, watcher.worker().id));
             long timeoutNanos = request.waitMillis() * Now.NANOS_PER_MILLI + SLACK_NANOS;
             watcher.worker().request(ticket, new ClientRequest.Watch(request), timeoutNanos);
         }
@@ -72,7 +71,6 @@ final class WatchCalls {
         if (poll == null || poll.watcher().stay() != poll.stay()) {
             return;
         }
-        world.time.note(() -> "client: call " + ticket + " is " + outcome);
         poll.watcher().answered(poll.partition(), outcome);
         world.time.within(1_000, 40_000, () -> {
             if (poll.watcher().stay() == poll.stay()) {

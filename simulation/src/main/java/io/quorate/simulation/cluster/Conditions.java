@@ -11,9 +11,20 @@ import io.quorate.simulation.machine.Timeline;
  * @param mostRemembered writes that a partition remembers
  * @param appendBytes how much a leader sends a follower in one message
  * @param busyTurns how often an event loop is busy after a turn, with what the simulation does not show
+ * @param steady whether nothing is made hard: the product's settings, disks at an even pace, one region
  */
 public record Conditions(
-        long longestSyncMicros, long longestCallPauseMicros, int mostRemembered, long appendBytes, double busyTurns) {
+        long longestSyncMicros,
+        long longestCallPauseMicros,
+        int mostRemembered,
+        long appendBytes,
+        double busyTurns,
+        boolean steady) {
+
+    /** For a cluster that a person watches. */
+    public static final Conditions STEADY = new Conditions(
+            8_000, 0, WorkerSettings.STANDARD.maxRemembered(), WorkerSettings.STANDARD.appendBytes(), 0, true);
+
     private static final long RETAINED_BYTES = 2_048;
     private static final long TRANSFER_BYTES = 24_000;
     private static final long APPEND_BYTES = 300;
@@ -26,18 +37,22 @@ public record Conditions(
     private static final double[] BUSY_TURNS = {0, 0.02, 0.2};
     private static final long[] LONGEST_CALL_PAUSES_MICROS = {40_000, 100_000, 250_000};
 
-    static Conditions drawn(Timeline time) {
+    public static Conditions drawn(Timeline time) {
         return new Conditions(
                 time.chance(0.3) ? 15_000 : 1_500,
                 LONGEST_CALL_PAUSES_MICROS[time.random().nextInt(LONGEST_CALL_PAUSES_MICROS.length)],
                 time.chance(0.2) ? FEW_REMEMBERED : WorkerSettings.STANDARD.maxRemembered(),
                 time.chance(0.3) ? ONE_ENTRY_BYTES : APPEND_BYTES,
-                BUSY_TURNS[time.random().nextInt(BUSY_TURNS.length)]);
+                BUSY_TURNS[time.random().nextInt(BUSY_TURNS.length)],
+                false);
     }
 
     /** Little is retained, so that snapshots are needed often. */
     WorkerSettings workerSettings() {
         WorkerSettings standard = WorkerSettings.STANDARD;
+        if (steady) {
+            return standard;
+        }
         return new WorkerSettings(
                 standard.leaseNanos(),
                 standard.driftPerMille(),

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Workers and controllers with production cores, on simulated machines and one simulated network. */
@@ -40,7 +41,8 @@ public final class SimulatedCluster {
     /**
      * @param drift whether monotonic clocks go at different rates
      */
-    public SimulatedCluster(long seed, Shape shape, boolean drift, Optional<Plant> plant) {
+    public SimulatedCluster(
+            long seed, Shape shape, boolean drift, Optional<Plant> plant, Function<Timeline, Conditions> conditions) {
         this.seed = seed;
         this.shape = shape;
         this.drift = drift;
@@ -48,7 +50,7 @@ public final class SimulatedCluster {
         this.rules = plant.map(Plant::rules).orElse(Rules.STANDARD);
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
-        this.conditions = Conditions.drawn(time);
+        this.conditions = conditions.apply(time);
         for (int i = 1; i <= shape.workers(); i++) {
             workers.add(newWorker(i));
         }
@@ -191,6 +193,6 @@ public final class SimulatedCluster {
 
     /** Every eleventh seed has its workers in two regions. */
     String zone(String worker) {
-        return seed % 11 == 0 ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
+        return seed % 11 == 0 && !conditions.steady() ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.ControllerService.SettingChange;
+import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
 import java.util.HashMap;
@@ -226,7 +227,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             case ControllerEffect.Contradiction contradiction ->
                 throw new IllegalStateException(
                         "controller %s was started rightly: %s".formatted(id, contradiction.line()));
-            case ControllerEffect.Note note -> time.note(() -> "controller %s: %s".formatted(id, note.line()));
+            case ControllerEffect.Note note -> time.tell(new Event.Said(id, note));
             case ControllerEffect.CallWorkers _, ControllerEffect.AnswerSetting _ -> {}
         }
     }

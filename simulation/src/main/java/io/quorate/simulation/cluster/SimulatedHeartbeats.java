@@ -6,6 +6,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.worker.HeartbeatPace;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Promise;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** A worker's heartbeats to the active controller: regular, at once when something is wrong, one under way. */
 final class SimulatedHeartbeats {
@@ -97,18 +99,24 @@ final class SimulatedHeartbeats {
             Heartbeat heartbeat = heartbeat(core);
             long ofLife = life;
             long number = sequence;
-            if (world.network.reaches(worker.id, controller.get().id)) {
-                time.within(
-                        100,
-                        2_000,
-                        () -> controller
-                                .get()
-                                .heartbeat(
-                                        heartbeat,
-                                        answer -> time.within(100, 2_000, () -> answered(ofLife, number, answer))));
-            }
+            exchange(controller.get(), heartbeat, answer -> answered(ofLife, number, answer));
             time.after(TIMEOUT_NANOS, () -> givenUp(ofLife, number));
         });
+    }
+
+    private void exchange(SimulatedController controller, Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenAnswered) {
+        time.tell(new Event.Beat(worker.id, controller.id));
+        if (world.network.reaches(worker.id, controller.id)) {
+            Consumer<HeartbeatAnswer> back = world.network.isCut(controller.id, worker.id)
+                    ? _ -> {}
+                    : answer -> travel(controller.id, worker.id, () -> whenAnswered.accept(answer));
+            travel(worker.id, controller.id, () -> controller.heartbeat(heartbeat, back));
+        }
+    }
+
+    private void travel(String from, String to, Runnable arrive) {
+        long lag = world.network.lagMicros(from, to);
+        time.within(lag + 100, lag + 2_000, arrive);
     }
 
     private Heartbeat heartbeat(WorkerCore core) {

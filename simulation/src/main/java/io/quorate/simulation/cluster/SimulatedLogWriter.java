@@ -39,7 +39,8 @@ final class SimulatedLogWriter {
             syncing = true;
             long upTo = worker.disk().lastSequence();
             long mostNanos = worker.longestSyncMicros() * 1_000;
-            worker.whileAlive(world.time.random().nextLong(LEAST_SYNC_NANOS, mostNanos), () -> written(upTo));
+            long leastNanos = world.conditions().steady() ? mostNanos * 3 / 4 : LEAST_SYNC_NANOS;
+            worker.whileAlive(world.time.random().nextLong(leastNanos, mostNanos), () -> written(upTo));
         }
     }
 

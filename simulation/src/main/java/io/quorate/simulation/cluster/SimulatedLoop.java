@@ -19,6 +19,7 @@ final class SimulatedLoop {
     private final Timeline time;
     private final List<Consumer<WorkerCore>> arrived = new ArrayList<>();
     private long busyUntilNanos;
+    private long pausedUntilNanos;
 
     SimulatedLoop(SimulatedWorker worker, SimulatedCluster world) {
         this.worker = worker;
@@ -30,6 +31,23 @@ final class SimulatedLoop {
     void end() {
         arrived.clear();
         busyUntilNanos = 0;
+        pausedUntilNanos = 0;
+    }
+
+    void pause(long nanos) {
+        pausedUntilNanos = Math.max(pausedUntilNanos, time.nanos() + nanos);
+        busyFor(nanos);
+    }
+
+    boolean isPaused() {
+        return time.nanos() < pausedUntilNanos;
+    }
+
+    /** Ends a pause before its time. */
+    void resume() {
+        pausedUntilNanos = 0;
+        busyUntilNanos = 0;
+        later();
     }
 
     /** Takes no input for that long. */

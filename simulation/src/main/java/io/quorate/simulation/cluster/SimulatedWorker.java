@@ -12,6 +12,7 @@ import io.quorate.core.replica.Inspection;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.worker.WorkerCore;
+import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.Promise;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedDisk;
@@ -50,7 +51,6 @@ public final class SimulatedWorker {
     private long plannedTick;
     private long longestSyncMicros = NORMAL_SYNC_MICROS;
     private boolean onOldCopy;
-    private long pausedUntilNanos;
 
     /** A copy of a disk as it was. */
     private record Image(SimulatedDisk disk, UUID diskId, long incarnation) {}
@@ -110,38 +110,37 @@ public final class SimulatedWorker {
 
     /** Whether its disk, as it is now, has that entry of that partition. */
     public boolean holdsOnDisk(int partition, LogPosition position) {
-        WorkerCore running = core;
-        if (running != null) {
-            return running.inspect().stream()
-                    .anyMatch(replica -> replica.partition() == partition && replica.holdsOnDisk(position));
-        }
-        return Optional.ofNullable(whileDown().get(partition))
-                .filter(replica -> replica.holds(position))
-                .isPresent();
+        return isUp()
+                ? inspect(partition)
+                        .filter(replica -> replica.holdsOnDisk(position))
+                        .isPresent()
+                : atRest(partition).filter(replica -> replica.holds(position)).isPresent();
     }
 
     /** The end of the log of that partition on its disk, as it is now. */
     public LogPosition lastOnDisk(int partition) {
-        WorkerCore running = core;
-        if (running != null) {
-            return running.inspect().stream()
-                    .filter(replica -> replica.partition() == partition)
-                    .map(Inspection::durable)
-                    .findFirst()
-                    .orElse(LogPosition.START);
-        }
-        RecoveredReplica found = whileDown().get(partition);
-        return found == null ? LogPosition.START : found.last();
+        Optional<LogPosition> last = isUp()
+                ? inspect(partition).map(Inspection::durable)
+                : atRest(partition).map(RecoveredReplica::last);
+        return last.orElse(LogPosition.START);
     }
 
-    private Map<Integer, RecoveredReplica> whileDown() {
+    /** Its replica of that partition, while it runs. */
+    public Optional<Inspection> inspect(int partition) {
+        return core().flatMap(running -> running.inspect().stream()
+                .filter(replica -> replica.partition() == partition)
+                .findFirst());
+    }
+
+    /** While it is down: what a start would find of that partition. */
+    public Optional<RecoveredReplica> atRest(int partition) {
         Map<Integer, RecoveredReplica> found = whileDown;
         if (found == null) {
             found = disk.recover(world::recovers).held().stream()
                     .collect(Collectors.toMap(RecoveredReplica::partition, held -> held));
             whileDown = found;
         }
-        return found;
+        return Optional.ofNullable(found.get(partition));
     }
 
     public void start() {
@@ -174,8 +173,11 @@ public final class SimulatedWorker {
 
     /** Suspends the process for a while; what arrives waits and is taken in one turn. */
     public void pause(long nanos) {
-        pausedUntilNanos = Math.max(pausedUntilNanos, time.nanos() + nanos);
-        loop.busyFor(nanos);
+        loop.pause(nanos);
+    }
+
+    public void resume() {
+        loop.resume();
     }
 
     /** What arrives from now on is taken together, a moment later. */
@@ -183,21 +185,34 @@ public final class SimulatedWorker {
         loop.busyFor(GATHERING_NANOS);
     }
 
-    boolean isPaused() {
-        return time.nanos() < pausedUntilNanos;
+    public boolean isPaused() {
+        return loop.isPaused();
     }
 
     /** Ends the process at once. Of what was not synced, some prefix of the log may survive. */
     public void crash() {
+        end(disk.lastSequence() - time.random().nextLong(0, 6));
+        refuseConnections();
+    }
+
+    /** Nothing survives that was not synced, and nobody is told: no machine is left to refuse a connection. */
+    public void losePower() {
+        end(0);
+    }
+
+    private void end(long survivingSequence) {
         core = null;
         life++;
         whileDown = null;
         loop.end();
         store.end();
-        disk.crash(disk.lastSequence() - time.random().nextLong(0, 6));
+        disk.crash(survivingSequence);
         world.network.disconnect(id);
         heartbeats.end();
-        pausedUntilNanos = 0;
+    }
+
+    /** The others find that its process is gone. */
+    public void refuseConnections() {
         world.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
         world.workers().forEach(other -> {
             other.act(running -> running.linkDown(id, other.now()));
@@ -262,7 +277,11 @@ public final class SimulatedWorker {
         return Math.max(longestSyncMicros, world.conditions().longestSyncMicros());
     }
 
-    boolean diskIsFull() {
+    public boolean diskIsSlow() {
+        return longestSyncMicros > NORMAL_SYNC_MICROS;
+    }
+
+    public boolean diskIsFull() {
         return housekeeping.diskIsFull();
     }
 
@@ -283,6 +302,7 @@ public final class SimulatedWorker {
     }
 
     public void request(long ticket, ClientRequest request, long timeoutNanos) {
+        time.tell(new Event.Called(ticket, id, request));
         act(running -> running.request(ticket, request, now().monotonicNanos() + timeoutNanos, now()));
     }
 
@@ -345,7 +365,10 @@ public final class SimulatedWorker {
                 world.network.send(id, forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply ->
                 world.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
-            case Effect.Answer done -> world.observer().answered(done.ticket(), done.answer());
+            case Effect.Answer done -> {
+                time.tell(new Event.Answered(done.ticket(), done.answer()));
+                world.observer().answered(done.ticket(), done.answer());
+            }
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);
             case Effect.ReportNow _ -> heartbeats.now();

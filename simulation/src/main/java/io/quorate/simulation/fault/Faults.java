@@ -10,6 +10,7 @@ import io.quorate.simulation.cluster.Plant;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class Faults {
     private void strikeCluster(FaultPlan.Planned planned, RandomGenerator random) {
         FaultKind kind = planned.kind();
         world.coverage().strikes(kind, world.controllers().decided());
-        time.note(() -> "fault %d: %s".formatted(planned.number(), kind.written()));
+        time.tell(new Event.Struck(planned.number(), kind.written(), Optional.empty()));
         strikeCluster(kind, random);
     }
 
@@ -85,8 +86,7 @@ public final class Faults {
                         worker.core(),
                         worker.disk().hasUnsynced(),
                         world.controllers().decided());
-        time.note(() ->
-                "fault %d: %s of %s".formatted(planned.number(), planned.kind().written(), worker.id));
+        time.tell(new Event.Struck(planned.number(), planned.kind().written(), Optional.of(worker.id)));
         strikeWorker(planned.kind(), worker, random);
     }
 

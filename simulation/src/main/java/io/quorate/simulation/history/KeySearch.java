@@ -96,6 +96,14 @@ final class KeySearch {
         return steps;
     }
 
+    /** The operations that have their place; once an order is found, that order. */
+    List<Operation> order() {
+        return order.stream()
+                .map(placed ->
+                        (placed.kind() == Kind.OPTIONAL ? history.optional : history.decided).get(placed.operation()))
+                .toList();
+    }
+
     /** As many operations as fit into one order, in that order. */
     List<Operation> longest() {
         return longest;
@@ -218,10 +226,7 @@ final class KeySearch {
         }
         mostDecided = count;
         reached = state;
-        longest = order.stream()
-                .map(placed ->
-                        (placed.kind() == Kind.OPTIONAL ? history.optional : history.decided).get(placed.operation()))
-                .toList();
+        longest = order();
         Set<Operation> candidates = new LinkedHashSet<>();
         for (int at = open.first(); !open.isEnd(at); at = open.next(at)) {
             int older = olderOfDecided[open.operation(at)];

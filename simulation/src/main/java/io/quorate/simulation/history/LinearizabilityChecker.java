@@ -54,6 +54,12 @@ public final class LinearizabilityChecker {
         return undecided.orElseGet(Linearizable::new);
     }
 
+    /** An order of one key's operations that explains what was answered up to a moment; empty if none is found. */
+    public List<Operation> order(List<Operation> operations, long upToNanos) {
+        KeySearch search = search(upTo(upToNanos, operations));
+        return search.run() == KeySearch.End.FOUND ? search.order() : List.of();
+    }
+
     private KeySearch search(List<Operation> operations) {
         return new KeySearch(new KeyHistory(operations), maxStepsPerKey);
     }

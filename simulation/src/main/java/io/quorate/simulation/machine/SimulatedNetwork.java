@@ -1,6 +1,8 @@
 package io.quorate.simulation.machine;
 
 import io.quorate.core.message.Message;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,10 +17,14 @@ public final class SimulatedNetwork {
         void receive(String from, Message message);
     }
 
+    /** No message is quicker. */
+    public static final long LEAST_DELAY_MICROS = 50;
+
     private final Timeline time;
     private final Map<String, Receiver> receivers = new TreeMap<>();
     private final TreeSet<String> cut = new TreeSet<>();
     private final Map<String, Long> slow = new TreeMap<>();
+    private final Map<String, Long> lags = new TreeMap<>();
     private double loss;
     private double repetition;
     private long maxDelayMicros = 2_000;
@@ -60,6 +66,37 @@ public final class SimulatedNetwork {
         }
     }
 
+    /** Every message from one to the other takes that much longer, heartbeats too. */
+    public void lag(String from, String to, long micros) {
+        lags.put(from + ">" + to, micros);
+    }
+
+    public long lagMicros(String from, String to) {
+        return lags.isEmpty() ? 0 : lags.getOrDefault(from + ">" + to, 0L);
+    }
+
+    /** The links that are cut, each as {@code from>to}. */
+    public List<String> cuts() {
+        return List.copyOf(cut);
+    }
+
+    /** The links on which a message may take longer than that, each as {@code from>to}. */
+    public List<String> slowerThan(long micros) {
+        List<String> links = new ArrayList<>();
+        for (Map<String, Long> delays : List.of(slow, lags)) {
+            delays.forEach((link, delay) -> {
+                if (delay > micros) {
+                    links.add(link);
+                }
+            });
+        }
+        return links;
+    }
+
+    public boolean isCut(String from, String to) {
+        return cut.contains(from + ">" + to);
+    }
+
     public void healAll() {
         cut.clear();
         slow.clear();
@@ -67,11 +104,12 @@ public final class SimulatedNetwork {
     }
 
     public boolean reaches(String from, String to) {
-        return receivers.containsKey(to) && !cut.contains(from + ">" + to);
+        return receivers.containsKey(to) && !isCut(from, to);
     }
 
     public void send(String from, String to, Message message) {
-        if (cut.contains(from + ">" + to) || time.chance(loss)) {
+        if (isCut(from, to) || time.chance(loss)) {
+            time.tell(new Event.Blocked(from, to, message));
             return;
         }
         deliverLater(from, to, message);
@@ -83,11 +121,17 @@ public final class SimulatedNetwork {
 
     private void deliverLater(String from, String to, Message message) {
         long longest = slow.isEmpty() ? 0 : slow.getOrDefault(from + ">" + to, 0L);
-        time.within(50, Math.max(longest, maxDelayMicros), () -> {
+        long micros =
+                lagMicros(from, to) + time.random().nextLong(LEAST_DELAY_MICROS, Math.max(longest, maxDelayMicros) + 1);
+        Event.Sent sent = new Event.Sent(from, to, message, micros * 1_000);
+        time.tell(sent);
+        time.after(sent.nanos(), () -> {
             Receiver receiver = receivers.get(to);
-            if (receiver != null && !cut.contains(from + ">" + to)) {
-                time.note(() -> from + " > " + to + "  " + message);
+            if (receiver != null && !isCut(from, to)) {
+                time.tell(new Event.Arrived(sent));
                 receiver.receive(from, message);
+            } else {
+                time.tell(new Event.Missed(sent));
             }
         });
     }

@@ -3,29 +3,27 @@ package io.quorate.simulation.machine;
 import io.quorate.core.cluster.Now;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Virtual time and the queue of what happens in it; events of one moment happen in the order of their making. */
+/** Virtual time and the queue of what happens in it; steps of one moment happen in the order of their making. */
 public final class Timeline {
-    private record Event(long nanos, long number, Runnable action) implements Comparable<Event> {
+    private record Step(long nanos, long number, Runnable action) implements Comparable<Step> {
         @Override
-        public int compareTo(Event other) {
+        public int compareTo(Step other) {
             return nanos == other.nanos ? Long.compare(number, other.number) : Long.compare(nanos, other.nanos);
         }
     }
 
     private static final long START_MILLIS = 1_750_000_000_000L;
 
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private final PriorityQueue<Step> steps = new PriorityQueue<>();
     private final RandomGenerator random;
     private long nowNanos = Now.NANOS_PER_MILLI;
     private long made;
     private long happened;
     private long hash;
-    private Consumer<String> trace = _ -> {};
-    private boolean traced;
+    private Consumer<Event> listener = _ -> {};
 
     public Timeline(long seed) {
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
@@ -43,7 +41,7 @@ public final class Timeline {
         return new Now(nowNanos, START_MILLIS + nowNanos / Now.NANOS_PER_MILLI);
     }
 
-    /** How many events have happened. */
+    /** How many steps were taken. */
     public long happened() {
         return happened;
     }
@@ -53,21 +51,18 @@ public final class Timeline {
         return hash;
     }
 
-    /** From now on somebody hears what happens, one line each. */
-    public void tracedTo(Consumer<String> listener) {
-        trace = listener;
-        traced = true;
+    /** From now on somebody hears what happens. */
+    public void listen(Consumer<Event> events) {
+        listener = events;
     }
 
     /** Says what happens, to whoever listens. */
-    public void note(Supplier<String> line) {
-        if (traced) {
-            trace.accept("%.6f s  %s".formatted(nowNanos / 1e9, line.get()));
-        }
+    public void tell(Event event) {
+        listener.accept(event);
     }
 
     public void after(long nanos, Runnable action) {
-        events.add(new Event(nowNanos + Math.max(nanos, 1), made++, action));
+        steps.add(new Step(nowNanos + Math.max(nanos, 1), made++, action));
     }
 
     /** After a random time between the two, in microseconds. */
@@ -81,12 +76,13 @@ public final class Timeline {
 
     /** Lets everything happen up to a moment. */
     public void runUntil(long nanos) {
-        while (!events.isEmpty() && events.peek().nanos() <= nanos) {
-            Event event = events.remove();
-            nowNanos = event.nanos();
+        while (!steps.isEmpty() && steps.peek().nanos() <= nanos) {
+            Step step = steps.remove();
+            nowNanos = step.nanos();
             happened++;
-            hash = Long.rotateLeft(hash ^ nowNanos * 0x9E3779B97F4A7C15L, 23) * 0xBF58476D1CE4E5B9L + event.number();
-            event.action().run();
+            hash = Long.rotateLeft(hash ^ nowNanos * 0x9E3779B97F4A7C15L, 23) * 0xBF58476D1CE4E5B9L + step.number();
+            step.action().run();
+            tell(new Event.Stepped());
         }
         nowNanos = Math.max(nowNanos, nanos);
     }

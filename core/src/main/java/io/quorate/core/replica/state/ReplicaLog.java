@@ -250,4 +250,9 @@ public final class ReplicaLog {
     private int place(long index) {
         return (int) (index - beforeSlots.index() - 1);
     }
+
+    /** The last entries that it holds. */
+    public List<Entry> lastEntries(int most) {
+        return from(Math.max(base.index(), last().index() - most) + 1, Long.MAX_VALUE);
+    }
 }
