@@ -117,6 +117,11 @@ export async function cluster(tag) {
   return response.status === 304 ? null : { tag: response.headers.get("ETag"), document: await response.json() };
 }
 
+/** What happened lately, the oldest first. */
+export async function events() {
+  return (await (await ask("/ui/api/events")).json()).events;
+}
+
 /** A key as part of a path: a text, or an object with keyBase64 when it is none. */
 function pathOf(key) {
   if (typeof key === "string") {

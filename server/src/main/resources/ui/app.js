@@ -3,6 +3,8 @@
 import { html, render, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { decode, headlineOf, recount } from "./cluster.js";
+import { Copies } from "./copies.js";
+import { Events } from "./events.js";
 import { Keys } from "./keys.js";
 import { PartitionMap } from "./map.js";
 import { ReadKey } from "./read.js";
@@ -86,16 +88,16 @@ function Page({ session, onSession }) {
   const rights = rightsOf(session);
   const { seen, lostSince, problem } = useCluster(rights.monitor);
   const [wanted, setWanted] = useState(null);
+  const [touched, setTouched] = useState(null);
   const [located, setLocated] = useState(null);
   const [changes, setChanges] = useState(0);
   const { cluster, workers = [] } = seen;
   const headline = headlineOfPage(cluster, lostSince !== null, rights.monitor);
   useTitle(headline);
 
-  const changed = () => setChanges((count) => count + 1);
-  const written = async (key) => {
-    changed();
-    setLocated(await api.locate(key).catch(() => null));
+  const changed = (key) => {
+    setChanges((count) => count + 1);
+    setTouched({ key });
   };
   const prefix = firstPrefixOf(rights);
   const mayRead = rights.reads.length > 0;
@@ -112,15 +114,17 @@ function Page({ session, onSession }) {
     <${Limits} rights=${rights} />
     ${cluster && html`<div class="overview ${lostSince === null ? "" : "stale"}"><${Figures} cluster=${cluster} /></div>`}
     <main id="content" tabindex="-1">
+      <${Copies} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} onLocated=${setLocated} />
       ${mayRead &&
       html`<div class="side">
-        ${mayWrite && html`<${WriteKey} workers=${workers} prefix=${rights.writes[0]} onWritten=${written} />`}
-        <${ReadKey} workers=${workers} prefix=${prefix} wanted=${wanted} onRead=${setLocated} onChanged=${mayWrite && changed} />
+        ${mayWrite && html`<${WriteKey} workers=${workers} prefix=${rights.writes[0]} onWritten=${changed} />`}
+        <${ReadKey} workers=${workers} prefix=${prefix} wanted=${wanted} onRead=${(key) => setTouched({ key })} onChanged=${mayWrite && changed} />
         <${Keys} workers=${workers} first=${prefix} changes=${changes} onOpen=${(key, worker) => setWanted({ key, worker })} />
       </div>`}
       <div class="state ${lostSince === null ? "" : "stale"}">
         ${cluster && html`<${Healing} cluster=${cluster} />`}
         ${cluster && html`<${Workers} cluster=${cluster} />`}
+        ${cluster && html`<${Events} />`}
         ${mayRead && (cluster || !rights.monitor) && html`<${Watch} first=${prefix} onOpen=${(key) => setWanted({ key, worker: "" })} />`}
         ${cluster && html`<${PartitionMap} cluster=${cluster} located=${located} />`}
       </div>

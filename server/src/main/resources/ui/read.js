@@ -1,4 +1,4 @@
-/** Reads a key from one worker, or compares what all of them have. */
+/** Reads a key from one worker. */
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
@@ -24,7 +24,7 @@ export function ReadKey({ workers, prefix, wanted, onRead, onChanged }) {
   const show = (wantedKey, wantedWorker) =>
     run(async () => {
       const place = await api.locate(wantedKey).catch(() => null);
-      onRead(place);
+      onRead(wantedKey);
       const worker = wantedWorker || (consistency === "linearizable" ? "" : anyReplicaOf(place, workers));
       try {
         return { answer: await api.read(wantedKey, worker, consistency), place };
@@ -39,17 +39,10 @@ export function ReadKey({ workers, prefix, wanted, onRead, onChanged }) {
   /** The key in the field: what was opened from a list need not be a text. */
   const typed = () => (wanted && api.nameOf(wanted.key) === key ? wanted.key : key);
 
-  const compare = () =>
-    run(async () => {
-      const place = await api.locate(typed()).catch(() => null);
-      onRead(place);
-      return { place, replicas: await Promise.all(workers.map((one) => replicaOf(typed(), one.id))) };
-    });
-
   const remove = (wantedKey) =>
     run(async () => {
       const existed = await api.remove(wantedKey, worker);
-      onChanged();
+      onChanged(wantedKey);
       return { removed: api.nameOf(wantedKey), existed };
     });
 
@@ -89,14 +82,12 @@ export function ReadKey({ workers, prefix, wanted, onRead, onChanged }) {
       <p class="hint promise">${PROMISES[consistency]}</p>
       <div class="row buttons">
         <button class="primary" disabled=${state.busy}>${state.busy ? "Reading…" : "Read"}</button>
-        <button type="button" disabled=${state.busy || key === ""} onClick=${compare}>Compare all workers</button>
       </div>
     </form>
     <${Results}>
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
       ${state.value?.answer && html`<${Found} ...${state.value} onRemove=${onChanged && remove} />`}
       ${state.value?.without && html`<${Elsewhere} ...${state.value} />`}
-      ${state.value?.replicas && html`<${Comparison} ...${state.value} />`}
       ${state.value?.removed !== undefined && html`<${Removed} ...${state.value} />`}
     <//>
   <//>`;
@@ -108,15 +99,6 @@ function anyReplicaOf(place, workers) {
     ({ id, status }) => status === "up" && (place?.primaryId === id || place?.replicaIds.includes(id)),
   );
   return holders.length > 0 ? holders[Math.floor(Math.random() * holders.length)].id : "";
-}
-
-/** What one worker's own replica has; a worker without one says so. */
-async function replicaOf(key, worker) {
-  try {
-    return { worker, ...(await api.read(key, worker, "local")) };
-  } catch (problem) {
-    return { worker, problem };
-  }
 }
 
 function Found({ answer, place, onRemove }) {
@@ -165,42 +147,6 @@ function Elsewhere({ without, place, again }) {
 
 function Role({ role }) {
   return html`<span class="role ${role}">${role}</span>`;
-}
-
-function Comparison({ replicas, place }) {
-  const revisions = new Set(replicas.filter((one) => one.revision).map((one) => one.revision));
-  const verdict =
-    revisions.size === 0
-      ? "No replica has this key."
-      : revisions.size === 1
-        ? `All ${replicas.filter((one) => one.revision).length} replicas that answered have the same revision.`
-        : "The replicas differ: one of them is still catching up.";
-  return html`<div class="result ${revisions.size > 1 ? "warn" : "good"}">
-    <p class="result-title">${verdict}</p>
-    ${place && html`<p class="hint">Partition ${place.partition}, led by ${place.primaryId ?? "nobody"}</p>`}
-    <div class="scroll">
-      <table class="compare">
-        <thead><tr><th scope="col">Worker</th><th scope="col">Role</th><th scope="col">Revision</th><th scope="col">Value</th></tr></thead>
-        <tbody>
-          ${replicas.map(
-            (one) => html`<tr key=${one.worker}>
-              <th scope="row">${one.worker}</th>
-              ${one.problem
-                ? html`<td colspan="3" class="muted">${shortly(one.problem)}</td>`
-                : html`<td><${Role} role=${one.role} /></td>
-                    <td><code>${one.revision}</code></td>
-                    <td class="cut"><code><${Text} text=${api.previewOf(one)} /></code></td>`}
-            </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>
-  </div>`;
-}
-
-function shortly(problem) {
-  const words = { 404: "does not have the key", 421: "keeps no replica of it", 503: "cannot be reached", 504: "no answer" };
-  return words[problem.status] ?? problem.title;
 }
 
 function Removed({ removed, existed }) {

@@ -15,6 +15,7 @@ import io.quorate.cli.verb.key.WriteVerbs;
 import io.quorate.cli.verb.look.Config;
 import io.quorate.cli.verb.look.Demo;
 import io.quorate.cli.verb.look.Drain;
+import io.quorate.cli.verb.look.Events;
 import io.quorate.cli.verb.look.Forget;
 import io.quorate.cli.verb.look.MapVerb;
 import io.quorate.cli.verb.look.Salvage;
@@ -68,6 +69,7 @@ enum Verb {
     HISTORY(HistoryVerb.class),
     MAP(MapVerb.class),
     STATUS(Status.class),
+    EVENTS(Events.class),
     CONFIG(Config.class),
     DRAIN(Drain.class),
     FORGET(Forget.class),

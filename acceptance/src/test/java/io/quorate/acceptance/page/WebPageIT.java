@@ -9,8 +9,10 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.Quorate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,6 +51,37 @@ class WebPageIT {
             assertThat(card).containsText(Pattern.compile("leader|follower"));
             assertThat(card).containsText("local");
         }
+    }
+
+    @Test
+    void theCopiesOfAKeyAreAboveTheFoldAndEachIsRead() {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            PageBrowser.write(page, "copied", "thrice");
+            page.navigate(page.url());
+            Locator card = PageBrowser.card(page, "Where is a key?");
+            PageBrowser.field(card, "Key").fill("copied");
+
+            assertThat(card).containsText("3 copies agree");
+            assertThat(card.getByText("thrice")).hasCount(3);
+            assertThat(card.getByText("no copy")).hasCount(1);
+            assertThat(card.locator(".is-leader"))
+                    .containsText(cluster.get("c1", "/map?key=copied")
+                            .json()
+                            .path("primaryId")
+                            .asString(""));
+            assertThat(card.evaluate("card => scrollY + card.getBoundingClientRect().bottom < innerHeight"))
+                    .isEqualTo(true);
+        }
+    }
+
+    @Test
+    void thePageAndTheCommandLineTellWhoWasElected() {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            assertThat(PageBrowser.card(page, "Events")).containsText("w1 is elected in");
+        }
+        assertThat(Quorate.run(Map.of(), List.of("events", "--controller", cluster.address("c1")))
+                        .output())
+                .contains("worker w4 is registered", "w1 is elected in");
     }
 
     @Test

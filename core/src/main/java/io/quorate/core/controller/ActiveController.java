@@ -34,6 +34,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer.Heard;
 import io.quorate.core.message.HeartbeatAnswer.NotYet;
 import io.quorate.core.message.OrderAnswer;
+import io.quorate.core.port.ClusterEvent.Kind;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,7 @@ final class ActiveController {
     private final FirstConfigurations firstConfigurations;
     private final Balancer balancer;
     private final MapSender mapSender;
+    private final RecentEvents events;
     private final OrdersByWorker outbox = new OrdersByWorker();
     private final DecisionNotes decisionNotes = new DecisionNotes();
     private final LateNotes lateNotes = new LateNotes();
@@ -126,6 +128,7 @@ final class ActiveController {
                 partitions::watch,
                 settings.movesAtOnce());
         this.mapSender = new MapSender(state, workers, maps);
+        this.events = new RecentEvents(settings.id(), state, now);
         this.lastCheckNanos = now.monotonicNanos();
         this.lastBalanceNanos = now.monotonicNanos();
     }
@@ -136,6 +139,10 @@ final class ActiveController {
 
     Workers workers() {
         return workers;
+    }
+
+    RecentEvents events() {
+        return events;
     }
 
     Salvage salvage() {
@@ -165,7 +172,7 @@ final class ActiveController {
             check(now, effects);
         }
         if (wasMissed && watch.up()) {
-            effects.accept(new Note(Weight.INFO, "worker " + watch.id + " is heard again"));
+            effects.accept(events.of(watch.id, Kind.BACK, "", now));
         }
         balanceWorthwhile |= !heartbeat.reports().isEmpty();
         effects.accept(new AnswerHeartbeat(
@@ -204,9 +211,8 @@ final class ActiveController {
         SortedSet<String> changed = workers.check(now);
         for (String worker : changed) {
             WorkerWatch watch = workers.watch(worker, now);
-            effects.accept(new Note(
-                    Weight.WARNING,
-                    "worker " + worker + " is " + (watch.down() ? "down" : "suspected") + ": " + watch.silence(now)));
+            effects.accept(
+                    events.of(worker, watch.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(watch, now), now));
             partitions.touchAllOf(worker);
         }
         balanceWorthwhile |= !changed.isEmpty();
@@ -272,13 +278,14 @@ final class ActiveController {
             reports.restarted(worker, now);
             if (state.worker(worker).isPresent()) {
                 firstConfigurations.joined(now);
-                effects.accept(new Note(Weight.INFO, "worker " + worker + " is registered"));
+                effects.accept(events.of(worker, Kind.REGISTERED, "", now));
             } else {
                 workers.forget(worker);
-                effects.accept(new Note(Weight.INFO, "worker " + worker + " is forgotten"));
+                effects.accept(events.of(worker, Kind.FORGOTTEN, "", now));
             }
         }
         partitions.applied(changes, now);
+        events.applied(changes, workers, now);
         if (changes.settingsChanged()) {
             partitions.touchEverything();
         }
@@ -353,6 +360,7 @@ final class ActiveController {
         }
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {
+            events.proposed(batch);
             decisionNotes.add(batch.reasons());
             decisionNotes.say(now, effects);
             inFlight = Optional.of(proposal);

@@ -27,6 +27,7 @@ import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.HeartbeatAnswer.NotActive;
 import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
@@ -295,6 +296,11 @@ public final class ControllerCore {
     /** What would follow from a change; empty while this controller is not active. */
     public Optional<ChangePlan> plan(ChangePlan.Question question, Now now) {
         return active.map(on -> new Forecast(state, on, question, now).plan());
+    }
+
+    /** What happened lately, the oldest first; empty while this controller is not active. */
+    public List<ClusterEvent> events() {
+        return active.map(on -> on.events().all()).orElse(List.of());
     }
 
     /** How many workers are up. */

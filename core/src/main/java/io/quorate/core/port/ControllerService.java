@@ -28,6 +28,9 @@ public interface ControllerService {
     /** Every partition, and sums over all of them. */
     ClusterView partitions();
 
+    /** What happened lately, the oldest first. For the active controller. */
+    List<ClusterEvent> events();
+
     /** How far the partitions have adopted the cluster's settings. */
     SettingsProgress settingsProgress();
 

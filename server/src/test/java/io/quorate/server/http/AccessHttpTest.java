@@ -45,6 +45,7 @@ class AccessHttpTest {
             Map.entry("/workers", "monitor"),
             Map.entry("/partitions", "monitor"),
             Map.entry("/ui/api/cluster", "monitor"),
+            Map.entry("/ui/api/events", "monitor"),
             Map.entry("/admin/settings get", "monitor"),
             Map.entry("/admin/settings head", "monitor"),
             Map.entry("/admin/settings post", "admin"),

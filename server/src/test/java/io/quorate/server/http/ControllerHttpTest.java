@@ -223,8 +223,14 @@ class ControllerHttpTest {
         standby.active = false;
         standby.activeController = Optional.of("http://127.0.0.1:" + port);
         int other = fixture.controller(standby);
-        for (String path :
-                List.of("/health", "/workers", "/partitions", "/map?key=a%2Fb", "/ui/api/cluster", "/admin/settings")) {
+        for (String path : List.of(
+                "/health",
+                "/workers",
+                "/partitions",
+                "/map?key=a%2Fb",
+                "/ui/api/cluster",
+                "/ui/api/events",
+                "/admin/settings")) {
             assertThat(send(other, "GET", path).text())
                     .isEqualTo(send(port, "GET", path).text());
         }

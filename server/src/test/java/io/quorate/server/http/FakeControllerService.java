@@ -6,6 +6,7 @@ import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.Upkeep;
 import io.quorate.core.port.SalvagePlan;
@@ -145,5 +146,11 @@ final class FakeControllerService implements ControllerService {
     @Override
     public Upkeep upkeep() {
         return Upkeep.NONE;
+    }
+
+    @Override
+    public List<ClusterEvent> events() {
+        return List.of(new ClusterEvent(
+                0, ClusterEvent.Kind.ELECTED, "w2", 16, "w2 is elected in 16 partitions", "w1 is suspected"));
     }
 }

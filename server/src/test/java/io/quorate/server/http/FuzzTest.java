@@ -36,6 +36,7 @@ class FuzzTest {
             "/",
             "/ui/",
             "/ui/api/cluster",
+            "/ui/api/events",
             "/ui/api/kv/k",
             "/ui/api/keys",
             "/ui/api/kv",

@@ -132,6 +132,11 @@ public final class Workers {
         return silent || refused ? Condition.SUSPECTED : watch.condition;
     }
 
+    /** Why the worker is suspected or down. */
+    public String evidence(WorkerWatch watch, Now now) {
+        return !watch.down() && refused(watch, now) ? "it refuses connections" : watch.silence(now);
+    }
+
     /** Two refused it, this controller among the witnesses; one is enough where there are hardly more. */
     private boolean refused(WorkerWatch watch, Now now) {
         if (watch.justStarted(now)) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The decisions that go into one command, at most one for each partition. */
 public final class DecisionBatch {
@@ -20,8 +21,10 @@ public final class DecisionBatch {
     private final List<LeadersElected.Election> elections = new ArrayList<>();
     private final List<LeadersEstablished.Establishment> establishments = new ArrayList<>();
     private final List<LearnersChanged.Learning> learnings = new ArrayList<>();
-    private final SortedMap<String, Integer> reasons = new TreeMap<>();
+
     private final SortedMap<String, Integer> planned = new TreeMap<>();
+    private final Map<Integer, String> termReasons = new TreeMap<>();
+    private final Map<Integer, String> moveReasons = new TreeMap<>();
     private int repairs;
     private int balances;
 
@@ -39,7 +42,7 @@ public final class DecisionBatch {
     public void start(PartitionState state, long termOnDisk, Configuration configuration, String reason) {
         long term = Math.max(state.term(), termOnDisk) + 1;
         starts.add(new TermsStarted.Start(state.partition(), state.term(), term, configuration));
-        reasons.merge(reason, 1, Integer::sum);
+        termReasons.put(state.partition(), reason);
     }
 
     public void elect(PartitionState state, Elected elected) {
@@ -53,7 +56,7 @@ public final class DecisionBatch {
     public void learn(PartitionState state, List<Member> learners, Move move, String reason) {
         learnings.add(new LearnersChanged.Learning(state.partition(), state.term(), learners, Optional.of(move)));
         learners.forEach(learner -> planned.merge(learner.worker(), 1, Integer::sum));
-        reasons.merge(reason, 1, Integer::sum);
+        moveReasons.put(state.partition(), reason);
         switch (move.kind()) {
             case REPAIR -> repairs++;
             case BALANCE -> balances++;
@@ -62,7 +65,7 @@ public final class DecisionBatch {
 
     public void giveUp(PartitionState state, String reason) {
         learnings.add(new LearnersChanged.Learning(state.partition(), state.term(), List.of(), Optional.empty()));
-        reasons.merge(reason, 1, Integer::sum);
+        moveReasons.put(state.partition(), reason);
     }
 
     /** Replicas that the batch gives to the worker. */
@@ -85,7 +88,20 @@ public final class DecisionBatch {
 
     /** Why terms are started and moves begun or given up, with the number of partitions of each. */
     public Map<String, Integer> reasons() {
-        return reasons;
+        Map<String, Integer> counted = new TreeMap<>();
+        Stream.concat(termReasons.values().stream(), moveReasons.values().stream())
+                .forEach(reason -> counted.merge(reason, 1, Integer::sum));
+        return counted;
+    }
+
+    /** Why terms are started, by partition. */
+    public Map<Integer, String> termReasons() {
+        return termReasons;
+    }
+
+    /** Why moves are begun or given up, by partition. */
+    public Map<Integer, String> moveReasons() {
+        return moveReasons;
     }
 
     /** Whether nothing was decided. */

@@ -116,7 +116,8 @@ public final class ControllerHttp {
             case "/ui/api/sign-in" -> Need.NOTHING;
             case "/ui/api/kv", "/ui/api/watch", "/ui/api/keys", "/ui/api/whoami", "/ui/api/sign-out", "/admin/whoami" ->
                 Need.SIGN_IN;
-            case "/workers", "/partitions", "/metrics", "/admin/plan", "/ui/api/cluster" -> Need.MONITOR;
+            case "/workers", "/partitions", "/metrics", "/admin/plan", "/ui/api/cluster", "/ui/api/events" ->
+                Need.MONITOR;
             case "/admin/settings", "/admin/controllers", "/admin/salvage" ->
                 exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
             case "/admin/backup" -> Set.of("GET", "HEAD").contains(exchange.method()) ? Need.MONITOR : Need.ADMIN;
@@ -151,6 +152,7 @@ public final class ControllerHttp {
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             case "/ui/api/cluster" -> Routes.get(exchange, get -> active.activeOnly(get, document::handle));
+            case "/ui/api/events" -> Routes.get(exchange, get -> active.activeOnly(get, upkeep::events));
             case "/ui/api/kv" -> Routes.get(exchange, get -> active.activeOnly(get, uiApi::list));
             case "/ui/api/watch" -> uiWatch.handle(exchange);
             case "/ui/api/keys" -> Routes.get(exchange, get -> active.activeOnly(get, uiKeys::handle));

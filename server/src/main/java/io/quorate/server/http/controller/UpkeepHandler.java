@@ -14,6 +14,8 @@ import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.Routes;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +24,30 @@ import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /admin/plan} and {@code /admin/salvage}: what a change would cost, and the way out of a loss. */
+/** {@code /ui/api/events}, {@code /admin/plan} and {@code /admin/salvage}: what happened, what a change would cost, and the way out of a loss. */
 final class UpkeepHandler {
     private static final int MAX_BODY_BYTES = 1 << 16;
+    private static final DateTimeFormatter WITH_MILLIS =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
     private static final List<String> PARAMETERS = List.of("drain", "replicas", "writeQuorum", "lostZone");
 
     private final ControllerService service;
 
     UpkeepHandler(ControllerService service) {
         this.service = service;
+    }
+
+    void events(Exchange exchange) {
+        exchange.json(
+                200,
+                json -> AnswerJson.objects(json, "events", service.events(), event -> {
+                    json.writeStringProperty("time", WITH_MILLIS.format(Instant.ofEpochMilli(event.atMillis())));
+                    json.writeStringProperty("kind", word(event.kind()));
+                    json.writeStringProperty("who", event.who());
+                    json.writeNumberProperty("partitions", event.partitions());
+                    json.writeStringProperty("what", event.what());
+                    json.writeStringProperty("why", event.why());
+                }));
     }
 
     void plan(Exchange exchange) {

@@ -11,6 +11,7 @@ import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
@@ -85,6 +86,11 @@ final class ControllerFrontDoor implements ControllerService {
     @Override
     public List<WorkerView> workers() {
         return loop.core().workers(loop.now());
+    }
+
+    @Override
+    public List<ClusterEvent> events() {
+        return loop.core().events();
     }
 
     @Override
