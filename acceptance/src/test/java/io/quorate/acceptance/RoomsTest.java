@@ -40,7 +40,7 @@ class RoomsTest {
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
-            Map.entry("simulation", "history machine cluster check client fault ."),
+            Map.entry("simulation", "history machine cluster check client fault . film lab"),
             Map.entry("cli.verb", ". key backup look run trust"),
             Map.entry("acceptance.torture", "machine cluster client strike ."));
 

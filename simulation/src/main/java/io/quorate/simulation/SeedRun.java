@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What a seed is run with; the same values give the same run, on any machine.
@@ -68,7 +70,15 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
     }
 
     /** A promise that was broken, and how that was seen. */
-    public record Broken(Promise promise, String words) {}
+    public record Broken(Promise promise, String words) {
+        private static final Pattern PARTITION = Pattern.compile("partition[ =](\\d+)");
+
+        /** The partition that a person would look at first: the one that the words name, or 0. */
+        public int partition() {
+            Matcher named = PARTITION.matcher(words);
+            return named.find() ? Integer.parseInt(named.group(1)) : 0;
+        }
+    }
 
     /** Runs the seed to its end, or until a promise is broken. */
     public Report run() {

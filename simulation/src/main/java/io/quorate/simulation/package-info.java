@@ -5,7 +5,8 @@
  * {@link io.quorate.simulation.Shrinker} then looks for fewer faults that are enough. The rooms, each of which uses only
  * those before it: {@code history} (are the answers linearizable), {@code machine} (clock, disk, network), {@code cluster}
  * (workers and controllers with their production cores), {@code check} (what must hold of every replica), {@code client}
- * (calls and what their answers must be), {@code fault} (what goes wrong), and this package, which runs them together.
+ * (calls and what their answers must be), {@code fault} (what goes wrong), this package, which runs them together,
+ * {@code film} (a run recorded for people) and {@code lab} (runs that a person steers).
  */
 @NullMarked
 package io.quorate.simulation;

@@ -42,7 +42,7 @@ public final class CommittedLog {
             if (!same(before, entry)) {
                 throw new Violation(
                         Promise.COMMITTED_IS_FINAL,
-                        "%s applied %s where %s was committed".formatted(by, entry, before));
+                        "partition %d: %s applied %s where %s was committed".formatted(partition, by, entry, before));
             }
         } else if (entry.index() == entries.size() + 1) {
             entries.add(entry);

@@ -1,0 +1,152 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.simulation.film.Captions;
+import io.quorate.simulation.film.Film;
+import io.quorate.simulation.film.Reel;
+import io.quorate.simulation.history.Call;
+import io.quorate.simulation.history.Operation;
+import io.quorate.simulation.history.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The client of the lab. It repeats nothing, and keeps the history of what it asked and was told. */
+final class LabClient {
+    private static final long PATIENCE_NANOS = Model.TIMEOUT_NANOS + 200 * Now.NANOS_PER_MILLI;
+    private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
+    private static final int AMOUNT = 100;
+
+    private final Model model;
+    private final Wires wires;
+    private final Reel reel;
+    /** Its own, so that it makes the same calls on every model. */
+    private final Random random;
+
+    private final List<Operation> history = new ArrayList<>();
+    private int lastValue;
+    private int spell;
+
+    LabClient(Model model) {
+        this.model = model;
+        this.wires = model.wires();
+        this.reel = wires.reel();
+        this.random = new Random(wires.seed());
+    }
+
+    boolean isAnswered() {
+        return history.stream().allMatch(call -> call.endNanos() != Operation.NEVER);
+    }
+
+    /**
+     * The calls that the checker needs. A write of unknown fate is left out if no answer shows its value, with or without additions:
+     * it explains nothing, and trying such writes in every order would exhaust the search.
+     */
+    List<Operation> history() {
+        Set<Long> shown =
+                history.stream().flatMap(call -> number(call.result()).stream()).collect(Collectors.toSet());
+        return history.stream()
+                .filter(call -> !(call.result() instanceof Result.Unknown && call.call() instanceof Call.Put put)
+                        || shown.stream()
+                                .map(number -> number - Long.parseLong(put.value()))
+                                .anyMatch(added -> added >= 0 && added % AMOUNT == 0))
+                .toList();
+    }
+
+    private static Optional<Long> number(Result result) {
+        return switch (result) {
+            case Result.ReadValue read -> read.value().map(Long::valueOf);
+            case Result.Applied applied -> applied.total();
+            case Result.ConditionFailed _, Result.NotApplied _, Result.Unknown _ -> Optional.empty();
+        };
+    }
+
+    /** Each write has a value of its own, so a read tells which one it saw. */
+    void write(String worker) {
+        lastValue++;
+        call(worker, new Call.Put(Integer.toString(lastValue)), "write a=" + lastValue);
+    }
+
+    void read(String worker) {
+        call(worker, new Call.Read(), "read a");
+    }
+
+    void add(String worker) {
+        call(worker, new Call.Add(AMOUNT), "add " + AMOUNT);
+    }
+
+    /** Writes and reads in turn, through any worker that is not down. */
+    void byItself() {
+        next(++spell, true);
+    }
+
+    void byHand() {
+        spell++;
+    }
+
+    private void next(int ofSpell, boolean writes) {
+        if (ofSpell != spell) {
+            return;
+        }
+        List<String> there =
+                Click.WORKERS.stream().filter(id -> !wires.isDown(id)).toList();
+        if (!there.isEmpty()) {
+            String worker = there.get(random.nextInt(there.size()));
+            if (writes) {
+                write(worker);
+            } else {
+                read(worker);
+            }
+        }
+        wires.time().after(PAUSE_NANOS, () -> next(ofSpell, !writes));
+    }
+
+    private void call(String worker, Call call, String text) {
+        int number = reel.call(worker, text);
+        history.add(
+                new Operation(number, worker, Model.KEY, call, reel.nanos(), Operation.NEVER, new Result.Unknown()));
+        reel.say(Film.CLIENT, "", "The client asks " + worker + " to " + text + ".");
+        if (wires.isDown(worker)) {
+            ended(number, new Result.NotApplied(), "The client cannot connect to " + worker + ".");
+            return;
+        }
+        wires.send(Film.CLIENT, worker, text, () -> model.ask(worker, call, result -> answer(number, worker, result)));
+        wires.time()
+                .after(
+                        PATIENCE_NANOS,
+                        () -> ended(
+                                number,
+                                new Result.Unknown(),
+                                "The client gives up on " + worker + ": the outcome of “" + text + "” is unknown."));
+    }
+
+    private void answer(int number, String worker, Result result) {
+        String text = Captions.answer(Model.KEY, result).text();
+        String meaning = switch (result) {
+            case Result.Applied _ -> ": the write is acknowledged";
+            case Result.Unknown _ -> ": the write may yet take effect, or never";
+            case Result.NotApplied _, Result.ConditionFailed _ -> ": the call had no effect";
+            case Result.ReadValue _ -> "";
+        };
+        wires.send(
+                worker,
+                Film.CLIENT,
+                text,
+                () -> ended(number, result, worker + " answers “" + text + "”" + meaning + "."));
+    }
+
+    private void ended(int number, Result result, String sentence) {
+        Operation call = history.get(number);
+        if (call.endNanos() == Operation.NEVER) {
+            history.set(
+                    number,
+                    new Operation(
+                            number, call.client(), call.key(), call.call(), call.startNanos(), reel.nanos(), result));
+            reel.answer(number, Captions.answer(Model.KEY, result));
+            reel.say(Film.CLIENT, "", sentence);
+        }
+    }
+}

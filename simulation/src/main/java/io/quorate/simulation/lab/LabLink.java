@@ -1,0 +1,161 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.simulation.SeedRun;
+import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.film.Reel;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The part of a link behind its {@code #}, such as {@code seed=7&beside=prototype&clicks=0.write.w1,900.kill.w1}. It holds numbers,
+ * names from fixed lists and the texts of stops, all bounded. docs/lab.md has the form.
+ */
+public final class LabLink {
+    static final int MAX_CHARS = 16_000;
+    static final int MAX_CLICKS = 500;
+    private static final int MAX_STOP_CHARS = 300;
+    private static final long MAX_FAULTY_MILLIS = 24 * 3_600_000;
+    private static final int DEFAULT_SEED = 7;
+    private static final Set<String> NAMES =
+            Set.of("build", "seed", "beside", "clicks", "stop", "until", "lesson", "simulate", "faults", "partition");
+
+    private final Map<String, List<String>> parts = new HashMap<>();
+
+    /** Takes the link apart; each part is checked when it is asked for. */
+    public LabLink(String text) throws BadLinkException {
+        if (text.length() > MAX_CHARS) {
+            throw new BadLinkException("A link has at most " + MAX_CHARS + " characters.");
+        }
+        for (String part : split(text, "&")) {
+            String[] pair = part.split("=", 2);
+            if (pair.length < 2 || !NAMES.contains(pair[0])) {
+                throw new BadLinkException("'" + part + "' is no part of a link to the lab.");
+            }
+            try {
+                parts.computeIfAbsent(pair[0], _ -> new ArrayList<>())
+                        .add(URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
+            } catch (IllegalArgumentException _) {
+                throw new BadLinkException("'" + part + "' is cut off or wrongly encoded.");
+            }
+        }
+    }
+
+    /** The link to the moment at which a run of the simulation broke a promise; none if that is beyond the bounds of the lab. */
+    public static Optional<String> toFailure(String build, SeedRun run, SeedRun.Report report) {
+        return report.broken()
+                .filter(_ -> report.simulatedMillis() < Reel.MAX_MILLIS)
+                .map(broken -> "build=%s&seed=%s&simulate=%s%s%s&partition=%s&until=%s"
+                        .formatted(
+                                build,
+                                run.seed(),
+                                run.faultyMillis(),
+                                run.plant()
+                                        .map(plant -> "&beside=" + plant.written())
+                                        .orElse(""),
+                                run.only()
+                                        .map(numbers -> numbers.stream()
+                                                .sorted()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(",", "&faults=", "")))
+                                        .orElse(""),
+                                broken.partition(),
+                                report.simulatedMillis() + 1))
+                .filter(link -> link.length() <= MAX_CHARS);
+    }
+
+    Optional<String> text(String name) {
+        return Optional.ofNullable(parts.get(name)).map(List::getLast);
+    }
+
+    long seed() throws BadLinkException {
+        return number("seed", text("seed").orElse("" + DEFAULT_SEED), Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** A number from 0 to {@code most}. */
+    int bounded(String name, int most, int otherwise) throws BadLinkException {
+        return (int) number(name, text(name).orElse("" + otherwise), 0, most);
+    }
+
+    String beside() throws BadLinkException {
+        String name = text("beside").orElse(Experiment.PROTOTYPE);
+        if (!name.equals(Experiment.PROTOTYPE) && Plant.named(name).isEmpty()) {
+            throw new BadLinkException(
+                    "'" + name + "' is neither the prototype nor one of 'quorate simulate --plants'.");
+        }
+        return name;
+    }
+
+    /** In the order of their times. */
+    public List<Click> clicks() throws BadLinkException {
+        List<Click> clicks = new ArrayList<>();
+        for (String written : split(text("clicks").orElse(""), ",")) {
+            List<String> words = split(written, "\\.");
+            Optional<Click> click = words.size() < 2
+                    ? Optional.empty()
+                    : Click.of(moment(words.getFirst()), words.get(1), words.subList(2, words.size()));
+            clicks.add(click.orElseThrow(
+                    () -> new BadLinkException("'" + written + "' is not a click such as 900.kill.w1.")));
+        }
+        if (clicks.size() > MAX_CLICKS) {
+            throw new BadLinkException("A run has at most " + MAX_CLICKS + " clicks.");
+        }
+        clicks.sort(Comparator.comparingInt(Click::at));
+        return clicks;
+    }
+
+    List<Stop> stops() throws BadLinkException {
+        SortedMap<Integer, Stop> stops = new TreeMap<>();
+        for (String written : parts.getOrDefault("stop", List.of())) {
+            String[] pair = written.split("\\.", 2);
+            if (pair.length < 2 || pair[1].length() > MAX_STOP_CHARS) {
+                throw new BadLinkException("A stop is a time, a dot and at most " + MAX_STOP_CHARS + " characters.");
+            }
+            stops.put(moment(pair[0]), new Stop(moment(pair[0]), pair[1], List.of("Go on"), -1));
+        }
+        return List.copyOf(stops.values());
+    }
+
+    /** The run of the simulation that it names, with that rule made wrong. */
+    SeedRun seedRun(Optional<Plant> plant) throws BadLinkException {
+        Set<Integer> faults = new HashSet<>();
+        for (String each : split(text("faults").orElse(""), ",")) {
+            faults.add((int) number("faults", each, 0, Integer.MAX_VALUE));
+        }
+        return new SeedRun(
+                seed(),
+                number("simulate", text("simulate").orElse(""), 1, MAX_FAULTY_MILLIS),
+                plant,
+                text("faults").map(_ -> faults));
+    }
+
+    private static int moment(String text) throws BadLinkException {
+        return (int) number("a time in milliseconds", text, 0, Reel.MAX_MILLIS);
+    }
+
+    private static long number(String name, String text, long least, long most) throws BadLinkException {
+        try {
+            long number = Long.parseLong(text);
+            if (number < least || number > most) {
+                throw new BadLinkException("For %s, %s is not from %s to %s.".formatted(name, text, least, most));
+            }
+            return number;
+        } catch (NumberFormatException _) {
+            throw new BadLinkException("For " + name + ", '" + text + "' is not a whole number.");
+        }
+    }
+
+    private static List<String> split(String text, String separator) {
+        return text.isEmpty() ? List.of() : List.of(text.split(separator, -1));
+    }
+}

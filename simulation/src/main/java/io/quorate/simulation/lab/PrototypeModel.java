@@ -1,0 +1,213 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.simulation.film.ClusterScene;
+import io.quorate.simulation.film.Film;
+import io.quorate.simulation.film.Reel;
+import io.quorate.simulation.history.Call;
+import io.quorate.simulation.history.Result;
+import io.quorate.simulation.machine.SimulatedNetwork;
+import io.quorate.simulation.machine.Timeline;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The rules of the prototype that Quorate grew from. There are no terms, no log and no leader. Any worker sends a write to the
+ * three replicas and answers when two have stored it. A replica answers reads from its own disk. The controller has a replica
+ * that lacks the key pull it from another one.
+ *
+ * <p>Where the prototype's description is silent, it gets the benefit of the doubt: files are synced, a write without a quorum
+ * is unknown, and a spare passes reads on.
+ */
+final class PrototypeModel implements Model {
+    private static final int REPLICAS = 3;
+    private static final int WRITE_QUORUM = 2;
+    private static final long HEARTBEAT_NANOS = 500 * Now.NANOS_PER_MILLI;
+    private static final long CHECK_NANOS = 2_000 * Now.NANOS_PER_MILLI;
+    private static final long HEARTBEAT_TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+
+    private record Heard(long nanos, boolean hasKey) {}
+
+    private final Timeline time;
+    private final Reel reel;
+    private final Wires wires;
+    private final List<String> ring;
+    private final Map<String, PrototypeWorker> workers = new TreeMap<>();
+    private final Map<String, Heard> heard = new HashMap<>();
+    private final Set<String> down = new TreeSet<>();
+
+    /** @param ring the workers in the order in which they get the key, in place of its hash */
+    PrototypeModel(long seed, List<String> ring) {
+        this.ring = ring;
+        time = new Timeline(seed);
+        reel = new Reel(time, time.nanos());
+        wires = new Wires(seed, time, new SimulatedNetwork(time), reel).laid();
+        ring.forEach(id -> workers.put(id, new PrototypeWorker(id, replicas(), wires)));
+        every(
+                HEARTBEAT_NANOS,
+                () -> workers.values().stream().filter(PrototypeWorker::runs).forEach(this::heartbeat));
+        every(CHECK_NANOS, this::check);
+        time.listen(_ -> look());
+    }
+
+    private void every(long nanos, Runnable step) {
+        time.after(nanos, () -> {
+            step.run();
+            every(nanos, step);
+        });
+    }
+
+    private List<String> replicas() {
+        return ring.stream().filter(id -> !down.contains(id)).limit(REPLICAS).toList();
+    }
+
+    private void heartbeat(PrototypeWorker worker) {
+        boolean hasKey = worker.file().isPresent();
+        wires.send(worker.id, Film.CONTROLLER, "", () -> {
+            heard.put(worker.id, new Heard(time.nanos(), hasKey));
+            down.remove(worker.id);
+            if (!wires.network().isCut(Film.CONTROLLER, worker.id)) {
+                worker.replicas = replicas();
+            }
+        });
+    }
+
+    private void check() {
+        for (String id : ring) {
+            if (time.nanos() - heard(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
+                reel.say(Film.CONTROLLER, "", "The controller has not heard of " + id + " for 6 s, and calls it down.");
+            }
+        }
+        ring.stream()
+                .filter(id -> !down.contains(id) && heard(id).hasKey())
+                .findFirst()
+                .ifPresent(source -> replicas().stream()
+                        .filter(id -> !heard(id).hasKey())
+                        .forEach(id -> pull(worker(id), worker(source))));
+    }
+
+    private void pull(PrototypeWorker lacking, PrototypeWorker source) {
+        reel.say(
+                Film.CONTROLLER,
+                "",
+                "The controller tells " + lacking.id + " to pull missing keys from " + source.id + ".");
+        send(
+                Film.CONTROLLER,
+                lacking,
+                "pull from " + source.id,
+                () -> fetch(
+                        lacking,
+                        source,
+                        found -> found.filter(_ -> lacking.file().isEmpty())
+                                .ifPresent(value -> lacking.store(value, () -> {}))));
+    }
+
+    private void fetch(PrototypeWorker asking, PrototypeWorker source, Consumer<Optional<String>> found) {
+        send(asking.id, source, "read a", () -> {
+            Optional<String> file = source.file();
+            send(source.id, asking, file.map(value -> "a=" + value).orElse("nothing"), () -> found.accept(file));
+        });
+    }
+
+    private void send(String from, PrototypeWorker to, String label, Runnable arrive) {
+        wires.send(from, to.id, label, () -> to.act(arrive));
+    }
+
+    /** There is no way to add but to read, and to write the sum. */
+    @Override
+    public void ask(String id, Call call, Consumer<Result> answer) {
+        PrototypeWorker worker = worker(id);
+        worker.act(() -> {
+            switch (call) {
+                case Call.Put put -> write(worker, put.value(), Optional.empty(), answer);
+                case Call.Add add ->
+                    read(worker, found -> {
+                        long total = Long.parseLong(found.orElse("0")) + add.amount();
+                        write(worker, Long.toString(total), Optional.of(total), answer);
+                    });
+                default -> read(worker, found -> answer.accept(new Result.ReadValue(found, Optional.empty())));
+            }
+        });
+    }
+
+    private void read(PrototypeWorker worker, Consumer<Optional<String>> found) {
+        if (worker.replicas.contains(worker.id)) {
+            reel.say(worker.id, "", worker.id + " reads its own disk and asks nobody.");
+            found.accept(worker.file());
+        } else {
+            fetch(worker, worker(worker.replicas.getFirst()), found);
+        }
+    }
+
+    private void write(PrototypeWorker worker, String value, Optional<Long> total, Consumer<Result> answer) {
+        reel.say(worker.id, "", worker.id + " sends a=" + value + " to the replicas, once.");
+        Set<String> acknowledged = new HashSet<>();
+        for (String id : worker.replicas) {
+            Runnable count = worker.whileAlive(() -> {
+                if (acknowledged.add(id) && acknowledged.size() == WRITE_QUORUM) {
+                    answer.accept(new Result.Applied(Optional.empty(), Optional.empty(), total));
+                }
+            });
+            if (id.equals(worker.id)) {
+                worker.store(value, count);
+            } else {
+                send(
+                        worker.id,
+                        worker(id),
+                        "store a=" + value,
+                        () -> worker(id).store(value, () -> send(id, worker, "ack", count)));
+            }
+        }
+    }
+
+    @Override
+    public void watch(String worker) {
+        reel.watched("The prototype has no watch.");
+    }
+
+    @Override
+    public void strike(Click.Kind kind, String worker) {
+        worker(worker).strike(kind);
+    }
+
+    @Override
+    public boolean hasBackup(String worker) {
+        return worker(worker).hasBackup();
+    }
+
+    @Override
+    public Wires wires() {
+        return wires;
+    }
+
+    @Override
+    public void look() {
+        SimulatedNetwork network = wires.network();
+        reel.show(new ClusterScene(
+                true,
+                0,
+                "",
+                replicas(),
+                List.of(),
+                List.copyOf(down),
+                network.cuts(),
+                network.slowerThan(ClusterScene.SLOW_MICROS)));
+        workers.forEach((id, worker) -> reel.show(id, worker.scene()));
+    }
+
+    private Heard heard(String id) {
+        return heard.getOrDefault(id, new Heard(0, false));
+    }
+
+    private PrototypeWorker worker(String id) {
+        return Objects.requireNonNull(workers.get(id), id);
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.simulation.cluster.Conditions;
+import io.quorate.simulation.film.WorkerScene;
+import io.quorate.simulation.film.WorkerScene.Role;
+import io.quorate.simulation.film.WorkerScene.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A machine of the prototype: a process, and a disk with one file for the key. The last value to arrive wins. */
+final class PrototypeWorker {
+    final String id;
+    /** Who keeps the key, as the controller said last. */
+    List<String> replicas;
+
+    private final Wires wires;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private State state = State.UP;
+    private long life;
+    private Optional<String> file = Optional.empty();
+    private Optional<String> backup = Optional.empty();
+    private boolean backedUp;
+    private boolean full;
+    private boolean slow;
+
+    PrototypeWorker(String id, List<String> replicas, Wires wires) {
+        this.id = id;
+        this.replicas = replicas;
+        this.wires = wires;
+    }
+
+    Optional<String> file() {
+        return file;
+    }
+
+    boolean runs() {
+        return state == State.UP;
+    }
+
+    boolean hasBackup() {
+        return backedUp;
+    }
+
+    void strike(Click.Kind kind) {
+        switch (kind) {
+            case KILL, POWER_OFF -> {
+                state = State.DOWN;
+                life++;
+                waiting.clear();
+            }
+            case PAUSE -> state = State.PAUSED;
+            case START, RESUME -> {
+                state = State.UP;
+                waiting.forEach(Runnable::run);
+                waiting.clear();
+            }
+            case LOSE_DISK -> {
+                file = Optional.empty();
+                backedUp = false;
+            }
+            case COPY_DISK -> {
+                backup = file;
+                backedUp = true;
+            }
+            case OLD_DISK -> file = backup;
+            case FULL_DISK -> full = true;
+            case SLOW_DISK -> slow = true;
+            case MEND_DISK -> {
+                full = false;
+                slow = false;
+            }
+            default -> throw new IllegalArgumentException(kind + " is not done to a worker");
+        }
+    }
+
+    /** Does something now, or when the pause is over. */
+    void act(Runnable step) {
+        if (runs()) {
+            step.run();
+        } else {
+            waiting.add(step);
+        }
+    }
+
+    /** A step for later, which is forgotten if this process ends before. */
+    Runnable whileAlive(Runnable step) {
+        long then = life;
+        return () -> {
+            if (life == then) {
+                act(step);
+            }
+        };
+    }
+
+    /** Writes the file, and goes on once it is on the disk. */
+    void store(String value, Runnable stored) {
+        if (!full) {
+            long micros = slow ? Model.SLOW_MICROS : Conditions.STEADY.longestSyncMicros();
+            wires.time().after(micros * 1_000, whileAlive(() -> {
+                wires.reel()
+                        .say(
+                                id,
+                                "",
+                                id + " stores a=" + value
+                                        + file.map(old -> " in place of a=" + old)
+                                                .orElse("") + ".");
+                file = Optional.of(value);
+                stored.run();
+            }));
+        }
+    }
+
+    WorkerScene scene() {
+        Role role = replicas.contains(id) ? Role.REPLICA : Role.SPARE;
+        return new WorkerScene(
+                state, full, slow, new WorkerScene.Copy(role, 0, List.of(), 0, 0, false, file.orElse("")));
+    }
+}

@@ -1,0 +1,162 @@
+package io.quorate.simulation.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.simulation.film.Film;
+import io.quorate.simulation.film.WorkerScene;
+import io.quorate.simulation.film.WorkerScene.Role;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each lesson shows what its texts say, whatever the seed. */
+@ParameterizedClass
+@ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 11})
+class LessonTest {
+    private final long seed;
+
+    LessonTest(long seed) {
+        this.seed = seed;
+    }
+
+    /** One side of a lesson; its stops count from 1, as on the page. */
+    private record Side(Film film, List<Stop> stops) {
+        List<WorkerScene.Copy> at(int stop) {
+            return film.workers().values().stream()
+                    .map(frames -> frames.stream()
+                            .filter(frame -> frame.at() < stops.get(stop - 1).at())
+                            .toList()
+                            .getLast()
+                            .scene())
+                    .filter(scene -> scene.state() == WorkerScene.State.UP
+                            && scene.copy().role() != Role.SPARE)
+                    .map(WorkerScene::copy)
+                    .toList();
+        }
+
+        String answers() {
+            return film.calls().stream().map(call -> call.answer().text()).collect(Collectors.joining(" "))
+                    + film.verdict()
+                            .breach()
+                            .filter(breach -> breach.at() < stops.getLast().at())
+                            .map(_ -> " WRONG")
+                            .orElse("");
+        }
+
+        boolean hasLeaseAt(int stop) {
+            return at(stop).stream()
+                    .anyMatch(copy -> copy.leaseUntil() > stops.get(stop - 1).at());
+        }
+
+        List<String> said() {
+            return film.remarks().stream()
+                    .filter(remark -> remark.at() < stops.getLast().at())
+                    .map(Film.Remark::text)
+                    .toList();
+        }
+    }
+
+    private record Played(Side quorate, Side beside) {}
+
+    private Played play(String name, String ofQuorate, String ofBeside) throws BadLinkException {
+        Showing shown = Showing.of(new LabLink("lesson=" + name + "&seed=" + seed));
+        Played played = new Played(
+                new Side(shown.films().getFirst(), shown.stops()),
+                new Side(shown.films().getLast(), shown.stops()));
+        assertThat(played.quorate().answers()).matches(ofQuorate);
+        assertThat(played.beside().answers()).matches(ofBeside);
+        assertThat(played.quorate().film().halted()).isEmpty();
+        assertThat(shown.stops()).as("it asks before it shows").anyMatch(stop -> stop.right() >= 0);
+        return played;
+    }
+
+    @Test
+    void anAcknowledgedWriteVanishesFromEveryDiskOfThePrototype() throws BadLinkException {
+        Played played = play("lose-a-write", "ok ok a=2", "ok ok a=1 WRONG");
+
+        assertThat(played.quorate().at(5)).extracting(WorkerScene.Copy::value).containsExactly("2", "2", "2");
+        assertThat(played.beside().film().workers().values())
+                .noneMatch(frames -> frames.getLast().scene().copy().value().equals("2"));
+    }
+
+    @Test
+    void aLeaderThatWaitsForNobodyLosesWhatItAcknowledged() throws BadLinkException {
+        Played played = play("two-of-three", "ok unknown a=1", "ok ok a=1 WRONG");
+
+        assertThat(played.quorate().at(2))
+                .filteredOn(copy -> copy.log().getLast().text().equals("a=2"))
+                .extracting(WorkerScene.Copy::acks)
+                .containsExactly(0);
+    }
+
+    @Test
+    void aTermStopsALateMessage() throws BadLinkException {
+        assertThat(play("term", "ok unknown ok a=3 a=3", "ok unknown ok a=2 a=3 WRONG")
+                        .quorate()
+                        .said())
+                .anyMatch(text -> text.contains("is in term 2 and refuses"));
+    }
+
+    @Test
+    void ofTwoLeadersTheOldOneRefuses() throws BadLinkException {
+        assertThat(play("old-leader", "ok ok refused", "ok ok a=1 WRONG")
+                        .quorate()
+                        .at(2))
+                .filteredOn(WorkerScene.Copy::leads)
+                .hasSize(2);
+    }
+
+    @Test
+    void anElectionWaitsUntilTheLeaseIsOver() throws BadLinkException {
+        Played played = play("lease", "ok( a=1)+ ok refused", "ok( a=1)+ ok a=1 WRONG");
+
+        assertThat(played.quorate().at(2))
+                .filteredOn(WorkerScene.Copy::holdsBack)
+                .hasSize(2);
+        assertThat(List.of(
+                        played.quorate().hasLeaseAt(2),
+                        played.quorate().hasLeaseAt(3),
+                        played.beside().hasLeaseAt(3)))
+                .containsExactly(true, false, true);
+    }
+
+    @Test
+    void anOldDiskLosesItsVote() throws BadLinkException {
+        Played played = play("old-disk", "ok ok refused a=2", "ok ok a=1 a=1 WRONG");
+
+        assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is an old copy"));
+        assertThat(played.quorate().at(4)).extracting(WorkerScene.Copy::value).containsExactly("2", "2", "2");
+    }
+
+    @Test
+    void ofTwoUnknownWritesOneTakesEffect() throws BadLinkException {
+        Played played = play("unknown", "ok unknown a=2 unknown a=2 a=2", "ok unknown a=2 unknown a=3 a=2 WRONG");
+
+        assertThat(played.quorate().at(5))
+                .flatMap(WorkerScene.Copy::log)
+                .anyMatch(slot -> slot.text().equals("a=3") && slot.onDisk());
+        assertThat(played.quorate().at(6))
+                .flatMap(WorkerScene.Copy::log)
+                .noneMatch(slot -> slot.text().equals("a=3"));
+    }
+
+    @Test
+    void oneOfThreeRefusesAndTwoServeAgain() throws BadLinkException {
+        assertThat(play("two-lost", "ok ok refused a=2", "ok ok a=1 a=1 WRONG")
+                        .quorate()
+                        .at(3))
+                .hasSize(1);
+    }
+
+    @Test
+    void bothStoresReplaceAStoppedWorkerWithinTenSeconds() throws BadLinkException {
+        Played played = play("healing", "ok( a=1){4}", "ok( a=1){4}");
+
+        for (Side side : List.of(played.quorate(), played.beside())) {
+            assertThat(side.at(4)).extracting(WorkerScene.Copy::value).containsExactly("1", "1", "1");
+            assertThat(side.stops().get(3).at() - side.stops().get(2).at()).isLessThan(10_000);
+        }
+    }
+}
