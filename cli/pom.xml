@@ -43,6 +43,21 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+        <excludes>
+          <exclude>lab/**</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>src/main/resources/lab</directory>
+        <targetPath>lab</targetPath>
+      </resource>
+      <resource>
+        <!-- The lab shows the chapter behind each rule. -->
+        <directory>../docs</directory>
+        <targetPath>lab</targetPath>
+        <includes>
+          <include>protocol.md</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

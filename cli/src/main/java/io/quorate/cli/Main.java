@@ -9,7 +9,6 @@ import io.quorate.server.wiring.StartRefusedException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -35,11 +34,8 @@ public final class Main implements Runnable {
     /** What {@code --version} prints. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
-        public String[] getVersion() throws IOException {
-            try (InputStream in = Main.class.getResourceAsStream("commit.txt")) {
-                String commit = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-                return new String[] {"quorate " + Release.SOFTWARE.version() + " (commit " + commit + ")"};
-            }
+        public String[] getVersion() {
+            return new String[] {"quorate " + Release.SOFTWARE.version() + " (commit " + Build.commit() + ")"};
         }
     }
 

@@ -23,6 +23,7 @@ import io.quorate.cli.verb.look.Status;
 import io.quorate.cli.verb.look.Upgrade;
 import io.quorate.cli.verb.run.ControllerVerb;
 import io.quorate.cli.verb.run.Down;
+import io.quorate.cli.verb.run.Lab;
 import io.quorate.cli.verb.run.PartVerbs;
 import io.quorate.cli.verb.run.SettingFlags;
 import io.quorate.cli.verb.run.Simulate;
@@ -81,6 +82,7 @@ enum Verb {
     WHOAMI(WhoAmI.class),
     CERT(Cert.class),
     DEMO(Demo.class),
+    LAB(Lab.class),
     SIMULATE(Simulate.class),
     TEST_HOST(TestHost.class);
 

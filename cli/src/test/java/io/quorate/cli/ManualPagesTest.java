@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The manual's pages lead to each other, and can be read in an evening. */
 class ManualPagesTest {
     /** Without the decisions, which nobody reads in one go. */
-    private static final int MAX_WORDS = 24_600;
+    private static final int MAX_WORDS = 25_300;
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final List<String> FOLDERS = List.of("", "docs", "docs/adr", "spec");

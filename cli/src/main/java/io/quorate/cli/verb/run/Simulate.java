@@ -1,5 +1,6 @@
 package io.quorate.cli.verb.run;
 
+import io.quorate.cli.Build;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.verb.Output;
@@ -8,10 +9,12 @@ import io.quorate.simulation.Shrinker;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.CoverageTable;
 import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.lab.LabLink;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -94,8 +97,17 @@ public final class Simulate implements Callable<Integer> {
             description = "Lists the rules that can be made wrong; with 'all', finds the first seed that reveals each.")
     private @Nullable String plants;
 
+    /** How to see each failure, which is told after everything else. */
+    private final List<String> links = new ArrayList<>();
+
     @Override
     public Integer call() throws CommandRefusedException {
+        int code = simulate();
+        links.forEach(out::note);
+        return code;
+    }
+
+    private int simulate() throws CommandRefusedException {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
             throw wrong("--minutes is more than 0 and at most " + MAX_MINUTES + ".");
         }
@@ -288,6 +300,9 @@ public final class Simulate implements Callable<Integer> {
         out.note("Again: quorate simulate --seed " + run.seed() + " --minutes " + minutes
                 + run.plant().map(each -> " --plant " + each.written()).orElse("")
                 + least.only().map(Simulate::asOption).orElse(""));
+        links.add(LabLink.toFailure(Build.name(), least, least.equals(run) ? report : least.run())
+                .map(link -> "See it: quorate lab '" + Lab.ADDRESS + "#" + link + "'")
+                .orElse("The failure of seed " + run.seed() + " is beyond the ten minutes that the lab shows."));
     }
 
     private static String commit() {

@@ -1,0 +1,151 @@
+package io.quorate.cli.lab;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.cli.Build;
+import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.film.Reel;
+import io.quorate.simulation.lab.BadLinkException;
+import io.quorate.simulation.lab.LabLink;
+import io.quorate.simulation.lab.Lesson;
+import io.quorate.simulation.lab.Showing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The lab's HTTP server. It keeps nothing between requests, reads only its own jar, and connects to nobody. */
+public final class LabServer implements AutoCloseable {
+    /** A run takes a core, and memory until it is sent. Further ones wait. */
+    private static final int RUNS_AT_ONCE = 2;
+
+    private static final int MAX_CONNECTIONS = 512;
+    private static final int MAX_EXCHANGE_SECONDS = 120;
+
+    /** The lab's own files, and those that it shares with the page of a cluster. */
+    private static final Pattern FILE = Pattern.compile("/(?:lab|ui|ui/vendor)/[a-z-]+\\.(html|css|js|svg|md)");
+
+    private static final String TEXT = "text/plain";
+    private static final Map<String, String> TYPES =
+            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
+
+    private final JsonMapper json =
+            JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE).build();
+    private final Semaphore runs = new Semaphore(RUNS_AT_ONCE, true);
+    private final HttpServer server;
+
+    /** Begins to listen. */
+    public LabServer(InetSocketAddress address) throws IOException {
+        System.setProperty("jdk.httpserver.maxConnections", "" + MAX_CONNECTIONS);
+        System.setProperty("sun.net.httpserver.maxReqTime", "" + MAX_EXCHANGE_SECONDS);
+        System.setProperty("sun.net.httpserver.maxRspTime", "" + MAX_EXCHANGE_SECONDS);
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        server = HttpServer.create(address, 0, "/", this::handle);
+        server.setExecutor(Executors.newCachedThreadPool());
+        server.start();
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (!exchange.getRequestMethod().equals("GET")) {
+                exchange.getResponseHeaders().set("Allow", "GET");
+                exchange.sendResponseHeaders(405, -1);
+                return;
+            }
+            String path = exchange.getRequestURI().getRawPath();
+            switch (path) {
+                case "/" -> file(exchange, "/lab/index.html");
+                case "/lab/api/about" -> document(exchange, about());
+                case "/lab/api/run" -> run(exchange);
+                default -> file(exchange, path);
+            }
+        }
+    }
+
+    private static Map<String, Object> about() {
+        return Map.of(
+                "build",
+                Build.name(),
+                "longest",
+                Reel.MAX_MILLIS,
+                "lessons",
+                Lesson.all().stream()
+                        .map(lesson -> Map.of("name", lesson.name(), "title", lesson.title()))
+                        .toList(),
+                "plants",
+                Arrays.stream(Plant.values()).collect(Collectors.toMap(Plant::written, Plant::words)));
+    }
+
+    private void run(HttpExchange exchange) throws IOException {
+        if ("cross-site".equals(exchange.getRequestHeaders().getFirst("Sec-Fetch-Site"))) {
+            refuse(exchange, 403, "Only the lab's own page may ask for a run.");
+            return;
+        }
+        runs.acquireUninterruptibly();
+        try {
+            document(
+                    exchange,
+                    Showing.of(new LabLink(
+                            Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""))));
+        } catch (BadLinkException bad) {
+            refuse(exchange, 400, String.valueOf(bad.getMessage()));
+        } catch (RuntimeException bug) {
+            refuse(exchange, 500, "The lab has a bug that this link shows: " + bug);
+        } finally {
+            runs.release();
+        }
+    }
+
+    private static void file(HttpExchange exchange, String path) throws IOException {
+        Matcher name = FILE.matcher(path);
+        try (InputStream in = name.matches() ? LabServer.class.getResourceAsStream(path) : null) {
+            if (in == null) {
+                refuse(exchange, 404, "The lab has no such page. It begins at /.");
+            } else {
+                answer(exchange, 200, TYPES.getOrDefault(name.group(1), TEXT), in.readAllBytes());
+            }
+        }
+    }
+
+    private void document(HttpExchange exchange, Object value) throws IOException {
+        answer(exchange, 200, "application/json", json.writeValueAsBytes(value));
+    }
+
+    private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
+        answer(exchange, status, TEXT, why.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void answer(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
+        Map.of(
+                        "Content-Type",
+                        type + "; charset=utf-8",
+                        "Cache-Control",
+                        "no-store",
+                        "X-Content-Type-Options",
+                        "nosniff",
+                        "Content-Security-Policy",
+                        "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
+                .forEach(exchange.getResponseHeaders()::set);
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,54 @@
+/** What opens over the page. Time stands still meanwhile. */
+
+import { html, useEffect, useLayoutEffect, useRef, useState } from "/ui/vendor/htm-preact-standalone.js";
+import { ask } from "./player.js";
+
+const MARGIN = 8;
+
+/** Any button in it closes it, and so do Escape and a click beside it. */
+export function Dialog({ title, near, onClose, onSubmit, children }) {
+  const element = useRef(null);
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    dialog.showModal();
+    if (near) {
+      const { left, bottom } = near.getBoundingClientRect();
+      const within = (wanted, room) => `${Math.max(MARGIN, Math.min(wanted, room - MARGIN))}px`;
+      const { clientWidth, clientHeight } = document.documentElement;
+      Object.assign(dialog.style, { margin: 0, left: within(left, clientWidth - dialog.offsetWidth), top: within(bottom + MARGIN, clientHeight - dialog.offsetHeight) });
+    }
+  }, []);
+  const close = () => element.current.close();
+  return html`<dialog ref=${element} class=${near ? "menu" : ""} aria-label=${title} onClose=${onClose} onClick=${({ target }) => target === element.current && close()}>
+    <form method="dialog" onSubmit=${onSubmit}>
+      <h2>${title}</h2>
+      ${children}
+      <button type="button" class="quiet close" onClick=${close}>Close</button>
+    </form>
+  </dialog>`;
+}
+
+/** The chapter of the manual that has a rule. */
+export function Chapter({ rule, onClose }) {
+  const [lines, setLines] = useState([""]);
+  const name = `**${rule}.**`;
+  useEffect(() => {
+    ask("/lab/protocol.md")
+      .then((response) => response.text())
+      .then((text) => setLines(text.split("\n## ").find((chapter) => chapter.includes(name)).split("\n").filter(Boolean)))
+      .catch((failure) => setLines(["", failure.message]));
+  }, []);
+  const inline = (line) => line.replace(/ \(`\w+`\)/g, "").replace(/\[(.*?)\]\(.*?\)/g, "$1").replaceAll("`", "").split(/\*+/).map((piece, n) => (n % 2 ? html`<b>${piece}</b>` : piece));
+  return html`<${Dialog} title="The protocol: ${lines[0]}" onClose=${onClose}>
+    <p class="hint">From docs/protocol.md. N is the number of replicas, W of them take a write, and F = N − W + 1 answer a fence.</p>
+    ${lines.slice(1).map((line) => html`<p class=${line.includes(name) ? "at-work" : ""}>${inline(line)}</p>`)}
+  <//>`;
+}
+
+export function NewStop({ player, onClose }) {
+  return html`<${Dialog} title="Add a stop" onClose=${onClose} onSubmit=${({ target }) => player.addStop(target.elements.text.value)}>
+    <p class="hint">Whoever opens your link stops at this moment and reads your words.</p>
+    <p><label>What to say or ask <textarea name="text" required maxlength="300" rows="3"></textarea></label></p>
+    <p><button class="primary">Add</button></p>
+  <//>`;
+}

@@ -1,0 +1,186 @@
+/**
+ * The run that is shown, and the moment of it. The page decides nothing: a click goes into the link, and the lab runs the whole
+ * link again. As runs repeat exactly, only what follows the click changes.
+ */
+
+import { countUpTo, paceOf } from "./film.js";
+
+/** A stop comes this much before the clicks of its millisecond. */
+const INSTANT = 1e-6;
+/** More of a run is asked for when so little is left. */
+const RESERVE_MILLIS = 8_000;
+/** A tab that was hidden goes on where it was. */
+const LONGEST_FRAME_MILLIS = 100;
+
+export const calm = matchMedia("(prefers-reduced-motion: reduce)");
+
+export async function ask(path) {
+  const response = await fetch(path).catch(() => {
+    throw new Error("The lab does not answer. Start it again with “quorate lab”; this run is kept in the address.");
+  });
+  if (!response.ok) {
+    throw new Error(await response.text());
+  }
+  return response;
+}
+
+const momentOf = (stop) => Math.max(0, stop.at - INSTANT);
+
+export class Player {
+  link = new URLSearchParams();
+  run = null;
+  pace = null;
+  time = 0;
+  /** The furthest moment that was shown; the time line gives away nothing after it. */
+  seen = 0;
+  playing = true;
+  /** Virtual time per real time; 0 to follow the pace. */
+  speed = 0;
+  /** Whether time stands still for a menu. */
+  held = false;
+  notice = "";
+  /** How many changes of the link wait for their run. */
+  pending = 0;
+  onChange = () => {};
+  #queue = Promise.resolve();
+  #frame = 0;
+  #lastFrame = null;
+
+  constructor(about) {
+    this.about = about;
+  }
+
+  get lesson() {
+    return this.about.lessons.find(({ name }) => name === this.link.get("lesson"));
+  }
+
+  /** Whether it shows a run of `quorate simulate`, which takes no clicks. */
+  get replays() {
+    return this.link.has("simulate");
+  }
+
+  /** The stop at which it waits. */
+  get stop() {
+    return this.run.stops.find((stop) => momentOf(stop) === this.time);
+  }
+
+  /** Whether nothing more will happen without a click. */
+  get rests() {
+    return this.time >= (this.speed === 0 && !this.replays ? this.pace.quietFrom : this.pace.end);
+  }
+
+  get moves() {
+    return this.run !== null && this.playing && !this.held && this.pending === 0 && !this.stop && !this.rests;
+  }
+
+  /** The clicks up to now. */
+  get clicks() {
+    return this.run.clicks.filter((click) => parseInt(click, 10) <= this.time);
+  }
+
+  set(changes) {
+    Object.assign(this, changes);
+    this.seen = Math.max(this.seen, this.time);
+    if (this.moves) {
+      this.#frame ||= requestAnimationFrame((now) => this.#advance(now));
+    } else {
+      this.#lastFrame = null;
+    }
+    this.onChange();
+  }
+
+  /** A lesson opens at its first stop, a failure of the simulation at its end, any other run at its beginning. */
+  open(text) {
+    const link = new URLSearchParams(text || `lesson=${this.about.lessons[0].name}`);
+    this.#load(() => link, ({ stops, films }) => {
+      const time = link.has("simulate") ? films.at(-1).end : link.has("lesson") ? momentOf(stops[0]) : 0;
+      return { time, seen: 0, playing: !link.has("simulate") };
+    });
+  }
+
+  /** Does something now. What the run had in store after this moment is dropped. */
+  click(...actions) {
+    const at = () => Math.ceil(this.time);
+    const stops = () => (this.lesson ? [] : this.run.stops.filter((stop) => momentOf(stop) <= this.time));
+    this.#load(() => this.#own([...this.clicks, ...actions.map((action) => `${at()}.${action}`)], stops()), () => ({ time: at(), seen: 0 }));
+  }
+
+  addStop(text) {
+    const stop = { at: Math.floor(this.time) + 1, text };
+    this.#load(() => this.#own(this.run.clicks, [...(this.lesson ? [] : this.run.stops), stop]), () => ({ time: momentOf(stop) }));
+  }
+
+  /** The same clicks with another seed, other rules or another partition. */
+  vary(name, value) {
+    this.#load(() => {
+      const link = this.lesson && name === "beside" ? this.#own(this.run.clicks, []) : new URLSearchParams(this.link);
+      link.set(name, value);
+      return link;
+    }, ({ stops }) => (this.lesson && name === "seed" ? { time: momentOf(stops[0]), seen: 0 } : {}));
+  }
+
+  play() {
+    this.set({ playing: true, time: this.stop ? Math.max(this.stop.at, INSTANT) : this.time });
+  }
+
+  seek(time) {
+    this.set({ playing: false, time: Math.min(Math.max(time, 0), this.pace.end) });
+  }
+
+  /** Goes to the next or the previous sentence. */
+  step(forward) {
+    const { remarks } = this.pace;
+    const next = forward ? remarks[countUpTo(remarks, this.time)] : remarks[countUpTo(remarks, this.time - INSTANT) - 1];
+    this.seek(forward ? Math.min(next?.at ?? this.pace.end, this.#nextStop()) : (next?.at ?? 0));
+  }
+
+  skip() {
+    this.set({ time: this.#nextStop() });
+  }
+
+  #nextStop() {
+    return this.run.stops.map(momentOf).find((at) => at > this.time) ?? this.pace.end;
+  }
+
+  #advance(now) {
+    const passed = Math.min(now - (this.#lastFrame ?? now), LONGEST_FRAME_MILLIS);
+    this.#frame = 0;
+    if (!this.moves) {
+      return;
+    }
+    this.#lastFrame = now;
+    const { pace, time, speed } = this;
+    const wanted = speed ? time + passed * speed : pace.timeOf(pace.positionOf(time) + passed);
+    this.set({ time: Math.min(Math.max(wanted, time), this.#nextStop()) });
+    const until = Math.min(this.about.longest, Math.round(2 * pace.end));
+    if (!this.replays && pace.end - time < RESERVE_MILLIS && until > Number(this.link.get("until"))) {
+      this.vary("until", until);
+    }
+  }
+
+  #own(clicks, stops) {
+    const link = new URLSearchParams({ build: this.about.build, seed: this.run.seed, beside: this.run.beside, clicks: clicks.join() });
+    stops.forEach(({ at, text }) => link.append("stop", `${at}.${text}`));
+    return link;
+  }
+
+  /** Changes are made one after the other, each on the run that the one before has left. */
+  #load(linkOf, changesOf) {
+    this.set({ pending: this.pending + 1 });
+    this.#queue = this.#queue.then(async () => {
+      try {
+        const link = linkOf();
+        const build = link.get("build") ?? this.about.build;
+        const notice = build === this.about.build || link.has("lesson") ? "" :
+          `This link is from build ${build}, and this lab is ${this.about.build}. The same seed takes other turns here, so you may see a different run.`;
+        link.set("build", build);
+        const text = link.toString().replaceAll("%2C", ",");
+        const run = await (await ask(`/lab/api/run?${text}`)).json();
+        history.replaceState(null, "", `#${text}`);
+        this.set({ link, run, pace: paceOf(run.films, run.stops), notice, ...changesOf(run), pending: this.pending - 1 });
+      } catch (failure) {
+        this.set({ notice: failure.message, playing: false, pending: this.pending - 1 });
+      }
+    });
+  }
+}
