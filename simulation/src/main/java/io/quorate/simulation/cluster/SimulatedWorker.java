@@ -44,6 +44,7 @@ public final class SimulatedWorker {
     private UUID diskId;
     private long incarnation;
     private long life;
+    private long turns;
     private @Nullable WorkerCore core;
     private @Nullable Map<Integer, RecoveredReplica> whileDown;
     private @Nullable Image image;
@@ -84,6 +85,11 @@ public final class SimulatedWorker {
     /** Grows with every start and every end. */
     public long life() {
         return life;
+    }
+
+    /** How many turns its cores have taken; between two, a core does not change. */
+    public long turns() {
+        return turns;
     }
 
     public boolean isUp() {
@@ -319,6 +325,7 @@ public final class SimulatedWorker {
         if (running == null) {
             return;
         }
+        turns++;
         inputs.forEach(input -> input.accept(running));
         List<Effect> effects = running.endTurn(now());
         world.observer().turnEnded(this, running);

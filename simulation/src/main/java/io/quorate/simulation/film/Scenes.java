@@ -19,22 +19,51 @@ import io.quorate.simulation.film.WorkerScene.Copy;
 import io.quorate.simulation.film.WorkerScene.Role;
 import io.quorate.simulation.film.WorkerScene.Slot;
 import io.quorate.simulation.film.WorkerScene.State;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads what is seen of one partition off the cores of a simulated cluster. */
-record Scenes(SimulatedCluster world, int partition, Optional<Bytes> key, Reel reel) {
+final class Scenes {
     private static final int ENTRIES_SHOWN = 5;
     /** A lease that lasts longer never ends. */
     private static final long LONGEST_LEASE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
+    /** A copy as it was read after so many starts, ends and turns. */
+    private record Reading(long changes, Copy copy) {}
+
+    private final SimulatedCluster world;
+    private final int partition;
+    private final Optional<Bytes> key;
+    private final Reel reel;
+    private final Map<String, Reading> readings = new HashMap<>();
+
+    Scenes(SimulatedCluster world, int partition, Optional<Bytes> key, Reel reel) {
+        this.world = world;
+        this.partition = partition;
+        this.key = key;
+        this.reel = reel;
+    }
+
     WorkerScene of(SimulatedWorker worker) {
-        Optional<Copy> copy = worker.isUp()
-                ? worker.inspect(partition).map(replica -> running(worker, replica))
-                : worker.atRest(partition).map(Scenes::atRest);
         State state = worker.isPaused() ? State.PAUSED : State.UP;
         return new WorkerScene(
-                worker.isUp() ? state : State.DOWN, worker.diskIsFull(), worker.diskIsSlow(), copy.orElse(Copy.NONE));
+                worker.isUp() ? state : State.DOWN, worker.diskIsFull(), worker.diskIsSlow(), copy(worker));
+    }
+
+    /** Most steps leave most workers alone, and reading a log is the greater part of filming. */
+    private Copy copy(SimulatedWorker worker) {
+        long changes = worker.life() + worker.turns();
+        Reading last = readings.get(worker.id);
+        if (last == null || last.changes() != changes) {
+            Optional<Copy> copy = worker.isUp()
+                    ? worker.inspect(partition).map(replica -> running(worker, replica))
+                    : worker.atRest(partition).map(Scenes::atRest);
+            last = new Reading(changes, copy.orElse(Copy.NONE));
+            readings.put(worker.id, last);
+        }
+        return last.copy();
     }
 
     private Copy running(SimulatedWorker worker, Inspection replica) {

@@ -26,8 +26,8 @@ final class Director {
     private int now;
 
     /** @throws IllegalStateException if what the script waits for does not happen */
-    Director(Lesson lesson, long seed) {
-        both = Experiment.pair(seed, lesson.beside());
+    Director(Lesson lesson, List<Experiment> both) {
+        this.both = both;
         cast = both.getFirst().ring();
         for (String written : lesson.script()) {
             String line = written;

@@ -29,17 +29,23 @@ public record Showing(String seed, String beside, List<String> clicks, List<Stop
         }
         Optional<String> name = link.text("lesson");
         if (name.isEmpty()) {
-            return of(link, link.beside(), link.clicks(), link.stops());
+            List<Click> clicks = link.clicks();
+            List<Stop> stops = link.stops();
+            List<Experiment> both = Experiment.pair(link.seed(), link.beside());
+            both.forEach(experiment -> clicks.forEach(experiment::take));
+            return finished(link, link.beside(), both, clicks, stops);
         }
         Lesson lesson = Lesson.all().stream()
                 .filter(each -> each.name().equals(name.get()))
                 .findFirst()
                 .orElseThrow(() -> new BadLinkException("There is no lesson '" + name.get() + "'."));
-        Director played = new Director(lesson, link.seed());
-        return of(link, lesson.beside(), played.clicks(), played.stops());
+        List<Experiment> both = Experiment.pair(link.seed(), lesson.beside());
+        Director played = new Director(lesson, both);
+        return finished(link, lesson.beside(), both, played.clicks(), played.stops());
     }
 
-    private static Showing of(LabLink link, String beside, List<Click> clicks, List<Stop> stops)
+    private static Showing finished(
+            LabLink link, String beside, List<Experiment> both, List<Click> clicks, List<Stop> stops)
             throws BadLinkException {
         int last = Math.max(
                 clicks.isEmpty() ? 0 : clicks.getLast().at(),
@@ -47,8 +53,7 @@ public record Showing(String seed, String beside, List<String> clicks, List<Stop
         int until =
                 Math.clamp(last + (long) AFTERMATH_MILLIS, link.bounded("until", Reel.MAX_MILLIS, 0), Reel.MAX_MILLIS);
         List<Film> films = new ArrayList<>();
-        for (Experiment experiment : Experiment.pair(link.seed(), beside)) {
-            clicks.forEach(experiment::take);
+        for (Experiment experiment : both) {
             experiment.runUntil(until);
             films.add(experiment.finish());
         }

@@ -89,6 +89,14 @@ class ShowingTest {
         }
     }
 
+    @Test
+    void theClicksOfALessonRepeatItSoThatAViewerCanTakeOver() throws BadLinkException {
+        Showing lesson = Showing.of(new LabLink("lesson=old-disk&until=30000"));
+
+        assertThat(films("until=30000&beside=" + lesson.beside() + "&clicks=" + String.join(",", lesson.clicks())))
+                .isEqualTo(lesson.films());
+    }
+
     /** The page offers these too; the lessons have the others. */
     @ParameterizedTest
     @ValueSource(

@@ -6,10 +6,12 @@ import io.quorate.cli.lab.LabServer;
 import io.quorate.cli.verb.OrderlyEnd;
 import io.quorate.cli.verb.Output;
 import io.quorate.simulation.lab.BadLinkException;
+import io.quorate.simulation.lab.Experiment;
 import io.quorate.simulation.lab.LabLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,10 @@ public final class Lab implements Callable<Integer> {
         if (port < 0 || port > MAX_PORT) {
             throw new CommandRefusedException(ExitCode.USAGE, "--port is from 0 to " + MAX_PORT + ".");
         }
+        // The core's classes load while the server and the browser start.
+        Thread.ofPlatform()
+                .daemon()
+                .start(() -> Experiment.ofQuorate(0, Optional.empty()).runUntil(1_000));
         InetSocketAddress at = new InetSocketAddress(bind, port);
         try (LabServer server = new LabServer(at)) {
             String host = bind.contains(":") ? "[" + bind + "]" : bind;
