@@ -46,11 +46,13 @@ export function Stage({ film, time, hurries, onPick }) {
   const cluster = sceneAt(film.cluster, time);
   const flights = during(film.flights, time).filter((flight) => !(hurries && flight.routine));
   const node = (id) => ({ "data-node": id, disabled: !onPick, "aria-haspopup": "dialog", onClick: (event) => onPick([id], event) });
-  const call = film.calls[countUpTo(film.calls, time) - 1];
-  const answer = call?.until <= time ? call.answer.text : "…";
+  const begun = countUpTo(film.calls, time);
+  const call = film.calls[begun - 1];
+  const together = film.calls.slice(Math.max(0, begun - layout.workers.length), begun).filter(({ at, text }) => at === call.at && text === call.text);
+  const answer = together.map((each) => (each.until <= time ? each.answer.text : "…")).join(", ");
   return html`<div class="stage" style=${{ height: `${layout.height}px` }}>
     ${useMemo(() => html`<button class="node client" ...${node(CLIENT)}>
-      <b>client</b> ${call && html`<span>${call.text} at ${call.worker} → <b>${answer}</b></span>`}
+      <b>client</b> ${call && html`<span>${call.text} at ${together.map(({ worker }) => worker).join(", ")} → <b>${answer}</b></span>`}
     </button>`, [call, answer, film])}
     ${layout.workers.map((id) => html`<${Worker} key=${id} id=${id} film=${film} time=${time} cluster=${cluster} box=${layout.box} node=${node} />`)}
     ${useMemo(() => html`

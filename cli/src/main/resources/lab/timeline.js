@@ -1,7 +1,7 @@
 /** Terms, leases, faults and calls along the pace. Only what is in view is drawn; a slider lies over it. */
 
 import { html, useLayoutEffect, useMemo, useRef } from "/ui/vendor/htm-preact-standalone.js";
-import { CONTROLLER, countUpTo, during, seconds } from "./film.js";
+import { CONTROLLER, countUpTo, during, NEVER, seconds } from "./film.js";
 
 const LANE = 18;
 const NAMES = 62;
@@ -53,7 +53,7 @@ function lookOfController({ term, leader }) {
 
 function lanesOf(film) {
   const leasesOf = (frames) => spansOf(frames, film.end, ({ copy }) => ({ label: copy.leaseUntil }))
-    .filter(({ label }) => label > 0)
+    .filter(({ label }) => label > 0 && label < NEVER)
     .map(({ at, until, label }) => ({ at, until: Math.min(until, label) }));
   const faultsOf = (id) => film.remarks.filter(({ topic, who }) => topic === "fault" && who === id);
   return [
@@ -118,7 +118,9 @@ function draw(canvas, film, lanes, pace, time, revealed) {
   during(film.calls, from, to).forEach((call) => {
     const number = film.calls.indexOf(call);
     const answer = call.until <= revealed ? call.answer : { text: "…" };
-    const tone = answer.kind && film.verdict.breach?.stuck.includes(number) ? "bad" : (TONES[answer.kind] ?? "accent");
+    const { breach } = film.verdict;
+    // Nothing is judged after the first wrong answer.
+    const tone = !answer.kind ? "accent" : breach?.stuck.includes(number) ? "bad" : call.until > breach?.at ? "muted" : TONES[answer.kind];
     const y = (lanes.length + (number % CALL_LANES)) * LANE;
     const next = film.calls[number + CALL_LANES];
     pen.box(tone, x(call.at), y + LANE - 4, Math.max(2, x(call.until) - x(call.at)), 3);

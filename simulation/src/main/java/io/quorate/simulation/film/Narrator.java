@@ -39,7 +39,11 @@ final class Narrator {
             case ELECTED -> say(worker, "Establish", "leads term " + now.term() + ". Its first entry is a barrier.");
             case LEADER -> say(worker, "Establish", "serves clients in term " + now.term() + ".");
             case LEARNER -> say(worker, "Learn", "becomes a learner: it gets a copy, but does not count yet.");
-            case SPARE -> say(worker, "Drop", "gives up its replica.");
+            case SPARE -> {
+                if (!reel.cluster().members().contains(worker)) {
+                    say(worker, "Drop", "drops its replica, which is no longer needed.");
+                }
+            }
             case FOLLOWER, REPLICA -> {
                 if (was.leads()) {
                     say(worker, "Fence", "hears of a newer term and stops leading.");
@@ -85,7 +89,7 @@ final class Narrator {
     void changed(ClusterScene was, ClusterScene now, String reason) {
         added(was.suspected(), now.suspected()).forEach(worker -> decides("", "suspects that " + worker + " is gone."));
         added(was.down(), now.down())
-                .forEach(worker -> decides("", "has not heard of " + worker + " for 6 s, and calls it down."));
+                .forEach(worker -> decides("", "has not heard from " + worker + " for over 6 s, and calls it down."));
         if (now.term() > was.term()) {
             decides(
                     "Fence",

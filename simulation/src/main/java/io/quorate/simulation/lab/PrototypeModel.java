@@ -83,15 +83,22 @@ final class PrototypeModel implements Model {
     private void check() {
         for (String id : ring) {
             if (time.nanos() - heard(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
-                reel.say(Film.CONTROLLER, "", "The controller has not heard of " + id + " for 6 s, and calls it down.");
+                reel.say(
+                        Film.CONTROLLER,
+                        "",
+                        "The controller has not heard from " + id + " for over 6 s, and calls it down.");
             }
         }
         ring.stream()
-                .filter(id -> !down.contains(id) && heard(id).hasKey())
+                .filter(id -> answers(id) && heard(id).hasKey())
                 .findFirst()
                 .ifPresent(source -> replicas().stream()
-                        .filter(id -> !heard(id).hasKey())
+                        .filter(id -> answers(id) && !heard(id).hasKey())
                         .forEach(id -> pull(worker(id), worker(source))));
+    }
+
+    private boolean answers(String id) {
+        return time.nanos() - heard(id).nanos() < 2 * HEARTBEAT_NANOS;
     }
 
     private void pull(PrototypeWorker lacking, PrototypeWorker source) {
