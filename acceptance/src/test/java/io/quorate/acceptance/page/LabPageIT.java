@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -61,12 +62,17 @@ class LabPageIT {
     private final RunningLab lab = new RunningLab("");
     private final PageBrowser browser = new PageBrowser();
     private final List<String> troubles = new ArrayList<>();
-    private Page page;
+    private final Page page = browser.blank();
 
     @BeforeEach
-    void open() {
+    void reset() {
         troubles.clear();
-        page = browser.blank();
+        page.setViewportSize(1_280, 720);
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.NO_PREFERENCE));
+    }
+
+    @BeforeAll
+    void listen() {
         page.onPageError(troubles::add);
         page.onRequest(request -> {
             if (!request.url().startsWith("http://localhost:")) {
@@ -77,7 +83,7 @@ class LabPageIT {
 
     @AfterEach
     void nothingFailedOrCameFromOutside() {
-        page.close();
+
         assertThat(troubles).isEmpty();
     }
 
@@ -181,7 +187,7 @@ class LabPageIT {
     @Test
     void simulateEndsWithALinkThatShowsItsFailure() {
         List<String> lines = Quorate.run(
-                        Map.of(), List.of("simulate", "--seed=1", "--plant=commit-without-quorum", "--no-shrink"))
+                        Map.of(), List.of("simulate", "--seed=7", "--plant=commit-without-quorum", "--no-shrink"))
                 .lines();
 
         lab.show(page, lines.getLast().replaceAll("See it: quorate lab '.*(#.*)'", "$1"));
