@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 /** The production core with the product's settings, perhaps with one rule made wrong: one partition, three replicas, a spare. */
 final class QuorateModel implements Model, Observer {
     /** The film begins when a leader serves and the controller has got to know the heartbeats. */
-    static final long WARM_UP_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+    private static final long WARM_UP_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
     private static final SimulatedCluster.Shape SHAPE = new SimulatedCluster.Shape(4, 1, 1, 3, 2);
     private static final Bytes NAME = Bytes.utf8(KEY);

@@ -286,8 +286,8 @@ public final class Simulate implements Callable<Integer> {
     }
 
     private void explain(SeedRun run, SeedRun.Report report, SeedRun.Broken broken) {
-        out.note("Seed %d broke a promise after %.3f s of simulated time, on %s%s:"
-                .formatted(run.seed(), report.simulatedMillis() / 1e3, run.shape(), commit()));
+        out.note("Seed %d broke a promise after %.3f s of simulated time, on %s, commit %s:"
+                .formatted(run.seed(), report.simulatedMillis() / 1e3, run.shape(), Build.commit()));
         out.note("  " + broken.promise().words());
         out.note("  " + broken.words());
         SeedRun least = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
@@ -303,11 +303,6 @@ public final class Simulate implements Callable<Integer> {
         links.add(LabLink.toFailure(Build.name(), least, least.equals(run) ? report : least.run())
                 .map(link -> "See it: quorate lab '" + Lab.ADDRESS + "#" + link + "'")
                 .orElse("The failure of seed " + run.seed() + " is beyond the ten minutes that the lab shows."));
-    }
-
-    private static String commit() {
-        String commit = System.getenv("QUORATE_COMMIT");
-        return commit == null || commit.isBlank() ? "" : ", commit " + commit;
     }
 
     private static String asOption(Set<Integer> numbers) {
