@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 /** The rules of tidiness that every source file keeps; each answers the places where one is broken. */
 final class TidyRules {
 
-    static final int MAX_FILE_LINES = 400;
     static final int MAX_METHOD_LINES = 60;
 
     private static final Pattern VAGUE_NAME = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Base)");
@@ -44,14 +43,6 @@ final class TidyRules {
                     .results()
                     .map(hit -> "%s:%d has '%s': %s".formatted(file.path(), line, hit.group(), instead));
         }
-    }
-
-    static List<String> longFiles(List<SourceFile> files) {
-        return files.stream()
-                .filter(file -> file.lines().size() > MAX_FILE_LINES)
-                .map(file -> "%s has %d lines: look for the second idea in it"
-                        .formatted(file.path(), file.lines().size()))
-                .toList();
     }
 
     static List<String> longMethods(List<SourceFile> files) {

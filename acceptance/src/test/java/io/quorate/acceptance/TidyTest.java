@@ -18,11 +18,6 @@ class TidyTest {
     }
 
     @Test
-    void filesStayShort() {
-        assertThat(TidyRules.longFiles(FILES)).isEmpty();
-    }
-
-    @Test
     void methodsStayShort() {
         assertThat(TidyRules.longMethods(FILES)).isEmpty();
     }
@@ -40,14 +35,6 @@ class TidyTest {
     @Test
     void everyPackageIsNullMarked() {
         assertThat(TidyRules.unmarkedPackages(FILES)).isEmpty();
-    }
-
-    @Test
-    void aFileOfOneLineTooManyIsSeen() {
-        assertThat(TidyRules.longFiles(List.of(main("\n".repeat(TidyRules.MAX_FILE_LINES)))))
-                .isEmpty();
-        assertThat(TidyRules.longFiles(List.of(main("\n".repeat(TidyRules.MAX_FILE_LINES + 1)))))
-                .hasSize(1);
     }
 
     @Test

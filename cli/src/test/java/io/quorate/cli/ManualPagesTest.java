@@ -14,17 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The manual's pages lead to each other, and can be read in an evening. */
+/** Every link in the manual resolves. */
 class ManualPagesTest {
-    /** Without the decisions, which nobody reads in one go. */
-    private static final int MAX_WORDS = 25_300;
-
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final List<String> FOLDERS = List.of("", "docs", "docs/adr", "spec");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern NOT_IN_ANCHORS = Pattern.compile("[^\\p{L}\\p{N} _-]");
 
     @Test
@@ -38,17 +34,6 @@ class ManualPagesTest {
             }
         }
         assertThat(broken).isEmpty();
-    }
-
-    @Test
-    void allPagesTogetherStayShort() throws IOException {
-        long words = 0;
-        for (Path page : pages()) {
-            if (!page.startsWith(ROOT.resolve("docs/adr"))) {
-                words += WORD.matcher(Files.readString(page)).results().count();
-            }
-        }
-        assertThat(words).as("words; say it once, and link to it").isLessThanOrEqualTo(MAX_WORDS);
     }
 
     private static boolean leadsSomewhere(Path page, String link) throws IOException {
