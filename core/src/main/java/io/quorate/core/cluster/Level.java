@@ -11,8 +11,11 @@ public final class Level {
     /** The level of the first release, which does not report it. */
     public static final int FIRST = 0;
 
+    /** The feature level that release 0.3.0 introduces. */
+    public static final int V0_3 = 4;
+
     /** The level of this release. */
-    public static final int CURRENT = 3;
+    public static final int CURRENT = V0_3;
 
     private Level() {}
 }

@@ -182,7 +182,8 @@ final class ActiveController {
                         heartbeat.sequence(),
                         !watch.fullReport,
                         salvage.hearing() ? Optional.empty() : mapSender.ifWanted(watch, now),
-                        access(heartbeat))));
+                        access(heartbeat),
+                        state.level())));
     }
 
     /** The rules if the worker has others. While nobody signs in, hashes are of no use to it, and anybody could ask. */

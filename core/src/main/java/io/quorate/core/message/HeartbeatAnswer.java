@@ -15,13 +15,15 @@ public sealed interface HeartbeatAnswer {
      * @param fullReportWanted whether the next heartbeat has to report every partition
      * @param map present if the worker's map is old
      * @param access present if the worker's rules of access are old
+     * @param level the cluster's feature level
      */
     record Heard(
             UUID cluster,
             long sequence,
             boolean fullReportWanted,
             Optional<ClusterMap> map,
-            Optional<AccessRules> access)
+            Optional<AccessRules> access,
+            int level)
             implements HeartbeatAnswer {}
 
     /** Another controller is active, at this address if it is known. */

@@ -92,6 +92,16 @@ public final class WorkerCore {
         gateway.map(map);
     }
 
+    /** Records the cluster's feature level, which every answer to a heartbeat carries. */
+    public void level(int level) {
+        context.level(level);
+    }
+
+    /** The cluster's feature level, as far as this worker knows it. */
+    public int level() {
+        return context.level();
+    }
+
     /** Notes that a controller has registered this start of the worker, so it is the latest start from this disk. */
     public void registered(Now now) {
         context.at(now);

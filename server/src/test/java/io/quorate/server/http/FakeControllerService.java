@@ -27,7 +27,7 @@ final class FakeControllerService implements ControllerService {
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
     HeartbeatAnswer answer =
-            new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty());
+            new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0);
     Optional<String> refusalOfSettings = Optional.empty();
     boolean active = true;
     Optional<String> activeController = Optional.empty();

@@ -32,7 +32,8 @@ class HeartbeatHttpTest {
             41,
             true,
             Optional.of(ClusterSamples.map()),
-            Optional.of(ClusterSamples.access()));
+            Optional.of(ClusterSamples.access()),
+            4);
 
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();
@@ -62,16 +63,16 @@ class HeartbeatHttpTest {
     void theFormatOfAHeartbeatStays() {
         assertThat(json(ClusterSamples.heartbeat("w1")))
                 .isEqualTo("{\"version\":1,\"worker\":\"w1\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
-                        + "\"disk\":\"00000000-0000-0007-0000-000000000001\",\"incarnation\":2,"
-                        + "\"address\":{\"http\":\"http://127.0.0.1:8001\",\"peer\":\"127.0.0.1:9001\"},"
-                        + "\"zone\":\"east\",\"draining\":false,\"writeQuorum\":2,\"wallMillis\":1700000000000,"
-                        + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
-                        + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
-                        + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
-                        + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
-                        + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
-                        + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
-                        + "\"accessVersion\":0}");
+                               + "\"disk\":\"00000000-0000-0007-0000-000000000001\",\"incarnation\":2,"
+                               + "\"address\":{\"http\":\"http://127.0.0.1:8001\",\"peer\":\"127.0.0.1:9001\"},"
+                               + "\"zone\":\"east\",\"draining\":false,\"writeQuorum\":2,\"wallMillis\":1700000000000,"
+                               + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
+                               + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
+                               + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
+                               + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
+                               + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
+                               + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
+                               + "\"accessVersion\":0}");
     }
 
     @Test
@@ -102,7 +103,7 @@ class HeartbeatHttpTest {
                         + "[{\"kind\":\"WRITE\",\"prefix\":\"\"},{\"kind\":\"MONITOR\",\"prefix\":\"\"},"
                         + "{\"kind\":\"ADMIN\",\"prefix\":\"\"}]},\"users\":{\"ann\":{\"password\":\"hash\","
                         + "\"roles\":[\"admin\"]}},\"tokens\":{\"t1\":{\"user\":\"ann\",\"hash\":\"digest\","
-                        + "\"endsMillis\":99}}}}");
+                        + "\"endsMillis\":99}}},\"level\":4}");
         assertThat(HeartbeatJson.write(new HeartbeatAnswer.NotActive(Optional.of("http://c2:8000"))))
                 .isEqualTo(
                         Bytes.utf8("{\"version\":1,\"answer\":\"notActive\",\"activeController\":\"http://c2:8000\"}"));
@@ -119,7 +120,7 @@ class HeartbeatHttpTest {
         assertThat(HeartbeatJson.readHeartbeat(HeartbeatJson.write(heartbeat))).contains(heartbeat);
         for (HeartbeatAnswer answer : List.of(
                 HEARD,
-                new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty()),
+                new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
                 new HeartbeatAnswer.NotActive(Optional.empty()),
                 new HeartbeatAnswer.NotYet("wait"),
                 new Refused(Refused.Kind.OTHER_SETTINGS, "no"))) {

@@ -41,7 +41,7 @@ class RestingTest {
             (_, message) -> toWorker.add(message));
 
     private static HeartbeatAnswer heardAs(long sequence, boolean fullReportWanted) {
-        return new HeartbeatAnswer.Heard(CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty());
+        return new HeartbeatAnswer.Heard(CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty(), 0);
     }
 
     private static PeerIdentity identity(long incarnation) {

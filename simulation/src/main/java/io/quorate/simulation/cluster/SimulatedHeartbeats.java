@@ -160,6 +160,7 @@ final class SimulatedHeartbeats {
             case HeartbeatAnswer.Heard heard -> {
                 full = heard.fullReportWanted();
                 cluster = Optional.of(heard.cluster());
+                worker.core().ifPresent(core -> core.level(heard.level()));
                 worker.registered();
                 heard.map().ifPresent(worker::map);
             }

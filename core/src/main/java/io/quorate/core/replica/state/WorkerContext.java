@@ -1,5 +1,6 @@
 package io.quorate.core.replica.state;
 
+import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -90,6 +91,7 @@ public final class WorkerContext {
     private boolean diskLow;
     private boolean logFull;
     private Room room = Room.ENOUGH;
+    private int level = Level.FIRST;
     private long installs;
     private final List<Compared> comparisons = new ArrayList<>();
     private long requestsTaken;
@@ -126,6 +128,16 @@ public final class WorkerContext {
 
     public long nanos() {
         return now.monotonicNanos();
+    }
+
+    /** The cluster's feature level as last reported by a controller. Nothing of a higher level may be written. */
+    public int level() {
+        return level;
+    }
+
+    /** Records the cluster's feature level, which never decreases. */
+    public void level(int reported) {
+        level = Math.max(level, reported);
     }
 
     public void emit(Effect effect) {

@@ -41,6 +41,7 @@ public final class HeartbeatJson {
             .put("stopped", 0)
             .put("diskLow", false)
             .put("accessVersion", 0)
+            .put("level", 0)
             .putNull("access")
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 

@@ -267,6 +267,7 @@ final class Heartbeats {
             listener.joined(heard.cluster());
         }
         loop.input(core -> {
+            core.level(heard.level());
             core.registered(loop.now());
             heard.map().ifPresent(map -> core.map(map, loop.now()));
         });
