@@ -1,15 +1,10 @@
 package io.quorate.client.http;
 
+import io.quorate.api.pem.PemFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
@@ -25,17 +20,17 @@ public final class Authority {
      */
     public static SSLContext trusted(Path file) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate certificate : certificates(file)) {
-                store.setCertificateEntry("authority-" + store.size(), certificate);
-            }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
+            trust.init(PemFile.read(file).trustStore());
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context;
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(
+                    "The authority's certificate " + file + " cannot be read: name a file that is there", unreadable);
+        } catch (CertificateException malformed) {
+            throw new IllegalArgumentException(file + " " + malformed.getMessage(), malformed);
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM has no TLS", e);
         }
     }
@@ -44,21 +39,5 @@ public final class Authority {
     public static String reason(SSLHandshakeException failure) {
         String message = String.valueOf(failure.getMessage());
         return message.contains("PKIX") ? "its certificate is not from an authority that is trusted here" : message;
-    }
-
-    private static Collection<? extends Certificate> certificates(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            Collection<? extends Certificate> certificates =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in);
-            if (!certificates.isEmpty()) {
-                return certificates;
-            }
-        } catch (IOException unreadable) {
-            throw new IllegalArgumentException(
-                    "The authority's certificate " + file + " cannot be read: name a file that is there", unreadable);
-        } catch (CertificateException malformed) {
-            throw new IllegalArgumentException(file + " holds no certificate in PEM", malformed);
-        }
-        throw new IllegalArgumentException(file + " holds no certificate in PEM");
     }
 }

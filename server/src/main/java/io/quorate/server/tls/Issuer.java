@@ -61,7 +61,7 @@ public record Issuer(X509Certificate certificate, PrivateKey key) {
 
         X509Certificate signed(X509v3CertificateBuilder builder) throws GeneralSecurityException {
             try {
-                String algorithm = signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+                String algorithm = PemFiles.signatureAlgorithm(signer);
                 return new JcaX509CertificateConverter()
                         .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
             } catch (OperatorCreationException e) {

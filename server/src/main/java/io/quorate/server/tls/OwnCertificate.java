@@ -7,18 +7,12 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
@@ -39,8 +33,6 @@ record OwnCertificate(
 
     static final String AUTHORITY_FILE = "ca.crt";
 
-    private static final char[] NO_PASSWORD = {};
-    private static final byte[] SAMPLE = {1, 2, 3};
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
 
@@ -51,70 +43,20 @@ record OwnCertificate(
     /** Reads both files, and checks that they belong together. */
     static OwnCertificate in(Path folder) throws CertificateRefusedException {
         List<X509Certificate> chain = PemFiles.certificates(folder.resolve(CHAIN_FILE));
-        PrivateKey key = PemFiles.privateKey(folder.resolve(KEY_FILE));
-        if (!belongs(key, chain.getFirst())) {
-            throw new CertificateRefusedException(folder.resolve(KEY_FILE) + " is not the key of the certificate in "
-                    + CHAIN_FILE + ": put the two files there that were made together.");
-        }
+        X509KeyManager shown = PemFiles.keyManager(chain, folder.resolve(CHAIN_FILE), folder.resolve(KEY_FILE));
+        Optional<X509ExtendedTrustManager> trust = Files.exists(folder.resolve(AUTHORITY_FILE))
+                ? Optional.of(PemFiles.trustManager(folder.resolve(AUTHORITY_FILE)))
+                : Optional.empty();
         try {
-            X509KeyManager shown = keyManager(key, chain);
-            Optional<X509ExtendedTrustManager> trust = Files.exists(folder.resolve(AUTHORITY_FILE))
-                    ? Optional.of(trustManager(PemFiles.certificates(folder.resolve(AUTHORITY_FILE))))
-                    : Optional.empty();
             SslContextBuilder builder = SslContextBuilder.forServer(shown)
                     .sslProvider(SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             // Who shows no certificate is served; who shows one of another authority is not.
             trust.ifPresent(manager -> builder.trustManager(manager).clientAuth(ClientAuth.OPTIONAL));
             return new OwnCertificate(chain, shown, trust, builder.build());
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException unusable) {
+        } catch (IOException | IllegalArgumentException unusable) {
             throw new CertificateRefusedException(
                     "The certificate in " + folder + " cannot be used (" + unusable.getMessage() + ").");
-        }
-    }
-
-    private static X509KeyManager keyManager(PrivateKey key, List<X509Certificate> chain)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = emptyStore();
-        store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return (X509KeyManager) factory.getKeyManagers()[0];
-    }
-
-    private static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = emptyStore();
-        for (X509Certificate authority : authorities) {
-            store.setCertificateEntry("authority " + store.size(), authority);
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-    }
-
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, NO_PASSWORD);
-        return store;
-    }
-
-    private static boolean belongs(PrivateKey key, X509Certificate certificate) {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            default -> key.getAlgorithm();
-        };
-        try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update(SAMPLE);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate.getPublicKey());
-            signature.update(SAMPLE);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException another) {
-            return false;
         }
     }
 

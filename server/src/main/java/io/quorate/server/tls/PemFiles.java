@@ -1,95 +1,166 @@
 package io.quorate.server.tls;
 
+import io.quorate.api.pem.PemFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
+import java.security.Signature;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECKey;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509KeyManager;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** Reads certificates and private keys in PEM; refuses others with a line that says what to do. */
 public final class PemFiles {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z ]*PRIVATE KEY)-----([A-Za-z0-9+/=\\s]+)-----END", Pattern.DOTALL);
-
-    private static final List<String> ALGORITHMS = List.of("RSA", "EC", "Ed25519");
+    private static final List<String> ALGORITHMS = List.of("RSA", "EC", "Ed25519", "Ed448");
+    private static final char[] NO_PASSWORD = {};
+    private static final byte[] SAMPLE = {1, 2, 3};
 
     private PemFiles() {}
 
-    /** The private key in a file, which is not encrypted and in the usual form, PKCS #8. */
+    /** The first private key in a file: unencrypted PKCS #8, PKCS #1 (RSA) or SEC 1 (EC). */
     public static PrivateKey privateKey(Path file) throws CertificateRefusedException {
-        Matcher block = BLOCK.matcher(text(file));
-        if (!block.find()) {
-            throw new CertificateRefusedException(file + " holds no private key that is not encrypted: it has to have a"
-                    + " line BEGIN PRIVATE KEY.");
+        PemFile.Block block = read(file).blocks().stream()
+                .filter(each -> each.label().endsWith("PRIVATE KEY"))
+                .findFirst()
+                .orElseThrow(() -> new CertificateRefusedException(
+                        file + " holds no private key: it has to have a BEGIN PRIVATE KEY, BEGIN RSA PRIVATE KEY or"
+                                + " BEGIN EC PRIVATE KEY line."));
+        if (block.label().startsWith("ENCRYPTED") || block.body().contains("Proc-Type:")) {
+            throw new CertificateRefusedException(file
+                    + " holds an encrypted private key. Decrypt it with 'openssl pkey -in " + file + " -out NEW'.");
         }
-        if (!block.group(1).equals("PRIVATE KEY")) {
-            throw new CertificateRefusedException(file + " holds a key of the older form " + block.group(1)
-                    + ": convert it with 'openssl pkcs8 -topk8 -nocrypt -in OLD -out " + OwnCertificate.KEY_FILE
-                    + "'.");
-        }
-        return decode(file, Base64.getMimeDecoder().decode(block.group(2)));
-    }
-
-    /** All certificates in a file, at least one. */
-    public static List<X509Certificate> certificates(Path file) throws CertificateRefusedException {
-        try (InputStream in = Files.newInputStream(file)) {
-            Collection<? extends Certificate> read =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in);
-            List<X509Certificate> chain = new ArrayList<>();
-            for (Certificate each : read) {
-                chain.add((X509Certificate) each);
-            }
-            if (!chain.isEmpty()) {
-                return chain;
-            }
-        } catch (CertificateException malformed) {
-            // Said below, like a file without any.
-        } catch (IOException unreadable) {
-            throw unreadable(file, unreadable);
-        }
-        throw new CertificateRefusedException(file + " holds no certificate: it has to begin with BEGIN CERTIFICATE.");
-    }
-
-    private static CertificateRefusedException unreadable(Path file, IOException cause) {
-        return new CertificateRefusedException(
-                cause instanceof NoSuchFileException
-                        ? file + " does not exist: 'quorate cert' makes such files."
-                        : file + " cannot be read (" + cause.getMessage() + "): let this process read it.");
-    }
-
-    private static String text(Path file) throws CertificateRefusedException {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException unreadable) {
-            throw unreadable(file, unreadable);
-        }
-    }
-
-    /** The encoding names its algorithm, which a factory checks. */
-    private static PrivateKey decode(Path file, byte[] encoded) throws CertificateRefusedException {
+        byte[] encoded = pkcs8(block);
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
             } catch (GeneralSecurityException another) {
-                // The next one.
+                // The encoding names its algorithm, and only that factory accepts it.
             }
         }
-        throw new CertificateRefusedException(
-                file + " holds a key that cannot be read: it has to be one of " + String.join(", ", ALGORITHMS) + ".");
+        throw new CertificateRefusedException(file + " holds a damaged or unsupported key (BEGIN " + block.label()
+                + "): it has to be RSA, EC with a named curve, Ed25519 or Ed448.");
+    }
+
+    /** The key as PKCS #8, the only form that the JDK reads; empty if it is malformed. */
+    private static byte[] pkcs8(PemFile.Block block) {
+        byte[] der = block.der();
+        try {
+            return switch (block.label()) {
+                case "RSA PRIVATE KEY" ->
+                    new PrivateKeyInfo(
+                                    new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), der)
+                            .getEncoded();
+                case "EC PRIVATE KEY" ->
+                    new PrivateKeyInfo(
+                                    new AlgorithmIdentifier(
+                                            X9ObjectIdentifiers.id_ecPublicKey,
+                                            ECPrivateKey.getInstance(der).getParametersObject()),
+                                    der)
+                            .getEncoded();
+                default -> der;
+            };
+        } catch (IOException | RuntimeException malformed) {
+            // Bouncy Castle reports malformed ASN.1 with several unchecked exceptions.
+            return new byte[0];
+        }
+    }
+
+    /** All certificates in a file, at least one. */
+    public static List<X509Certificate> certificates(Path file) throws CertificateRefusedException {
+        try {
+            return read(file).certificates();
+        } catch (CertificateException malformed) {
+            throw new CertificateRefusedException(file + " " + malformed.getMessage() + ".");
+        }
+    }
+
+    /** Trusts the certificate authorities in a file, and no others. */
+    public static X509ExtendedTrustManager trustManager(Path file) throws CertificateRefusedException {
+        try {
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(read(file).trustStore());
+            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException malformed) {
+            throw new CertificateRefusedException(file + " " + malformed.getMessage() + ".");
+        }
+    }
+
+    /** Presents the certificate chain in one file with the private key in another, or in the same one. */
+    public static X509KeyManager keyManager(Path chainFile, Path keyFile) throws CertificateRefusedException {
+        return keyManager(certificates(chainFile), chainFile, keyFile);
+    }
+
+    /** The same with a chain that was already read from its file. */
+    static X509KeyManager keyManager(List<X509Certificate> chain, Path chainFile, Path keyFile)
+            throws CertificateRefusedException {
+        PrivateKey key = privateKey(keyFile);
+        if (!belongs(key, chain.getFirst())) {
+            throw new CertificateRefusedException(keyFile + " is not the key of the certificate in " + chainFile
+                    + (chain.stream().anyMatch(each -> belongs(key, each))
+                            ? " that comes first: put the key's certificate before those of its CAs."
+                            : ": use the two files that were made together."));
+        }
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, NO_PASSWORD);
+            // Concatenated bundles often repeat a certificate, which a key store rejects.
+            store.setKeyEntry("own", key, NO_PASSWORD, chain.stream().distinct().toArray(X509Certificate[]::new));
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(store, NO_PASSWORD);
+            return (X509KeyManager) factory.getKeyManagers()[0];
+        } catch (GeneralSecurityException | IOException unusable) {
+            throw new CertificateRefusedException("The certificates in " + chainFile + " cannot be used ("
+                    + unusable.getMessage() + "): each has to be followed by that of its issuer.");
+        }
+    }
+
+    /** The name of the signature algorithm for a key. */
+    static String signatureAlgorithm(PrivateKey key) {
+        return switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> ((EdECKey) key).getParams().getName();
+        };
+    }
+
+    private static boolean belongs(PrivateKey key, X509Certificate certificate) {
+        try {
+            Signature signature = Signature.getInstance(signatureAlgorithm(key));
+            signature.initSign(key);
+            signature.update(SAMPLE);
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(SAMPLE);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException another) {
+            return false;
+        }
+    }
+
+    private static PemFile read(Path file) throws CertificateRefusedException {
+        try {
+            return PemFile.read(file);
+        } catch (NoSuchFileException absent) {
+            throw new CertificateRefusedException(file + " does not exist: 'quorate cert' makes such files.");
+        } catch (IOException unreadable) {
+            throw new CertificateRefusedException(
+                    file + " cannot be read (" + unreadable.getMessage() + "): let this process read it.");
+        }
     }
 }

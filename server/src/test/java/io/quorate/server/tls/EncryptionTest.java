@@ -175,7 +175,7 @@ class EncryptionTest {
         assertThatThrownBy(() -> Encryption.with(folder, Optional.empty()))
                 .isInstanceOf(CertificateRefusedException.class)
                 .hasMessageContaining("tls.key holds")
-                .hasMessageContaining(text.contains("EC ") ? "openssl pkcs8" : "has to");
+                .hasMessageContaining("has to");
     }
 
     @Test
