@@ -36,6 +36,9 @@ final class GatewayRequest {
     final long takenNanos;
     final long deadlineNanos;
     final long bytes;
+
+    /** The authenticated user who sent the request; empty for an anonymous client. */
+    String user = "";
     /** When to stop waiting for the answer of a deposed leader. */
     long giveUpAtNanos = Long.MAX_VALUE;
 
