@@ -99,7 +99,8 @@ class ArchitectureTest {
 
     /**
      * Everything directly in {@code io.quorate.server} and in {@code wiring} puts the adapters together; {@code text}
-     * touches nothing, it reads what several of them are given, and {@code fault} stands for the machine under them.
+     * touches nothing, it reads what several of them are given, and {@code fault} and {@code files} stand for the machine
+     * under them.
      */
     @Test
     void adaptersDoNotKnowEachOther() {
@@ -108,7 +109,9 @@ class ArchitectureTest {
                 .notDependOnEachOther()
                 .ignoreDependency(resideInAPackage("io.quorate.server.wiring.."), alwaysTrue())
                 .ignoreDependency(
-                        alwaysTrue(), resideInAnyPackage("io.quorate.server.text..", "io.quorate.server.fault.."))
+                        alwaysTrue(),
+                        resideInAnyPackage(
+                                "io.quorate.server.text..", "io.quorate.server.fault..", "io.quorate.server.files.."))
                 .because("adapters meet in wiring: take a port of core as a constructor argument")
                 .allowEmptyShould(true)
                 .check(PRODUCT);

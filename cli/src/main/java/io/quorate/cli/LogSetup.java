@@ -18,6 +18,8 @@ import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
+import io.quorate.server.files.Folders;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -113,6 +115,12 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
 
     private static Appender<ILoggingEvent> file(LoggerContext context, String file) {
+        try {
+            // Logback would create the cluster's folder with the permissions of the umask.
+            Folders.createPrivate(Path.of(file).resolveSibling(""));
+        } catch (IOException unusable) {
+            // Reported by the command, which needs the folder too.
+        }
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         FixedWindowRollingPolicy aside = new FixedWindowRollingPolicy();
         aside.setContext(context);

@@ -1,13 +1,13 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,6 +103,7 @@ public final class ClusterFolder {
             channel.force(true);
         }
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        Folders.sync(file.resolveSibling("."));
     }
 
     /** The same for a file that only its owner can read. */
@@ -110,8 +111,7 @@ public final class ClusterFolder {
         Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
         Files.deleteIfExists(unfinished);
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(
-                    unfinished, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(unfinished, Folders.PRIVATE_FILE);
         }
         write(file, content);
     }
@@ -124,7 +124,7 @@ public final class ClusterFolder {
         }
         boolean held = false;
         try {
-            Files.createDirectories(root);
+            Folders.createPrivate(root);
             FileChannel channel =
                     FileChannel.open(root.resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() == null) {

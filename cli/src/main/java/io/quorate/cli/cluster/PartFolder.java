@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,7 @@ public final class PartFolder {
     }
 
     void create() throws IOException {
-        Files.createDirectories(root);
+        Folders.ensurePrivate(root);
     }
 
     /** Takes down which process it is now. */

@@ -4,6 +4,7 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.SignIn;
 import io.quorate.client.http.Authority;
 import io.quorate.client.http.Trust;
+import io.quorate.server.files.Folders;
 import io.quorate.server.tls.CertificateRefusedException;
 import io.quorate.server.tls.Issuer;
 import io.quorate.server.tls.PemFolder;
@@ -120,5 +121,6 @@ public record SecureFolder(Path root) {
     /** Notes that the cluster is shut. */
     void keepShut() throws IOException {
         Files.move(early(), credentials(), StandardCopyOption.ATOMIC_MOVE);
+        Folders.sync(root);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.server.backup;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,15 +26,16 @@ record FolderStorage(Path root, boolean durable) implements Storage {
     /** Ends the name of a file that is being written, or was when its process was killed. */
     private static final String UNFINISHED = ".new";
 
+    /** The nodes that write to one target may run under different accounts of one group. */
+    private static final FileAttribute<?> OWNER_AND_GROUP = Folders.permissions("rwxrwx---");
+
     @Override
     public void create(List<String> folders) {
         try {
+            Folders.create(root, OWNER_AND_GROUP);
             for (String folder : folders) {
-                Files.createDirectories(
-                        root.resolve(folder),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+                Folders.create(root.resolve(folder), OWNER_AND_GROUP);
             }
-            sync(root);
         } catch (IOException e) {
             throw BackupException.of("cannot create " + root, e);
         }
@@ -70,9 +72,7 @@ record FolderStorage(Path root, boolean durable) implements Storage {
 
     private void sync(Path folder) throws IOException {
         if (durable) {
-            try (FileChannel names = FileChannel.open(folder)) {
-                names.force(true);
-            }
+            Folders.sync(folder);
         }
     }
 

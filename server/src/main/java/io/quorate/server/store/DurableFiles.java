@@ -1,6 +1,7 @@
 package io.quorate.server.store;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,15 +9,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Writes files so that a crash leaves the old content or the new. */
 public final class DurableFiles {
     /** Ends the name of a file that is not finished. */
     public static final String UNFINISHED = ".new";
+
+    /** Whether the group can read a file is decided by the permissions of its folder. */
+    private static final FileAttribute<?> NOT_FOR_OTHERS = Folders.permissions("rw-r-----");
 
     private DurableFiles() {}
 
@@ -28,9 +34,11 @@ public final class DurableFiles {
             for (Map.Entry<Path, Bytes> each : contents.entrySet()) {
                 FileChannel file = FileChannel.open(
                         each.getKey(),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE);
+                        Set.of(
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.TRUNCATE_EXISTING,
+                                StandardOpenOption.WRITE),
+                        NOT_FOR_OTHERS);
                 files.add(file);
                 write(file, each.getValue());
             }
@@ -65,9 +73,7 @@ public final class DurableFiles {
 
     /** Makes names that came, went or changed in the folder durable. */
     public static void syncFolder(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Folders.sync(folder);
     }
 
     /** The files and folders in a folder, sorted. */

@@ -7,11 +7,11 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.api.Bytes;
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,10 +132,11 @@ public final class Encryption {
     private static void keep(Path file, boolean required) {
         try {
             if (required) {
-                Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+                Files.write(file, new byte[0]);
             } else {
                 Files.deleteIfExists(file);
             }
+            Folders.sync(file.resolveSibling("."));
         } catch (IOException e) {
             LOG.warn("Cannot keep for the next start whether TLS is required: {}", e.toString());
         }

@@ -1,11 +1,13 @@
 package io.quorate.server.tls;
 
+import io.quorate.server.files.Folders;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -70,14 +72,14 @@ public record PemFolder(Path path) {
 
     private void write(String file, String text, String permissions) throws CertificateRefusedException {
         try {
-            Files.createDirectories(path);
-            Path fresh = Files.createTempFile(
-                    path,
-                    file,
-                    ".new",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+            Folders.create(path);
+            Path fresh = Files.createTempFile(path, file, ".new", Folders.permissions(permissions));
             Files.writeString(fresh, text);
+            try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
             Files.move(fresh, path.resolve(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Folders.sync(path);
         } catch (IOException e) {
             throw new CertificateRefusedException(
                     "Cannot write " + path.resolve(file) + " (" + e.getMessage() + "): name a folder that is yours.");

@@ -1,10 +1,10 @@
 package io.quorate.server.wiring;
 
+import io.quorate.server.files.Folders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -37,7 +37,8 @@ public final class DataFolder implements AutoCloseable {
     public static DataFolder open(Path root) throws StartRefusedException {
         Path own = root.resolve(".quorate");
         try {
-            Files.createDirectories(own);
+            Folders.createPrivate(root);
+            Folders.ensurePrivate(own);
             FileChannel channel =
                     FileChannel.open(own.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock lock = lockOf(channel);
@@ -62,9 +63,9 @@ public final class DataFolder implements AutoCloseable {
     }
 
     private static StartRefusedException taken(Path root) {
-        return new StartRefusedException(
-                "The data folder " + root
-                        + " is in use by another process: stop that one, or choose another folder with --data-dir or DATA_DIR.");
+        return new StartRefusedException("The data folder " + root
+                + " is in use by another process: stop that one, or choose another folder with --data-dir or"
+                + " DATA_DIR.");
     }
 
     /** The folder in which keys have files of their own, if they have any. */

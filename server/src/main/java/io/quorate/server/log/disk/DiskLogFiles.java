@@ -1,5 +1,6 @@
 package io.quorate.server.log.disk;
 
+import io.quorate.server.files.Folders;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,28 +22,32 @@ public final class DiskLogFiles implements LogFiles {
     private final Path folder;
     private final FileStore store;
     private final Optional<OpenOption> direct;
+    private final boolean synchronousWrites;
 
-    private DiskLogFiles(Path folder, FileStore store, Optional<OpenOption> direct) {
+    private DiskLogFiles(Path folder, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) {
         this.folder = folder;
         this.store = store;
         this.direct = direct;
+        this.synchronousWrites = synchronousWrites;
     }
 
     /** Makes the folder if it is not there and finds out how it can be written to. */
     public static DiskLogFiles in(Path folder, DirectWrites writes) throws IOException {
-        Path absolute = folder.toAbsolutePath();
-        if (!Files.isDirectory(absolute)) {
-            Files.createDirectories(absolute);
-            Path parent = absolute.getParent();
-            if (parent != null) {
-                sync(parent);
-            }
-        }
+        return in(folder, writes, System.getProperty("os.name"));
+    }
+
+    /**
+     * Only on Linux does a write with {@code O_DSYNC} flush the drive's cache. macOS does that for {@code F_FULLFSYNC}
+     * alone, which the JDK issues in {@link FileChannel#force}, so every other system gets that call.
+     */
+    static DiskLogFiles in(Path folder, DirectWrites writes, String operatingSystem) throws IOException {
+        Path absolute = Folders.create(folder.toAbsolutePath());
         Optional<OpenOption> direct = switch (writes) {
             case NEVER -> Optional.empty();
             case WHEN_POSSIBLE -> DirectProbe.workingIn(absolute);
         };
-        return new DiskLogFiles(absolute, Files.getFileStore(absolute), direct);
+        return new DiskLogFiles(
+                absolute, Files.getFileStore(absolute), direct, direct.isPresent() && operatingSystem.equals("Linux"));
     }
 
     boolean isDirect() {
@@ -59,10 +64,10 @@ public final class DiskLogFiles implements LogFiles {
     @Override
     public SegmentFile open(String name) throws IOException {
         Set<OpenOption> options = new HashSet<>(Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
-        if (isDirect()) {
+        if (synchronousWrites) {
             options.add(StandardOpenOption.DSYNC);
         }
-        return new DiskSegmentFile(channel(name, options), isDirect());
+        return new DiskSegmentFile(channel(name, options), synchronousWrites);
     }
 
     /** Filled through the page cache or around it like the blocks later on, but synced once instead of at each write. */
@@ -85,7 +90,7 @@ public final class DiskLogFiles implements LogFiles {
 
     @Override
     public void sync() throws IOException {
-        sync(folder);
+        Folders.sync(folder);
     }
 
     @Override
@@ -101,12 +106,6 @@ public final class DiskLogFiles implements LogFiles {
         Set<OpenOption> all = new HashSet<>(options);
         direct.ifPresent(all::add);
         return FileChannel.open(folder.resolve(name), all);
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     /** A log file on a real disk. */

@@ -1,5 +1,6 @@
 package io.quorate.server.store.json;
 
+import io.quorate.server.files.Folders;
 import io.quorate.server.store.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +91,7 @@ record JsonFolders(
 
     /** Makes the folders. */
     void create() throws IOException {
+        Folders.ensurePrivate(root);
         for (Path folder : all()) {
             Files.createDirectories(folder);
         }

@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
+import io.quorate.server.files.Folders;
 import io.quorate.server.store.Closing;
 import io.quorate.server.store.Gate;
 import io.quorate.server.store.SpaceKey;
@@ -71,7 +72,7 @@ final class RocksDatabase implements AutoCloseable {
     static RocksDatabase open(Path folder, RocksMemory memory, boolean damaged) throws StoreRefusedException {
         RocksOptions options = new RocksOptions(memory, damaged);
         try {
-            Files.createDirectories(folder);
+            Folders.create(folder);
             checkFamilies(folder);
             List<ColumnFamilyHandle> families = new ArrayList<>();
             RocksDB db = RocksDB.open(options.database(), folder.toString(), options.families(), families);
