@@ -12,7 +12,7 @@ public interface BackupService {
      * How backup and restore stand.
      *
      * @param newest the last mark that can be restored
-     * @param lagMillis how long ago that began, or the backup was started if there is none
+     * @param lagMillis how long ago the last mark with that state began, or the backup was started if there is none
      * @param copiesDue how many partitions wait for a full copy
      * @param spooledBytes what waits on the workers' disks
      * @param replicasLeft in the present stage of a restore
@@ -30,6 +30,11 @@ public interface BackupService {
     }
 
     Standing standing();
+
+    /** Writes the marks that an idle cluster has deferred, and calls back then, or after a second at most. */
+    default void flush(Runnable whenDone) {
+        whenDone.run();
+    }
 
     /** Claims the target, and begins with a full copy. */
     void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> whenDone);

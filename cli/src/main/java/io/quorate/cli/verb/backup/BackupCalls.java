@@ -10,6 +10,7 @@ import io.quorate.cli.verb.BackupText;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.Mark;
 import io.quorate.core.controller.backup.BackupRounds;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ public final class BackupCalls {
 
     /** For so many looks in a row the controllers may be away, or partitions without leaders. */
     private static final int LONG_LOOKS = 600;
+
+    /** An older restore point is in the target, even if the clocks differ by minutes. */
+    private static final Duration MAYBE_DEFERRED = Duration.ofMinutes(5);
 
     private final ClusterClient client;
     private final Consumer<String> notes;
@@ -74,6 +78,17 @@ public final class BackupCalls {
         return text.isString() ? Instant.parse(text.stringValue()) : Instant.EPOCH;
     }
 
+    /** An idle cluster defers its latest restore points, and writes them when it is asked for the backup's status. */
+    void flushFor(Instant time) {
+        if (Duration.between(time, Instant.now()).compareTo(MAYBE_DEFERRED) < 0) {
+            try {
+                client.controller(PATH);
+            } catch (AnswerRefusedException unavailable) {
+                // The restore uses what the target has, and refuses a time beyond that.
+            }
+        }
+    }
+
     /** Returns once the cluster serves the mark's state. */
     public void restore(String target, Mark.Place mark) throws AnswerRefusedException, CommandRefusedException {
         JsonNode term = post("/admin/restore", Map.of("target", target, "page", mark.page(), "mark", mark.number()))
@@ -82,7 +97,8 @@ public final class BackupCalls {
                         standing -> List.of("done", "refused")
                                 .contains(standing.at("/restore/stage").asString("")),
                         standing -> BackupText.stage(standing.path("restore")),
-                        "The cluster keeps trying, and serves nobody meanwhile; another restore takes this one's place.")
+                        "The cluster keeps trying, and serves nobody meanwhile; another restore takes this one's"
+                                + " place.")
                 .path("restore");
         if (!restore.path("term").equals(term)) {
             throw new CommandRefusedException("Another restore has taken this one's place.");

@@ -218,6 +218,19 @@ public final class BackupRounds {
         return newest;
     }
 
+    /**
+     * The last mark whose state can be restored. In an idle cluster it may be later than {@link #newest}, since it has
+     * the same ends and only waits for its batch. That does not count while the target fails or a flush is pending.
+     */
+    public Optional<Mark> current() {
+        return newest.filter(_ -> writable).flatMap(marks::lastRepeating).or(() -> newest);
+    }
+
+    /** Ends the wait of an idle cluster's marks; returns whether the catalog lacks more than the last round's. */
+    public boolean flush() {
+        return marks.flush() > 1 && writable;
+    }
+
     /** How many partitions wait for a full copy. */
     public int copiesDue(Now now) {
         return (int) partitions.stream()

@@ -22,8 +22,8 @@ final class BackupHandler {
             "The body is {\"target\": \"/mnt/backup\", \"everySeconds\": 21600, \"bytesPerSecond\": 33554432}."
                     + " The numbers are positive, and may be left out.";
     private static final String RESTORE_FORM =
-            "The body is {\"target\": \"/mnt/backup\"} with either \"page\" and \"mark\", as 'quorate backup list -o json'"
-                    + " shows them, or \"users\": true.";
+            "The body is {\"target\": \"/mnt/backup\"} with either \"page\" and \"mark\", as 'quorate backup list -o"
+                    + " json' shows them, or \"users\": true.";
 
     private final BackupService service;
 
@@ -33,7 +33,7 @@ final class BackupHandler {
 
     void backup(Exchange exchange) {
         switch (exchange.method()) {
-            case "GET", "HEAD" -> answer(exchange);
+            case "GET", "HEAD" -> service.flush(() -> answering(exchange).accept(Optional.empty()));
             case "POST" -> AdminHandler.readJson(exchange, MAX_BODY_BYTES, body -> start(exchange, body));
             case "DELETE" -> service.stop(answering(exchange));
             default -> Routes.methodNotAllowed(exchange, "GET, HEAD, POST, DELETE");

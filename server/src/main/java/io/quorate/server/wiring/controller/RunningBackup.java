@@ -10,6 +10,8 @@ import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.CatalogWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,19 @@ final class RunningBackup {
     /** A page of the catalog that takes longer than this is a problem. */
     private static final long SLOW_MILLIS = 10_000;
 
+    /** The longest that a request waits for a flush. */
+    private static final long FLUSH_MILLIS = 1_000;
+
     final BackupPlan plan;
     final BackupRounds rounds;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
     private final long token;
     private @Nullable CatalogWriter writer;
+
+    /** Completed and replaced whenever a write ends, in success or not. */
+    private CompletableFuture<Boolean> writeEnded = new CompletableFuture<>();
+
     private boolean busy;
     private long busySinceNanos;
     private Optional<String> problem = Optional.empty();
@@ -75,6 +84,19 @@ final class RunningBackup {
                 this::ended);
     }
 
+    /** Writes deferred marks, and calls back on the event loop. */
+    void flush(Runnable whenDone) {
+        if (rounds.flush()) {
+            var _ = writeEnded
+                    .copy()
+                    .completeOnTimeout(true, FLUSH_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenRun(() -> loop.act(whenDone));
+            write();
+        } else {
+            whenDone.run();
+        }
+    }
+
     /** Does blocking work on a thread of its own, and hands its result or its problem to the event loop. */
     static <T> void atTarget(
             ControllerLoop loop, Supplier<T> work, Consumer<T> whenDone, Consumer<Optional<String>> whenFailed) {
@@ -105,6 +127,8 @@ final class RunningBackup {
         }
         note(failure);
         busy = false;
+        writeEnded.complete(true);
+        writeEnded = new CompletableFuture<>();
     }
 
     private void note(Optional<String> failure) {
