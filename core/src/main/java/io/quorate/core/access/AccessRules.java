@@ -135,10 +135,13 @@ public record AccessRules(
         return rules(security, roles, others, left);
     }
 
-    /** Adds the roles of other rules, and their users. A user who is here stays as they are, so nobody is locked out. */
+    /**
+     * Adds the roles and users of other rules that these lack. Those that exist stay as they are, so nobody is locked out
+     * and no grant that was withdrawn from a role returns.
+     */
     public AccessRules withUsersOf(AccessRules other) {
-        SortedMap<String, List<Grant>> allRoles = new TreeMap<>(roles);
-        allRoles.putAll(other.roles);
+        SortedMap<String, List<Grant>> allRoles = new TreeMap<>(other.roles);
+        allRoles.putAll(roles);
         SortedMap<String, User> allUsers = new TreeMap<>(other.users);
         allUsers.putAll(users);
         return rules(security, allRoles, allUsers, tokens);

@@ -163,4 +163,21 @@ class AccessTest {
     void noHashIsShown() {
         assertThat(RULES.toString() + new Caller("ann", "h1", "")).doesNotContain("h0", "h1", "h2", "d1");
     }
+
+    @Test
+    void restoredUsersAndRolesDoNotReplaceThoseThatExist() {
+        AccessRules narrowed = RULES.withRole("writer", grants("read:app/"))
+                .withUser("bob", new User("h3", List.of("writer")))
+                .withoutUser("ann")
+                .withoutRole("reader");
+
+        AccessRules restored = narrowed.withUsersOf(RULES);
+
+        assertThat(restored.roles())
+                .containsEntry("writer", grants("read:app/"))
+                .containsEntry("reader", grants("read:app/"));
+        assertThat(restored.users())
+                .containsEntry("bob", new User("h3", List.of("writer")))
+                .containsEntry("ann", new User("h1", List.of("reader")));
+    }
 }
