@@ -90,7 +90,8 @@ public final class ClusterClient implements AutoCloseable {
             }
         }
         throw AnswerRefusedException.unreached("No controller answers (" + String.join("; ", failures)
-                + "): start one, or name another with --controller or CONTROLLER.");
+                + "): start one, or name another with --controller or CONTROLLER. If most controllers are lost for"
+                + " good, see 'quorate controller recover --help'.");
     }
 
     private static AnswerRefusedException lost(String whom, String detail) {

@@ -21,9 +21,14 @@ final class ReadFate<T> {
         last = last == null ? Refusal.unreached(detail) : last;
     }
 
-    /** A worker may have been reached, but did not answer. */
+    /**
+     * A worker may have been reached, but did not answer. The reason that an earlier one gave is kept, because the
+     * deadline usually cuts the last attempt short.
+     */
     void lost(String detail) {
-        last = Refusal.unreached(detail);
+        if (last == null || last.type().equals(Refusal.UNREACHED)) {
+            last = Refusal.unreached(detail);
+        }
     }
 
     /** The answer does not fit this read. */

@@ -49,7 +49,10 @@ final class SessionOpening implements Retryable<SessionOpening.Result> {
         if (reply instanceof WireReply.NotSent notSent) {
             return again(last == null ? Refusal.unreached(notSent.detail()) : last);
         }
-        return again(Refusal.unreached(((WireReply.Lost) reply).detail()));
+        // The deadline usually cuts the last attempt short, so the reason that a worker gave is kept.
+        return last == null || last.type().equals(Refusal.UNREACHED)
+                ? again(Refusal.unreached(((WireReply.Lost) reply).detail()))
+                : Optional.empty();
     }
 
     private Optional<Result> opened(WireReply.Answered answer) {

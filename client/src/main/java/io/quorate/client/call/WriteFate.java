@@ -66,7 +66,7 @@ final class WriteFate<T> {
     }
 
     private String unknown(String detail) {
-        String since = last == null ? "" : " Later attempts: " + sentence(last.detail());
+        String since = last == null ? "" : " Another attempt: " + sentence(last.detail());
         return "It is not known whether the write was applied: " + sentence(detail) + since
                 + (SessionName.isOne(idempotencyKey)
                         ? " Within a minute, send it again with the header Quorate-Session: " + idempotencyKey

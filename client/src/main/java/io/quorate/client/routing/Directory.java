@@ -15,6 +15,9 @@ import java.util.concurrent.Executor;
 
 /** Knows whom to ask for a key; thread-safe. */
 public interface Directory {
+    /** How the detail of a refusal begins when no map could be fetched, so that no worker was asked. */
+    String NO_MAP = "No controller or worker answered with a map of the cluster";
+
     /** The workers that may be asked for a key. */
     sealed interface Candidates {
         /**

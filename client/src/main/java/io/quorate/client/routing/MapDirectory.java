@@ -75,9 +75,7 @@ final class MapDirectory implements Directory {
         }
         RouteTable table = known;
         return table == null
-                ? new Candidates.Nobody(
-                        "No controller or worker answered with a map of the cluster (" + lastFailure.detail() + ").",
-                        lastFailure.hopeful())
+                ? new Candidates.Nobody(NO_MAP + " (" + lastFailure.detail() + ").", lastFailure.hopeful())
                 : table.candidates(key);
     }
 

@@ -215,12 +215,17 @@ public final class ResumingWatch implements AutoCloseable {
             return;
         }
         ways.directory().doubt();
-        last = why;
+        // Among failures in a row, the reason that a worker gave says more than that another was not reached.
+        if (failures == 0
+                || !why.type().equals(Refusal.UNREACHED)
+                || last.type().equals(Refusal.UNREACHED)) {
+            last = why;
+        }
         failures++;
         long pauseMillis = RetryRule.LASTING.pauseMillis(failures, retryAfterMillis, timing.chance());
         boolean inTime = (begun || hopeful) && pauseMillis + RetryRule.LEAST_ATTEMPT_MILLIS <= leftMillis();
         if (!why.retryable() || !inTime) {
-            throw ended(why);
+            throw ended(last);
         }
         timing.pause(pauseMillis);
     }

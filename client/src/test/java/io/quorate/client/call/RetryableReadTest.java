@@ -102,4 +102,22 @@ class RetryableReadTest {
                 .extracting(result -> ((NotServed) result).why().is(Problem.VALUE_TOO_LARGE))
                 .isEqualTo(true);
     }
+
+    @Test
+    void theReasonThatAWorkerGaveOutlivesAnAttemptThatTheDeadlineCutShort() {
+        read.after(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
+        read.after(new WireReply.Lost("w1 did not answer within 700 ms"));
+
+        assertThat(((NotServed) read.ended()).why().problem()).contains(Problem.NO_LEADER);
+    }
+
+    @Test
+    void soDoesTheReasonForWhichNoSessionWasOpened() {
+        SessionOpening opening = new SessionOpening(Bytes.utf8("k"));
+        opening.after(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
+        opening.after(new WireReply.Lost("w1 did not answer within 700 ms"));
+
+        assertThat(((SessionOpening.Result.Refused) opening.ended()).why().problem())
+                .contains(Problem.NO_LEADER);
+    }
 }

@@ -66,8 +66,9 @@ class RetryableWriteTest {
     @Test
     void aWriteOnTooFewReplicasIsAppliedAndTellsItsCopies() {
         WireReply few = WorkerReplies.of(504, Map.of("Quorate-Revision", "7-41", "Quorate-Outcome", "applied"), """
-                {"type":"urn:quorate:problem:too-few-acks","status":504,"detail":"-","outcome":"applied",
-                 "retryable":false,"revision":"7-41","existed":true,"value":"42","acks":2,"replicas":3,"quorum":2}""");
+            {"type":"urn:quorate:problem:too-few-acks","status":504,"detail":"-","outcome":"applied",
+             "retryable":false,"revision":"7-41","existed":true,"value":"42","acks":2,"replicas":3,"quorum":2}\
+            """);
         assertThat(addition().after(few))
                 .contains(new Applied(REVISION, true, OptionalLong.of(42), Optional.of(new Copies(2, 3, 2))));
     }
@@ -118,13 +119,14 @@ class RetryableWriteTest {
     @Test
     void anExplainedWriteTellsHowItWent() {
         WireReply explained = WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), """
-                {"key":"k","revision":"7-41","acks":2,"replicas":3,"quorum":2,"explanation":{"takenBy":"w3",
-                 "leader":"w1","partition":31,"term":7,"index":41,"quorum":2,"arrivedMicros":180,"appendedMicros":190,
-                 "committedMicros":1930,"answeredMicros":1940,"explainedMicros":5000,"replicas":[
-                 {"worker":"w1","role":"leader","receivedMicros":190,"onDiskMicros":1490,"acknowledgedMicros":1490,
-                  "appliedMicros":1930,"committedWithoutItMicros":null},
-                 {"worker":"w2","role":"follower","receivedMicros":null,"onDiskMicros":null,
-                  "acknowledgedMicros":1930,"appliedMicros":null,"committedWithoutItMicros":null}]}}""");
+            {"key":"k","revision":"7-41","acks":2,"replicas":3,"quorum":2,"explanation":{"takenBy":"w3",
+             "leader":"w1","partition":31,"term":7,"index":41,"quorum":2,"arrivedMicros":180,"appendedMicros":190,
+             "committedMicros":1930,"answeredMicros":1940,"explainedMicros":5000,"replicas":[
+             {"worker":"w1","role":"leader","receivedMicros":190,"onDiskMicros":1490,"acknowledgedMicros":1490,
+              "appliedMicros":1930,"committedWithoutItMicros":null},
+             {"worker":"w2","role":"follower","receivedMicros":null,"onDiskMicros":null,
+              "acknowledgedMicros":1930,"appliedMicros":null,"committedWithoutItMicros":null}]}}\
+            """);
         OptionalLong unknown = OptionalLong.empty();
         assertThat(addition().after(explained).flatMap(result -> ((Applied) result).explanation()))
                 .contains(new Explanation(
@@ -226,7 +228,7 @@ class RetryableWriteTest {
                 .isInstanceOfSatisfying(
                         Unknown.class,
                         unknown -> assertThat(unknown.detail())
-                                .contains("Because of deadline. Later attempts: refused. Send it again"));
+                                .contains("Because of deadline. Another attempt: refused. Send it again"));
     }
 
     @Test

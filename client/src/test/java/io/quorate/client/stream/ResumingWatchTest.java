@@ -292,4 +292,11 @@ class ResumingWatchTest {
         assertThat(streamsClosed).isEqualTo(1);
         assertThat(timesClosed).isEqualTo(1);
     }
+
+    @Test
+    void theReasonThatAWorkerGaveOutlivesWorkersThatAreNotReached() {
+        answers(not(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of())), NOT_SENT);
+
+        assertThat(end(run()).why().problem()).contains(Problem.NO_LEADER);
+    }
 }

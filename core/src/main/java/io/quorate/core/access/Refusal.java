@@ -10,5 +10,7 @@ import io.quorate.api.Problem;
 public record Refusal(Problem problem, String detail) {
     /** Before a process has heard the rules, and when it has not heard of them for long, nobody may do anything. */
     public static final Refusal NO_RULES = new Refusal(
-            Problem.NOT_READY, "This process has not heard from a controller of late who may do what: try again.");
+            Problem.NOT_READY,
+            "This node has no current access rules, because it reaches no active controller. If this persists,"
+                    + " 'quorate status' shows which controllers are missing and what to do.");
 }

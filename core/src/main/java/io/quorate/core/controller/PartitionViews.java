@@ -17,6 +17,7 @@ import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -83,8 +84,7 @@ final class PartitionViews {
         List<ReplicaView> learners = partition.learners().stream()
                 .map(member -> replica(member, partition, watch))
                 .toList();
-        boolean enough = replicas.stream().filter(ReplicaView::healthy).count() >= wanted;
-        Condition condition = condition(partition, watch, enough, wanted);
+        Condition condition = condition(partition, watch, replicas, wanted);
         return new PartitionView(
                 partition.partition(),
                 partition.term(),
@@ -96,37 +96,111 @@ final class PartitionViews {
                 condition.detail);
     }
 
+    /** @param detail the reason, followed by what an operator can do if the partition may not heal by itself */
     private record Condition(String name, String detail) {}
 
-    private Condition condition(PartitionState partition, Optional<PartitionWatch> watch, boolean enough, int wanted) {
-        if (partition.elected().isEmpty()) {
-            SortedSet<String> awaited = awaited(partition, watch);
-            return awaited.isEmpty()
-                    ? new Condition("electing", "a leader is being elected for term " + partition.term())
-                    : new Condition("stuck", "an election needs " + String.join(" or ", awaited));
-        }
+    private Condition condition(
+            PartitionState partition, Optional<PartitionWatch> watch, List<ReplicaView> replicas, int wanted) {
         if (!led(partition)) {
-            Member leader = partition.elected().get().leader();
-            return alive(leader)
-                    ? new Condition(
-                            "electing",
-                            leader.worker() + " is elected for term " + partition.term() + " and has not committed yet")
-                    : new Condition("stuck", "its leader " + leader.worker() + " is not heard");
+            return leaderless(partition, watch);
         }
         if (partition.move().isPresent()) {
             return new Condition("moving", moving(partition.learners()));
         }
+        return noQuorum(partition)
+                .or(() -> damage(partition, watch))
+                .or(() -> shortage(partition, replicas, wanted))
+                .map(detail -> new Condition("under-replicated", detail))
+                .orElse(new Condition("healthy", ""));
+    }
+
+    private Condition leaderless(PartitionState partition, Optional<PartitionWatch> watch) {
+        if (partition.elected().isEmpty()) {
+            SortedSet<String> awaited = awaited(partition, watch);
+            return awaited.isEmpty()
+                    ? new Condition("electing", "a leader is being elected")
+                    : new Condition("stuck", electionNeeds(awaited));
+        }
+        Member leader = partition.elected().get().leader();
+        if (alive(leader)) {
+            return new Condition(
+                    "electing",
+                    noQuorum(partition)
+                            .filter(_ -> partition.learners().isEmpty())
+                            .orElse(leader.worker() + " is elected and has not committed yet"));
+        }
+        // Answers to the fence of the present term do not count for the next one.
+        SortedSet<String> awaited = awaited(partition, Optional.empty());
+        String silent = "its leader " + leader.worker() + " is unreachable";
+        return new Condition("stuck", awaited.isEmpty() ? silent : silent + ", and " + electionNeeds(awaited));
+    }
+
+    private static String electionNeeds(SortedSet<String> awaited) {
+        return "an election needs " + String.join(" or ", awaited) + ". Start " + pronoun(awaited)
+                + " on the same data, or run 'quorate salvage' if that data is lost for good.";
+    }
+
+    /** The leader is there, so new workers can be filled from it and nothing has to be salvaged. */
+    private Optional<String> noQuorum(PartitionState partition) {
+        Configuration configuration = partition.configuration();
+        List<String> missing = missing(partition);
+        return missing.isEmpty() || configuration.members().size() - missing.size() >= configuration.writeQuorum()
+                ? Optional.empty()
+                : Optional.of("no quorum for reads and writes: " + unreachable(missing));
+    }
+
+    private static Optional<String> damage(PartitionState partition, Optional<PartitionWatch> watch) {
         String damaged = partition.configuration().members().stream()
                 .filter(member -> watch.filter(has -> has.isDamaged(member)).isPresent())
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
-        if (!damaged.isEmpty()) {
-            return new Condition(
-                    "under-replicated", "part of the replica on " + damaged + " does not read back and is replaced");
+        return damaged.isEmpty()
+                ? Optional.empty()
+                : Optional.of("part of the replica on " + damaged + " does not read back and is replaced");
+    }
+
+    private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int wanted) {
+        if (replicas.stream().filter(ReplicaView::healthy).count() >= wanted) {
+            return Optional.empty();
         }
-        return enough
-                ? new Condition("healthy", "")
-                : new Condition("under-replicated", "fewer than " + wanted + " replicas follow its leader");
+        List<String> missing = missing(partition);
+        if (!missing.isEmpty()) {
+            return Optional.of(unreachable(missing));
+        }
+        if (replicas.size() < wanted) {
+            return Optional.of("only " + replicas.size() + " of " + wanted + " replicas exist. Add workers.");
+        }
+        return Optional.of(replicas.stream()
+                .filter(replica -> !replica.healthy())
+                .map(ReplicaView::worker)
+                .sorted()
+                .collect(Collectors.joining(
+                        ", ", "not caught up with the leader: ", ". If this persists, check the workers' logs.")));
+    }
+
+    private List<String> missing(PartitionState partition) {
+        return partition.configuration().members().stream()
+                .filter(member -> !alive(member))
+                .map(this::name)
+                .sorted()
+                .toList();
+    }
+
+    private static String unreachable(List<String> missing) {
+        return String.join(", ", missing) + (missing.size() == 1 ? " is" : " are") + " unreachable. Start "
+                + pronoun(missing) + ", or add a worker if there is no spare.";
+    }
+
+    private static String pronoun(Collection<String> workers) {
+        return workers.size() == 1 ? "it" : "them";
+    }
+
+    /** A worker that runs on another disk is shown as up, so its name alone would mislead. */
+    private String name(Member member) {
+        boolean replaced = state.worker(member.worker())
+                .filter(registered -> !registered.member().equals(member))
+                .isPresent();
+        return replaced ? member.worker() + " with its former disk" : member.worker();
     }
 
     private static String moving(List<Member> learners) {
@@ -148,11 +222,11 @@ final class PartitionViews {
                     .map(Configuration::members)
                     .flatMap(List::stream)
                     .filter(member -> !reachable.contains(member))
-                    .forEach(member -> awaited.add(member.worker()));
+                    .forEach(member -> awaited.add(name(member)));
             if (partition.kept().isEmpty()) {
                 partition.configuration().members().stream()
                         .filter(member -> !reachable.contains(member))
-                        .forEach(member -> awaited.add(member.worker()));
+                        .forEach(member -> awaited.add(name(member)));
             }
         }
         return awaited;

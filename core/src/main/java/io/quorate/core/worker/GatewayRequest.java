@@ -11,6 +11,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.table.EntrySizes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -164,8 +165,10 @@ final class GatewayRequest {
     /** The answer once the deadline has passed. */
     ClientAnswer expired() {
         if (whereabouts instanceof Whereabouts.Waiting && !mayBeInLog) {
-            String where = partition < 0 ? "" : " of partition " + partition;
-            return request.refused(Problem.NO_LEADER, "no leader" + where + " could be reached in time");
+            String cause = partition < 0
+                    ? "this worker has not received a map of the partitions from a controller"
+                    : "no leader of partition " + partition + " could be reached in time";
+            return request.refused(Problem.NO_LEADER, cause + Answers.SEE_STATUS);
         }
         return isWrite()
                 ? new ClientAnswer.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))

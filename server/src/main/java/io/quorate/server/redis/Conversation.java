@@ -8,6 +8,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Refusal;
 import io.quorate.core.access.Rights;
+import io.quorate.core.replica.state.Answers;
 import io.quorate.server.redis.command.ClientState;
 import io.quorate.server.redis.command.CommandFamily;
 import io.quorate.server.redis.command.CommandSpec;
@@ -34,7 +35,7 @@ import java.util.function.Consumer;
 /** What a client says on one connection, command by command, without the socket. Used on the event loop only. */
 final class Conversation {
     private static final Reply.Failure NOT_READY =
-            Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet; try again");
+            Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet" + Answers.SEE_STATUS);
 
     /** The first words of a browser that a web page has directed here. */
     private static final Set<String> OF_HTTP = Set.of("POST", "HOST:");

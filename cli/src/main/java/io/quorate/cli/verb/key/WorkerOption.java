@@ -6,6 +6,7 @@ import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.verb.ControllerOption;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.routing.Directory;
 import io.quorate.server.config.SettingsRefusedException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,14 @@ final class WorkerOption {
         if (!refused.isUnreached()) {
             return refused;
         }
+        if (worker != null) {
+            return refused.advising(
+                    "Start that worker, name another one, or leave --worker out to ask those that a controller names.");
+        }
         return refused.advising(
-                worker == null
-                        ? "Start a controller, name another with --controller or CONTROLLER, or a worker with --worker."
-                        : "Start that worker, name another one, or leave --worker out to ask those that a controller"
-                                + " names.");
+                String.valueOf(refused.getMessage()).contains(Directory.NO_MAP)
+                        ? "If no controller runs there, start one or name another with --controller or CONTROLLER."
+                                + " Running workers serve without a controller: name one with --worker."
+                        : "'quorate status' shows which workers are down and what to do.");
     }
 }

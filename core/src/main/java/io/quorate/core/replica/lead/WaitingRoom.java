@@ -2,6 +2,7 @@ package io.quorate.core.replica.lead;
 
 import io.quorate.api.Problem;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -59,7 +60,8 @@ final class WaitingRoom {
             }
             return isLate;
         });
-        String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
+        String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time"
+                + Answers.SEE_STATUS;
         late.forEach(each ->
                 replica.answers().answer(each.origin(), each.request().refused(Problem.NO_QUORUM, detail)));
         waiting.forEach(request -> context.wakeBy(request.deadlineNanos()));

@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Optional;
@@ -33,11 +34,12 @@ final class WriteLimits {
         if (stall.isStalled()) {
             return notApplied(
                     Problem.NO_QUORUM,
-                    "fewer than %d of %d replicas of partition %d can be reached"
+                    "fewer than %d of %d replicas of partition %d can be reached%s"
                             .formatted(
                                     term.configuration().writeQuorum(),
                                     term.configuration().members().size(),
-                                    replica.partition));
+                                    replica.partition,
+                                    Answers.SEE_STATUS));
         }
         if (context.diskIsLow() && !isSmall(request)) {
             return notApplied(

@@ -5,6 +5,7 @@ import io.quorate.core.replica.catchup.LedTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.rules.Rules;
+import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
@@ -154,8 +155,8 @@ public final class Lease {
         waiting.removeAll(late);
         late.forEach(each -> each.claim()
                 .refuse()
-                .accept("the leader could not confirm with a quorum that it still leads partition "
-                        + replica.partition));
+                .accept("the leader could not confirm with a quorum that it still leads partition " + replica.partition
+                        + Answers.SEE_STATUS));
     }
 
     /** Since when the oldest answer has waited; {@link Long#MAX_VALUE} if none does. */

@@ -6,6 +6,9 @@ import io.quorate.core.message.ClientAnswer;
 
 /** Receives the answers to clients' requests. */
 public interface Answers {
+    /** Ends a refusal for lack of a leader or a quorum. Only the controllers know why a partition is unavailable. */
+    String SEE_STATUS = "; if this persists, 'quorate status' shows the cause and what to do";
+
     void answer(Origin origin, ClientAnswer answer);
 
     /** The replica does not lead, and the request is in no log. */
