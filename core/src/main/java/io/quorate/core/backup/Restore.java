@@ -2,6 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.cluster.LogPosition;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +31,9 @@ public record Restore(String target, Mark.Place mark, LogPosition position, Stag
     /**
      * A restore that has not begun.
      *
-     * <p>The old cluster may have gone through any number of terms after the mark, but not through one in every
-     * millisecond since 1970. So none of its revisions comes again, nor one of an earlier restore of this mark.
+     * <p>Its term is the time in microseconds. No cluster goes through terms that fast, so it exceeds every term of the
+     * old cluster and of earlier restores, whichever backups they took. If the clock is behind the backup's own term,
+     * the time is added to that term instead, which still tells restores of one backup apart.
      *
      * @param term the greatest term of the new cluster
      * @param before its last restore; one that is still installing is taken over
@@ -43,7 +45,9 @@ public record Restore(String target, Mark.Place mark, LogPosition position, Stag
                 .mapToLong(LogPosition::index)
                 .max()
                 .orElse(0);
-        LogPosition position = new LogPosition(Math.max(oldTerm + wallMillis, term + NEW_ENTRIES), index + NEW_ENTRIES);
+        long wallMicros = TimeUnit.MILLISECONDS.toMicros(wallMillis);
+        long byClock = wallMicros > oldTerm + NEW_ENTRIES ? wallMicros : oldTerm + wallMillis;
+        LogPosition position = new LogPosition(Math.max(byClock, term + NEW_ENTRIES), index + NEW_ENTRIES);
         boolean installing =
                 before.filter(last -> last.stage == Stage.INSTALLING).isPresent();
         return new Restore(target, place, position, installing ? Stage.INSTALLING : Stage.CHECKING, "");
