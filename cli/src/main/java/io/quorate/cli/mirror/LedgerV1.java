@@ -6,11 +6,11 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.client.ListedKey;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
+import io.quorate.server.files.Folders;
 import io.quorate.server.store.StoreRefusedException;
 import io.quorate.server.store.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,14 +43,15 @@ public final class LedgerV1 implements AutoCloseable {
     public static LedgerV1 open(Path folder, String purpose) throws CommandRefusedException {
         try {
             RocksLibrary.load();
-            LedgerV1 ledger = new LedgerV1(Files.createDirectories(folder.resolve("ledger")));
+            LedgerV1 ledger = new LedgerV1(
+                    Folders.ensurePrivate(Folders.createPrivate(folder).resolve("ledger")));
             Bytes wanted = Bytes.utf8(VERSION + purpose);
             byte[] kept = ledger.db.get(new byte[0]);
             if (kept != null && !wanted.equals(Bytes.wrap(kept))) {
                 ledger.close();
-                throw CommandRefusedException.usage(
-                        folder
-                                + " is for other clusters, another prefix, or a newer release: name another folder with --state.");
+                throw CommandRefusedException.usage(folder
+                        + " is for other clusters, another prefix, or a newer release: name another folder"
+                        + " with --state.");
             }
             ledger.db.put(ledger.synced, new byte[0], wanted.toArray());
             return ledger;

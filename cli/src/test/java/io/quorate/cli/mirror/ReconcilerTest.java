@@ -10,7 +10,9 @@ import io.quorate.api.Value;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.client.ListedKey;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -203,5 +205,14 @@ class ReconcilerTest {
         Bytes golden = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff"));
         assertThat(LedgerV1.encode(row)).isEqualTo(golden);
         assertThat(LedgerV1.decode(golden)).isEqualTo(row);
+    }
+
+    @Test
+    void aLedgerOfAnEarlierReleaseBecomesPrivate(@TempDir Path state) throws Exception {
+        Path files = Files.createDirectory(state.resolve("ledger"));
+        Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("rwxr-xr-x"));
+        LedgerV1.open(state, "purpose").close();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files)))
+                .isEqualTo("rwx------");
     }
 }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,13 +59,24 @@ final class GroupCalls {
     }
 
     private NettyRpcProxy connect(RaftPeer peer, EventLoopGroup on) throws IOException {
-        String address = whereabouts.of(peer.getId().toString()).address();
+        ControllerPeer known = whereabouts.of(peer.getId().toString());
+        String address = new ControllerPeer(known.id(), resolve(known.host()), known.port()).address();
         try {
             return new NettyRpcProxy(
                     RaftPeer.newBuilder(peer).setAddress(address).build(), properties, on);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while connecting to " + address);
+        }
+    }
+
+    /** Ratis refuses a host name with an underscore, so it is given the IP address. */
+    private static String resolve(String host) throws ConnectException {
+        try {
+            return InetAddress.getByName(host).getHostAddress();
+        } catch (UnknownHostException unknown) {
+            // Ratis connects again only after a failure to connect.
+            throw new ConnectException("Cannot resolve " + unknown.getMessage());
         }
     }
 

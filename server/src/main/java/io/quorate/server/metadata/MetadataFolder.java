@@ -1,5 +1,6 @@
 package io.quorate.server.metadata;
 
+import io.quorate.server.files.Folders;
 import io.quorate.server.metadata.PeersFile.Membership;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -34,7 +35,7 @@ final class MetadataFolder implements AutoCloseable {
 
     static MetadataFolder open(MetadataLogSettings settings) throws IOException, MetadataLogRefused {
         Path folder = settings.folder();
-        Files.createDirectories(folder);
+        Folders.create(folder);
         FileChannel lockFile =
                 FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
@@ -73,7 +74,8 @@ final class MetadataFolder implements AutoCloseable {
         if (found.isPresent() && !compatible(found.get(), wanted)) {
             throw new MetadataLogRefused(
                     "Folder " + folder + " was created for " + describe(found.get()) + ", not for " + describe(wanted)
-                            + "; nothing was changed: start with the former, or with another folder; a group is changed with 'quorate controller add'");
+                            + "; nothing was changed: start with the former, or with another folder; a group is"
+                            + " changed with 'quorate controller add'");
         }
         if (Files.exists(folder.resolve(REMOVED))) {
             throw new MetadataLogRefused(noMember(wanted.controllerId()));

@@ -2,6 +2,7 @@ package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog.Listener;
+import io.quorate.server.files.Folders;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
 import java.io.IOException;
 import java.util.Collection;
@@ -73,6 +74,10 @@ final class MetadataStateMachine extends BaseStateMachine {
                 .startAndTransition(
                         () -> {
                             snapshots.open(storage);
+                            // Ratis creates these folders without syncing their names.
+                            Folders.sync(storage.getStorageDir().getRoot().toPath());
+                            Folders.sync(folder.storage());
+                            Folders.sync(folder.storage().resolveSibling("."));
                             restoreNewest();
                         },
                         IOException.class);

@@ -2,6 +2,7 @@ package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
+import io.quorate.server.files.Folders;
 import io.quorate.server.metadata.PeersFile.Membership;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
 import java.io.ByteArrayInputStream;
@@ -153,7 +154,7 @@ public final class Survivor {
      */
     public Path goOnAlone(Bytes state, long nowMillis) throws IOException {
         prepare(new Snapshot(Era.next(epoch), index + 1, state), nowMillis);
-        Path aside = Files.createDirectories(folder.resolveSibling("aside-metadata-" + index));
+        Path aside = Folders.create(folder.resolveSibling("aside-metadata-" + index));
         if (!Files.exists(PeersFile.in(aside))) {
             PeersFile.write(aside, membership);
         }
@@ -177,8 +178,8 @@ public final class Survivor {
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
                         .addPeers(self.inLog().getRaftPeerProto()))
                 .build();
-        Path log = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, LOG));
-        Path snapshots = Files.createDirectories(in(MetadataFolder.NEXT_STORAGE, SNAPSHOTS));
+        Path log = Folders.create(in(MetadataFolder.NEXT_STORAGE, LOG));
+        Path snapshots = Folders.create(in(MetadataFolder.NEXT_STORAGE, SNAPSHOTS));
         for (Path brokenOff : SnapshotFiles.list(snapshots)) {
             Files.delete(brokenOff);
         }
