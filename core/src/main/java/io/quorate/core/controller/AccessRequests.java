@@ -4,21 +4,18 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Rules of access that people want, one change at a time. */
 final class AccessRequests {
     private final ClusterState state;
-    private final Supplier<List<String>> uncertified;
+    private final Upgrades upgrades;
     private final Request request = new Request();
 
-    /** @param uncertified the processes that may have no certificate to show to others */
-    AccessRequests(ClusterState state, Supplier<List<String>> uncertified) {
+    AccessRequests(ClusterState state, Upgrades upgrades) {
         this.state = state;
-        this.uncertified = uncertified;
+        this.upgrades = upgrades;
     }
 
     void add(long ticket, AccessRules rules, Consumer<ControllerEffect> effects) {
@@ -31,9 +28,9 @@ final class AccessRequests {
     }
 
     private Optional<String> problem(AccessRules rules) {
-        if (state.level() < new AccessChanged(rules).level()) {
-            return Optional.of("some process runs an older release, or was not heard of late: upgrade all of them, and"
-                    + " try again in some seconds");
+        Optional<String> lacking = upgrades.lacking(new AccessChanged(rules).level());
+        if (lacking.isPresent()) {
+            return lacking;
         }
         if (rules.version() != state.access().version() + 1) {
             return Optional.of("somebody else is changing users or roles: try again");
@@ -46,7 +43,7 @@ final class AccessRequests {
         if (rules.security() != Security.REQUIRED || state.access().security() == Security.REQUIRED) {
             return Optional.empty();
         }
-        String names = String.join(", ", uncertified.get());
+        String names = String.join(", ", upgrades.uncertified());
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("these processes have no certificate for other processes, or were not heard of late: "

@@ -116,8 +116,8 @@ final class ActiveController {
         this.reports = new Reports(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
 
-        this.accessRequests = new AccessRequests(state, upgrades::uncertified);
-        this.drains = new Drains(state, workers);
+        this.accessRequests = new AccessRequests(state, upgrades);
+        this.drains = new Drains(state, workers, upgrades);
         this.firstConfigurations =
                 new FirstConfigurations(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
@@ -147,6 +147,14 @@ final class ActiveController {
 
     Salvage salvage() {
         return salvage;
+    }
+
+    Drains drains() {
+        return drains;
+    }
+
+    Upgrades upgrades() {
+        return upgrades;
     }
 
     Partitions partitions() {
@@ -264,8 +272,7 @@ final class ActiveController {
     }
 
     void backup(long ticket, BackupState next, Consumer<ControllerEffect> effects) {
-        Optional<String> problem =
-                Optional.of(ClusterState.LEVEL_TOO_LOW).filter(_ -> state.level() < BackupState.LEVEL);
+        Optional<String> problem = upgrades.lacking(BackupState.LEVEL);
         backup.add(ticket, new MetadataRecord.BackupChanged(next), problem, () -> next.equals(state.backup()), effects);
     }
 
@@ -351,7 +358,7 @@ final class ActiveController {
             settingRequests.decide(batch, effects);
             upgrades.decide(batch, effects);
             accessRequests.request().decide(batch);
-            drains.decide(batch);
+            drains.decide(batch, effects);
             firstConfigurations.decide(now, batch);
             backup.decide(batch);
             if (!state.backup().fences()) {

@@ -1,10 +1,12 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerEffect.AnswerHeartbeat;
 import io.quorate.core.controller.ControllerEffect.AnswerSetting;
+import io.quorate.core.controller.ControllerEffect.Note;
 import io.quorate.core.controller.ControllerInput.AccessRequested;
 import io.quorate.core.controller.ControllerInput.ActivityChanged;
 import io.quorate.core.controller.ControllerInput.AnswersArrived;
@@ -24,14 +26,17 @@ import io.quorate.core.controller.state.Changes;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.HeartbeatAnswer.NotActive;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
+import io.quorate.core.port.ControllerService.Upkeep;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.SalvagePlan;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +46,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A controller without its surroundings: inputs and the time go in, effects come out, nothing else happens.
@@ -58,6 +64,8 @@ public final class ControllerCore {
     /** What a person is told who asks for a change while the controller is {@link #hearing}. */
     public static final String HEARING =
             "this controller has outlived its group and only listens: run \"quorate salvage\" first";
+
+    private static final String NOT_ACTIVE = "this controller is not active: ask the one that is";
 
     private final ControllerSettings settings;
     private final UUID newCluster;
@@ -84,6 +92,9 @@ public final class ControllerCore {
 
     /** Whether the settings that it was started with were compared with the cluster's. */
     private boolean compared;
+
+    /** Whether the log already says that no worker is in LEADER_REGION. */
+    private boolean regionLogged;
 
     /**
      * @param newCluster the cluster's UUID in case that this controller creates it
@@ -201,6 +212,10 @@ public final class ControllerCore {
     private void tick(Now now, Consumer<ControllerEffect> effects) {
         lastTickNanos = Optional.of(now.monotonicNanos());
         active.ifPresent(on -> on.tick(now, effects));
+        // A standby logs it too: its setting would otherwise go unnoticed until it takes over.
+        Optional<String> region = Warnings.leaderRegion(settings, state).filter(_ -> caughtUp || active());
+        region.filter(_ -> !regionLogged).ifPresent(line -> effects.accept(new Note(Note.Weight.WARNING, line)));
+        regionLogged = region.isPresent();
     }
 
     private void committed(Committed committed, Now now, Consumer<ControllerEffect> effects) {
@@ -237,10 +252,7 @@ public final class ControllerCore {
     }
 
     private void evenWhileHearing(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
-        active.ifPresentOrElse(
-                request,
-                () -> effects.accept(
-                        new AnswerSetting(ticket, Optional.of("this controller is not active: ask the one that is"))));
+        active.ifPresentOrElse(request, () -> effects.accept(new AnswerSetting(ticket, Optional.of(NOT_ACTIVE))));
     }
 
     /** Whether it has applied all that was decided before it was started. */
@@ -286,6 +298,49 @@ public final class ControllerCore {
     /** Whether it has outlived its group, and orders nothing until a person confirms a salvage. */
     public boolean hearing() {
         return active.filter(on -> on.salvage().hearing()).isPresent();
+    }
+
+    /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
+    public Optional<String> lacking(int level) {
+        return active.map(on -> on.upgrades().lacking(level)).orElse(Optional.of(NOT_ACTIVE));
+    }
+
+    /**
+     * Why the group of controllers may not change so; empty if it may. A controller that leaves does not hold the feature
+     * level back, or one that was never started could not be removed.
+     *
+     * @param heard what the controllers run, the new one included
+     */
+    public Optional<String> groupProblem(GroupChange change, Map<String, Software> heard) {
+        if (active.isEmpty() || hearing()) {
+            return Optional.of(hearing() ? HEARING : NOT_ACTIVE);
+        }
+        Map<String, Software> staying = new TreeMap<>(heard);
+        staying.keySet().retainAll(change.after());
+        return change.problem(state.level(), heard)
+                .or(() -> active.get().upgrades().heldBack(GroupChange.LEVEL, staying, List.of()));
+    }
+
+    /** What people have set going, and what waits for them. */
+    public Upkeep upkeep() {
+        List<String> draining = state.drained().stream().filter(state::needs).toList();
+        return new Upkeep(
+                draining,
+                state.drained().stream().filter(id -> !draining.contains(id)).toList(),
+                hearing(),
+                state.salvages(),
+                rollbacks(),
+                active.map(on -> Warnings.all(settings, state, on)).orElse(List.of()));
+    }
+
+    private List<String> rollbacks() {
+        Stream<String> salvages = state.salvages().stream()
+                .filter(mark -> !mark.partitions().isEmpty())
+                .map(mark -> "salvaged at " + Instant.ofEpochMilli(mark.atMillis()));
+        Stream<String> restore = state.backup().restore().stream()
+                .filter(last -> last.stage() == Restore.Stage.INSTALLING || last.stage() == Restore.Stage.DONE)
+                .map(last -> "restored from a backup in term " + last.position().term());
+        return Stream.concat(salvages, restore).toList();
     }
 
     /** What a salvage would give up now; empty while this controller is not active. */

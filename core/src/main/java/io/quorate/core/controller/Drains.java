@@ -1,11 +1,16 @@
 package io.quorate.core.controller;
 
+import io.quorate.core.controller.ControllerEffect.Note;
+import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.liveness.WorkerWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataRecord;
+import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,9 +19,11 @@ import java.util.function.Consumer;
 final class Drains {
     private final ClusterState state;
     private final Workers workers;
+    private final Upgrades upgrades;
     private final Request request = new Request();
 
-    Drains(ClusterState state, Workers workers) {
+    Drains(ClusterState state, Workers workers, Upgrades upgrades) {
+        this.upgrades = upgrades;
         this.state = state;
         this.workers = workers;
     }
@@ -25,14 +32,14 @@ final class Drains {
         request.add(
                 ticket,
                 wanted,
-                problem(state, wanted),
+                problem(wanted),
                 () -> wanted.workers().stream().allMatch(id -> state.drained().contains(id) == wanted.leave()),
                 effects);
     }
 
-    static Optional<String> problem(ClusterState state, WorkersDrained wanted) {
+    Optional<String> problem(WorkersDrained wanted) {
         if (state.level() < wanted.level()) {
-            return Optional.of(ClusterState.LEVEL_TOO_LOW);
+            return upgrades.lacking(wanted.level());
         }
         Optional<String> unknown = wanted.workers().stream()
                 .filter(id -> state.worker(id).isEmpty())
@@ -50,14 +57,39 @@ final class Drains {
                 : Optional.empty();
     }
 
-    /** Forgets those that have given everything away and were stopped. */
-    void decide(DecisionBatch batch) {
+    /** Forgets those that have given everything away and were stopped. Called after the batch has its registrations. */
+    void decide(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+        keepRemovedWorkersDrained(batch, effects);
         request.decide(batch);
         List<String> gone = state.drained().stream()
-                .filter(id -> workers.known(id).map(WorkerWatch::down).orElse(false) && !state.needs(id))
+                .filter(id -> workers.known(id).map(Drains::hasStopped).orElse(false) && !state.needs(id))
                 .toList();
         if (!gone.isEmpty()) {
             batch.add(new WorkersForgotten(gone));
+        }
+    }
+
+    /** Silence is not enough: a worker that is only cut off or paused would come back as a new one. */
+    private static boolean hasStopped(WorkerWatch watch) {
+        return watch.down() && (watch.draining || watch.link == Link.REFUSED);
+    }
+
+    /** A forgotten worker that is started on its former disk, as after a reboot, is not meant to get replicas. */
+    private void keepRemovedWorkersDrained(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+        for (MetadataRecord record : batch.records()) {
+            if (record instanceof WorkerRegistered(RegisteredWorker worker)
+                    && state.worker(worker.id()).isEmpty()
+                    && state.incarnationOf(worker.member()) > 0) {
+                WorkersDrained drained = new WorkersDrained(List.of(worker.id()), true);
+                if (state.level() >= drained.level()) {
+                    batch.add(drained);
+                    effects.accept(new Note(
+                            Note.Weight.WARNING,
+                            "worker " + worker.id() + " was removed from the cluster and is back on its former disk, so"
+                                    + " it is drained: stop it, or run \"quorate drain " + worker.id()
+                                    + " --cancel\""));
+                }
+            }
         }
     }
 

@@ -29,6 +29,7 @@ final class Forecast {
     private final PartitionIndex index = new PartitionIndex();
     private final Question question;
     private final Partitions partitions;
+    private final Drains drains;
     private final Workers workers;
     private final Replacement replacement;
 
@@ -37,6 +38,7 @@ final class Forecast {
         index.rebuild(supposed);
         this.question = question;
         this.partitions = active.partitions();
+        this.drains = active.drains();
         this.workers = active.workers()
                 .supposing(
                         supposed,
@@ -61,7 +63,7 @@ final class Forecast {
         return switch (question) {
             case Question.Drain(List<String> ids) -> {
                 WorkersDrained drained = new WorkersDrained(ids, true);
-                yield Drains.problem(supposed, drained).or(() -> apply(drained));
+                yield drains.problem(drained).or(() -> apply(drained));
             }
             case Question.Configure(SettingChange change) -> {
                 SettingRequests requests = new SettingRequests(supposed);

@@ -101,19 +101,26 @@ final class Salvage {
         }
         boolean unsure = workers.all().stream().anyMatch(watch -> !watch.down() && !(watch.up() && watch.fullReport));
         if (unsure || now.monotonicNanos() - everybodyHeardNanos < 0) {
-            return Optional.of("workers may still be heard: try again in some seconds");
+            return Optional.of("workers may still be heard, so the plan is not final: try again in a few seconds");
         }
         List<String> down = workers.all().stream()
                 .filter(WorkerWatch::down)
                 .map(watch -> watch.id)
                 .toList();
-        if (Math.max(state.level(), upgrades.lowest(down)) < Salvaged.LEVEL) {
-            return Optional.of(ClusterState.LEVEL_TOO_LOW);
+        return upgrades.heldBack(Salvaged.LEVEL, down).or(() -> tooFewWorkers(concerned));
+    }
+
+    private Optional<String> tooFewWorkers(List<Remains> concerned) {
+        if (anew(concerned).size() == concerned.size()) {
+            return Optional.empty();
         }
-        return anew(concerned).size() < concerned.size()
-                ? Optional.of("too few workers are left for a write quorum of " + writeQuorum()
-                        + ": start others, or lower it with \"quorate config set write-quorum\"")
-                : Optional.empty();
+        int left = workers.goodOnes().size();
+        String lower = left == 0 || left >= writeQuorum()
+                ? ""
+                : ", or lower the quorum with \"quorate config set write-quorum " + left + "\"";
+        return Optional.of("too few workers are left for a write quorum of " + writeQuorum() + ": start "
+                + Math.max(1, writeQuorum() - left) + " more with a new ID" + lower
+                + "; then run \"quorate salvage\" again");
     }
 
     private List<String> warnings() {
@@ -124,7 +131,8 @@ final class Salvage {
                                 + settings.replicas() + " replicas and a write quorum of " + writeQuorum() + "."));
         if (accessVersion() > state.access().version()) {
             warnings.add(
-                    "Workers have newer users, roles or tokens than this controller. Its older ones replace them, with security "
+                    "Workers have newer users, roles or tokens than this controller. Its older ones replace them, with"
+                            + " security "
                             + state.access().security().name().toLowerCase(Locale.ROOT)
                             + ": revoke again what was revoked.");
         }

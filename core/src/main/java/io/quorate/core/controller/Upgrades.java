@@ -8,7 +8,9 @@ import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.DecisionBatch;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +21,8 @@ import java.util.function.Consumer;
  * hold it back for ever.
  */
 final class Upgrades {
+    private static final String WORKER = "worker ";
+
     private final ClusterState state;
     private final Workers workers;
     private final SortedMap<String, Software> controllers;
@@ -89,42 +93,93 @@ final class Upgrades {
 
     /** A cluster in which the first release takes part cannot write down that a worker is forgotten. */
     private Optional<String> heldBack(List<String> leaving) {
-        int needed = new WorkersForgotten(leaving).level();
-        if (Math.max(state.level(), lowest(leaving)) >= needed) {
+        return heldBack(new WorkersForgotten(leaving).level(), leaving);
+    }
+
+    /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
+    Optional<String> lacking(int needed) {
+        if (state.level() >= needed) {
             return Optional.empty();
         }
-        SortedMap<String, Software> others = software(leaving);
-        others.values().removeIf(runs -> runs.level() >= needed);
-        return Optional.of("these processes run an older release, or were not heard of late: "
-                + String.join(", ", others.keySet()) + "; upgrade them first, and name absent workers in one request");
+        return heldBack(needed, controllers, List.of())
+                .or(() -> Optional.of(
+                        state.workers().isEmpty()
+                                ? "the cluster has no workers yet: start one first"
+                                : "the cluster is raising its feature level: try again in a few seconds"));
+    }
+
+    /**
+     * The nodes that keep the cluster below that feature level, each with its way out; empty if there is none.
+     *
+     * @param group what the controllers that stay run
+     * @param leaving the workers that do not count
+     */
+    Optional<String> heldBack(int needed, Map<String, Software> group, List<String> leaving) {
+        if (state.level() >= needed) {
+            return Optional.empty();
+        }
+        if (group.isEmpty()) {
+            return Optional.of(
+                    "the controllers have not reported yet whether one runs an older release: try again in a few"
+                            + " seconds");
+        }
+        List<String> causes = new ArrayList<>();
+        List<String> silentWorkers = new ArrayList<>();
+        software(group, leaving).forEach((node, runs) -> {
+            String id = node.substring(node.indexOf(' ') + 1);
+            if (!runs.equals(Software.UNKNOWN)) {
+                if (runs.level() < needed) {
+                    causes.add(node + " runs an older release, " + runs.version() + ": upgrade it");
+                }
+            } else if (node.startsWith(WORKER)) {
+                silentWorkers.add(id);
+            } else {
+                causes.add(
+                        node + " does not answer: start it or, if it is gone for good, run \"quorate controller remove "
+                                + id + "\"");
+            }
+        });
+        if (!silentWorkers.isEmpty()) {
+            causes.add("there is no heartbeat from " + WORKER + String.join(", " + WORKER, silentWorkers)
+                    + ": start each or, if it is gone for good, run \"quorate forget "
+                    + String.join(" ", silentWorkers) + "\"");
+        }
+        return causes.isEmpty()
+                ? Optional.empty()
+                : Optional.of("every node must first report that it supports this, but " + String.join("; ", causes));
+    }
+
+    /** The same among the controllers as they were last heard. */
+    Optional<String> heldBack(int needed, List<String> leaving) {
+        return heldBack(needed, controllers, leaving);
     }
 
     /** The lowest level of all processes but these workers. */
-    int lowest(List<String> leaving) {
-        return rules.level(software(leaving).values());
+    private int lowest(List<String> leaving) {
+        return rules.level(software(controllers, leaving).values());
     }
 
     /** The processes that have no certificate for others, and the workers that are silent, which may have none. */
     List<String> uncertified() {
-        SortedMap<String, Software> all = software(List.of());
+        SortedMap<String, Software> all = software(controllers, List.of());
         state.workers().keySet().stream()
                 .filter(id -> !workers.known(id).map(WorkerWatch::up).orElse(false))
-                .forEach(id -> all.put("worker " + id, Software.UNKNOWN));
+                .forEach(id -> all.put(WORKER + id, Software.UNKNOWN));
         all.values().removeIf(Software::certified);
         return List.copyOf(all.keySet());
     }
 
     /** What every process runs but these workers, as far as it is known. */
-    SortedMap<String, Software> software(List<String> leaving) {
+    private SortedMap<String, Software> software(Map<String, Software> group, List<String> leaving) {
         SortedMap<String, Software> all = new TreeMap<>();
-        controllers.forEach((id, runs) -> all.put("controller " + id, runs));
+        group.forEach((id, runs) -> all.put("controller " + id, runs));
         if (all.isEmpty()) {
             all.put("the controllers", Software.UNKNOWN);
         }
         state.workers().keySet().stream()
                 .filter(id -> !leaving.contains(id))
                 .forEach(id -> all.put(
-                        "worker " + id,
+                        WORKER + id,
                         workers.known(id).map(watch -> watch.software).orElse(Software.UNKNOWN)));
         return all;
     }

@@ -70,8 +70,21 @@ public interface ControllerService {
      * @param draining workers that are to leave, and are still needed
      * @param drained workers that can be stopped
      * @param awaitsSalvage whether this controller has outlived its group and only listens
+     * @param rollbacks the salvages that may have lost writes and the last restore; mirrors store and compare the texts
+     * @param warnings what will not change until a person acts, each with its way out
      */
-    record Upkeep(List<String> draining, List<String> drained, boolean awaitsSalvage, List<SalvageMark> salvages) {
+    record Upkeep(
+            List<String> draining,
+            List<String> drained,
+            boolean awaitsSalvage,
+            List<SalvageMark> salvages,
+            List<String> rollbacks,
+            List<String> warnings) {
+        /** Without rollbacks and warnings. */
+        public Upkeep(List<String> draining, List<String> drained, boolean awaitsSalvage, List<SalvageMark> salvages) {
+            this(draining, drained, awaitsSalvage, salvages, List.of(), List.of());
+        }
+
         /** Nothing was. */
         public static final Upkeep NONE = new Upkeep(List.of(), List.of(), false, List.of());
     }

@@ -2,10 +2,20 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.backup.BackupState;
+import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.controller.state.GroupChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers give their replicas away before they leave. */
 class DrainScenarioTest {
@@ -86,5 +96,78 @@ class DrainScenarioTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("no worker w9"));
         assertThat(Stage.of(4, 3, 2).drain(true, "w2"))
                 .hasValueSatisfying(why -> assertThat(why).contains("older release"));
+    }
+
+    private static Stage withDrainedWorker() {
+        Stage stage = cluster(4);
+        stage.drain(true, "w2");
+        stage.until(60_000, all -> !all.state().needs("w2"));
+        return stage;
+    }
+
+    @Test
+    void aDrainedWorkerThatWasOnlySilentIsStillDrained() {
+        Stage stage = withDrainedWorker();
+        stage.worker("w2").cut = true;
+        stage.run(10_000);
+        assertThat(stage.controller.upkeep().warnings())
+                .singleElement()
+                .asString()
+                .contains("quorate forget w2");
+        stage.worker("w2").cut = false;
+        assertThat(stage.run(30_000).state().drained()).containsExactly("w2");
+        assertThat(replicas(stage, "w2")).isZero();
+    }
+
+    @Test
+    void aDrainedWorkerThatShutsDownIsForgottenAlthoughItsPortIsNeverRefused() {
+        Stage stage = withDrainedWorker();
+        stage.worker("w2").draining = true;
+        stage.run(400).worker("w2").stop();
+        stage.until(10_000, all -> all.state().worker("w2").isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aForgottenWorkerIsDrainedOnItsFormerDiskAndNewOnAnEmptyOne(boolean formerDisk) {
+        Stage stage = withDrainedWorker();
+        stage.kill("w2");
+        stage.until(60_000, all -> all.state().worker("w2").isEmpty());
+        if (!formerDisk) {
+            stage.worker("w2").loseDisk();
+        }
+        stage.restart("w2");
+        assertThat(stage.run(30_000).state().worker("w2")).isPresent();
+        assertThat(replicas(stage, "w2") == 0).isEqualTo(formerDisk);
+    }
+
+    @Test
+    void aControllerThatWasNeverStartedIsNamedAndCanBeRemoved() {
+        Stage stage = Stage.of(4, 3, 2);
+        Software current = new Software("test", Level.CURRENT);
+        SortedMap<String, Software> heard = new TreeMap<>(Map.of("c1", current, "c2", current, "c3", Software.UNKNOWN));
+        stage.input(new ControllerInput.ControllersHeard(heard));
+
+        assertThat(List.of(stage.drain(true, "w2"), stage.controller.lacking(BackupState.LEVEL)))
+                .allSatisfy(why -> assertThat(why.orElseThrow())
+                        .contains("controller c3 does not answer", "quorate controller remove c3")
+                        .doesNotContain("older release"));
+        GroupChange removal = new GroupChange(heard.keySet(), Set.of("c1", "c2"));
+        assertThat(stage.controller.groupProblem(removal, heard)).isEmpty();
+
+        stage.worker("w1").software = Software.FIRST_RELEASE;
+        assertThat(stage.run(400).controller.groupProblem(removal, heard).orElseThrow())
+                .contains("worker w1 runs an older release, 0.1.0");
+    }
+
+    @Test
+    void aClusterWithoutWorkersChangesItsControllersAndSaysWhatElseItLacks() {
+        Stage stage = Stage.of(0, 3, 2).upgraded();
+        Software current = new Software("test", Level.CURRENT);
+
+        assertThat(stage.controller.groupProblem(
+                        new GroupChange(Set.of("c1", "c2"), Set.of("c1")), Map.of("c1", current, "c2", current)))
+                .isEmpty();
+        assertThat(stage.drain(true, "w2").orElseThrow()).contains("no workers yet");
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.controller.state.ControllerSettings;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,5 +85,71 @@ class RegionsScenarioTest {
         Stage stage = stage(3, 2, "eu1", "eu2", "us1");
         assertThat(stage.controller.map().regions()).isEmpty();
         assertThat(stage.upgraded().controller.map().regions()).containsEntry("us1", "us");
+    }
+
+    private static void cut(Stage stage, String prefix, boolean cut) {
+        stage.workers.values().stream()
+                .filter(worker -> worker.id.startsWith(prefix))
+                .forEach(worker -> worker.cut = cut);
+    }
+
+    private static List<List<String>> members(Stage stage) {
+        return IntStream.range(0, PARTITIONS)
+                .mapToObj(
+                        partition -> stage.members(partition).stream().sorted().toList())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, 3, eu1 eu2 eu3 eu4 us1 us2, us",
+        "4, 3, eu1 eu2 eu3 us1 us2, us2",
+        "4, 3, eu1 eu2 us1 us2 us3 us4, eu",
+        "3, 2, eu1 eu2 us1 ap1, ap"
+    })
+    void aCutGivesNoRegionAWriteQuorumOfItsOwn(int replicas, int writeQuorum, String ids, String away) {
+        Stage stage = stage(replicas, writeQuorum, ids.split(" ")).run(30_000);
+        List<List<String>> before = members(stage);
+        cut(stage, away, true);
+        assertThat(members(stage.run(30_000))).isEqualTo(before);
+        cut(stage, away, false);
+        stage.until(10_000, Stage::allHealthy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 3, eu1 eu2 eu3 us1 us2 us3, us1, eu: eu eu us us", "3, 2, eu1 eu2 eu3 us1, us1, eu: eu eu eu"})
+    void aLostReplicaIsReplacedWhereNoGuaranteeIsLost(
+            int replicas, int writeQuorum, String ids, String lost, String layout) {
+        Stage stage = stage(replicas, writeQuorum, ids.split(" "));
+        stage.kill(lost);
+        stage.run(10_000).until(30_000, Stage::allHealthy);
+        assertThat(layouts(stage)).containsExactly(layout);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"us, eu", "eu, us"})
+    void aRegionIsGivenUpByDrainingItsWorkers(String lost, String left) {
+        Stage stage = stage(4, 3, lost + 1, lost + 2, left + 1, left + 2, left + 3, left + 4)
+                .upgraded();
+        cut(stage, lost, true);
+        stage.run(15_000);
+        assertThat(stage.controller.upkeep().warnings())
+                .singleElement()
+                .asString()
+                .contains("quorate drain " + lost + "1 " + lost + "2");
+        assertThat(stage.drain(true, lost + 1, lost + 2)).isEmpty();
+        stage.until(30_000, Stage::allHealthy);
+        assertThat(layouts(stage)).containsExactly(left + ":" + (" " + left).repeat(4));
+    }
+
+    @Test
+    void aLeaderRegionWithoutWorkersIsReportedUntilOneJoins() {
+        Stage stage = stage(3, 2, "ue1", "ue2", "us1").run(5_000);
+        List<String> warnings = stage.controller.upkeep().warnings();
+        assertThat(warnings).singleElement().asString().contains("LEADER_REGION is 'eu'", "they are in ue, us");
+        assertThat(stage.notes).containsOnlyOnce(warnings.getFirst());
+
+        add(stage, "eu1");
+        assertThat(stage.run(1_000).controller.upkeep().warnings()).isEmpty();
     }
 }

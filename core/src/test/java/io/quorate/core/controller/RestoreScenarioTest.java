@@ -51,6 +51,8 @@ class RestoreScenarioTest {
                         ? checking.refused("in use")
                         : checking.advanced().advanced().advanced());
         stage.until(10_000, Stage::allHealthy);
+        assertThat(stage.controller.upkeep().rollbacks())
+                .isEqualTo(refused ? List.of() : List.of("restored from a backup in term 1800000000000000"));
         assertThat(stage.partition(0).term()).isGreaterThan(1_800_000_000_090L);
     }
 
@@ -75,5 +77,32 @@ class RestoreScenarioTest {
             assertThat(troubled.next(stage.now()).map(Restore::stage)).isEqualTo(expected);
             assertThat(silent.next(stage.run(20_000).now()).map(Restore::stage)).isEqualTo(expected);
         }
+    }
+
+    private static long restored(long termOfBackup, long wallMillis) {
+        Mark mark = new Mark(0, 0, List.of(new LogPosition(termOfBackup, 5)));
+        return Restore.of("/b", new Mark.Place("", 0), mark, 1, Optional.empty(), wallMillis)
+                .position()
+                .term();
+    }
+
+    @Test
+    void eachRestoreHasAGreaterTermThanThoseBeforeWhicheverBackupItTakes() {
+        long now = 1_800_000_000_000L;
+        long first = restored(90, now);
+        long second = restored(first + 3, now + 60_000);
+        long salvaged = second + 1_000_000;
+        long third = restored(90, now + 120_000);
+        assertThat(List.of(first, second, salvaged, third)).isSorted().doesNotHaveDuplicates();
+        assertThat(third).as("exact as a JSON number").isLessThan(1L << 53);
+    }
+
+    @Test
+    void restoresUnderAClockThatIsBehindStillPassTheBackupAndEachOther() {
+        long now = 1_800_000_000_000L;
+        long backup = restored(90, now);
+        assertThat(List.of(backup + 1_000_000, restored(backup, now - 120_000), restored(backup, now - 60_000)))
+                .isSorted()
+                .doesNotHaveDuplicates();
     }
 }

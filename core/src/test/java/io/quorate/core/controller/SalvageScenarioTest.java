@@ -114,7 +114,8 @@ class SalvageScenarioTest {
         lose(stage.workers.keySet().stream()
                 .filter(id -> !id.equals(first.get(2)))
                 .toList());
-        assertThat(stage.salvage(plan().gone()).orElseThrow()).contains("too few workers");
+        assertThat(stage.salvage(plan().gone()).orElseThrow())
+                .contains("too few workers", "start 1 more", "config set write-quorum 1");
         stage.configure(Optional.empty(), Optional.of(1));
         assertThat(stage.salvage(plan().gone())).isEmpty();
         stage.until(5_000, Stage::allWritable);

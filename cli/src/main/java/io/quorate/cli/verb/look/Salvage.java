@@ -31,9 +31,22 @@ public final class Salvage extends ClientVerb {
     protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
         JsonNode plan = confirmed ? client.post(PATH, Map.of("gone", gone)) : client.controller(PATH);
         if (plan.path("problem").isString()) {
+            if (!out.isJson()
+                    && (!plan.path("losses").isEmpty() || !plan.path("warnings").isEmpty())) {
+                out.line(text(plan, "Nothing was changed, and this plan cannot be carried out yet."));
+            }
             throw AnswerRefusedException.notApplied(
                     Problem.BAD_REQUEST, plan.path("problem").stringValue() + ".");
         }
+        String next = confirmed
+                ? "The cluster goes on; 'quorate status' keeps a mark of this."
+                : "Nothing was changed. Bring back whatever can return, and make sure that the rest has stopped for"
+                        + " good. Then: "
+                        + ("quorate salvage --yes " + String.join(" ", PlanText.texts(plan.path("gone")))).strip();
+        out.print(text(plan, next), plan);
+    }
+
+    private static String text(JsonNode plan, String lastLine) {
         List<String> silent = PlanText.texts(plan.path("gone"));
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -42,12 +55,8 @@ public final class Salvage extends ClientVerb {
                         : "Gone: " + String.join(", ", silent) + ". A disk of theirs that returns is set aside.");
         lines.add(losses(plan.path("losses")));
         lines.addAll(PlanText.texts(plan.path("warnings")));
-        lines.add(
-                confirmed
-                        ? "The cluster goes on; 'quorate status' keeps a mark of this."
-                        : "Nothing was changed. Bring back whatever can return, and make sure that the rest has stopped for good. Then: "
-                                + ("quorate salvage --yes " + String.join(" ", silent)).strip());
-        out.print(String.join(System.lineSeparator(), lines), plan);
+        lines.add(lastLine);
+        return String.join(System.lineSeparator(), lines);
     }
 
     private static String losses(JsonNode losses) {
@@ -71,7 +80,7 @@ public final class Salvage extends ClientVerb {
                 + (survivor.path("damaged").asBoolean(false) ? "; and the keys that do not read back there" : "");
     }
 
-    /** The lines of {@code status} about salvages. */
+    /** The lines of {@code status} about salvages, and the controller's warnings. */
     static List<String> marks(JsonNode summary) {
         List<String> lines = new ArrayList<>();
         for (JsonNode mark : summary.path("salvages")) {
@@ -88,6 +97,7 @@ public final class Salvage extends ClientVerb {
         if (summary.path("awaitsSalvage").asBoolean(false)) {
             lines.add("the controller was recovered and decides nothing yet: run 'quorate salvage'");
         }
+        lines.addAll(PlanText.texts(summary.path("warnings")));
         return lines;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
@@ -77,6 +78,15 @@ final class Placement {
      * @return empty when every worker has a replica
      */
     Optional<Member> spare(int partition, Collection<Member> members, ToIntFunction<RegisteredWorker> load) {
+        return spare(partition, members, load, _ -> true);
+    }
+
+    /** The same, among the workers that are allowed. */
+    Optional<Member> spare(
+            int partition,
+            Collection<Member> members,
+            ToIntFunction<RegisteredWorker> load,
+            Predicate<RegisteredWorker> allowed) {
         int[] loads = new int[workers.size()];
         boolean[] taken = new boolean[workers.size()];
         for (int worker = 0; worker < loads.length; worker++) {
@@ -84,8 +94,10 @@ final class Placement {
             loads[worker] = load.applyAsInt(workers.get(worker));
             taken[worker] = members.stream().anyMatch(member -> member.worker().equals(id));
         }
-        int next = next(
-                ring.from(partition), taken, loads, share(Arrays.stream(loads).sum()) + 1);
+        int[] met = Arrays.stream(ring.from(partition))
+                .filter(worker -> allowed.test(workers.get(worker)))
+                .toArray();
+        int next = next(met, taken, loads, share(Arrays.stream(loads).sum()) + 1);
         return next == NOBODY ? Optional.empty() : Optional.of(workers.get(next).member());
     }
 

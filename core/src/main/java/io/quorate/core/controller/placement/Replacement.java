@@ -4,6 +4,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.leadership.PartitionWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
@@ -19,7 +20,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -32,6 +38,9 @@ import java.util.stream.IntStream;
  *
  * <p>Nothing begins that would be given up at the same look, or whose target could not commit at present: it waits for
  * workers that can work.
+ *
+ * <p>A configuration in which no region has a write quorum of its own keeps every acknowledged write in two regions. A
+ * lost region cannot be told from one that is cut off, so only a drain gives that guarantee up.
  */
 public final class Replacement {
     /** A move whose learner makes no progress for so long is given up. */
@@ -275,9 +284,41 @@ public final class Replacement {
     private void replaceThoseToGo(List<Member> members, PartitionState partition, DecisionBatch batch) {
         for (Member member : toGo(members, partition)) {
             sameWorker(member)
-                    .or(() -> spare(partition.partition(), members, batch))
+                    .or(() -> spare(partition.partition(), members, batch, mayReplace(member, members)))
                     .ifPresent(spare -> members.set(members.indexOf(member), spare));
         }
+    }
+
+    /** The workers that can take the member's place without giving a region the first write quorum of its own. */
+    private Predicate<RegisteredWorker> mayReplace(Member member, List<Member> members) {
+        int quorum = settings().effectiveWriteQuorum();
+        Map<String, Integer> perRegion = new TreeMap<>();
+        members.forEach(each -> perRegion.merge(Zones.region(workers.zone(each)), 1, Integer::sum));
+        perRegion.remove("");
+        if (workers.drained(member)
+                || quorum == 1
+                || perRegion.values().stream().anyMatch(count -> count >= quorum)) {
+            return _ -> true;
+        }
+        perRegion.remove(Zones.region(workers.zone(member)));
+        return worker -> perRegion.getOrDefault(Zones.region(worker.zone()), 0) + 1 < quorum;
+    }
+
+    /** The lost workers whose replicas stay where they are only to keep every write in two regions. */
+    public SortedSet<String> awaitedInTheirRegions() {
+        SortedSet<String> awaited = new TreeSet<>();
+        DecisionBatch none = new DecisionBatch();
+        wanting.stream().forEach(number -> {
+            List<Member> members =
+                    state.partition(number).orElseThrow().configuration().members();
+            members.stream()
+                    .filter(member -> workers.lost(member) && !awaited.contains(member.worker()))
+                    .filter(member -> spare(number, members, none, mayReplace(member, members))
+                            .isEmpty())
+                    .filter(_ -> spare(number, members, none).isPresent())
+                    .forEach(member -> awaited.add(member.worker()));
+        });
+        return awaited;
     }
 
     /** The lost member's worker on the disk that it has now. */
@@ -309,8 +350,13 @@ public final class Replacement {
 
     /** A worker without a replica. */
     private Optional<Member> spare(int partition, List<Member> members, DecisionBatch batch) {
+        return spare(partition, members, batch, _ -> true);
+    }
+
+    private Optional<Member> spare(
+            int partition, List<Member> members, DecisionBatch batch, Predicate<RegisteredWorker> allowed) {
         return placement()
-                .spare(partition, members, worker -> index.replicas(worker.id()) + batch.planned(worker.id()));
+                .spare(partition, members, worker -> index.replicas(worker.id()) + batch.planned(worker.id()), allowed);
     }
 
     private int replicas() {

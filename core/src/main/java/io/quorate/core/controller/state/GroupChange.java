@@ -27,16 +27,14 @@ public record GroupChange(Set<String> before, Set<String> after) {
     }
 
     /**
-     * Why the change may not be made now, in one line; empty if it may.
+     * Why the change may not be made now, in one line; empty if it may. The caller checks that every node that
+     * stays supports {@link #LEVEL}.
      *
      * @param heard what the controllers run, the new one included; one that does not answer is absent or {@link
      *     Software#UNKNOWN}
      */
     public Optional<String> problem(int clusterLevel, Map<String, Software> heard) {
         List<String> joining = without(after, before);
-        if (clusterLevel < LEVEL) {
-            return Optional.of(ClusterState.LEVEL_TOO_LOW);
-        }
         if (joining.size() + without(before, after).size() != 1) {
             return Optional.of("exactly one controller joins or leaves at a time");
         }
@@ -48,7 +46,7 @@ public record GroupChange(Set<String> before, Set<String> after) {
             if (runs.equals(Software.UNKNOWN)) {
                 return Optional.of("controller " + id + " does not answer: start it first");
             }
-            if (runs.level() < clusterLevel) {
+            if (runs.level() < Math.max(clusterLevel, LEVEL)) {
                 return Optional.of("controller " + id + " runs release " + runs.version()
                         + ", which cannot read what the cluster writes: start it with the release of the others");
             }

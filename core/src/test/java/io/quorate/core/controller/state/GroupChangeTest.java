@@ -15,7 +15,6 @@ class GroupChangeTest {
         "abc, abcd, abd, 3, allowed",
         "abc, ab, ab, 3, allowed",
         "abcde, abcdef, abcf, 3, allowed",
-        "a, ab, ab, 2, older release",
         "a, ab, ab, 4, b runs release",
         "a, abc, abc, 3, exactly one",
         "abc, abd, abcd, 3, exactly one",

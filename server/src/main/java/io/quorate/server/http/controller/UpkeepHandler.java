@@ -136,6 +136,7 @@ final class UpkeepHandler {
     static void write(JsonGenerator json, Upkeep upkeep) {
         AnswerJson.strings(json, "draining", upkeep.draining());
         AnswerJson.strings(json, "drained", upkeep.drained());
+        AnswerJson.strings(json, "warnings", upkeep.warnings());
         json.writeBooleanProperty("awaitsSalvage", upkeep.awaitsSalvage());
         AnswerJson.objects(json, "salvages", upkeep.salvages(), mark -> {
             json.writeStringProperty("lost", word(mark.kind()));

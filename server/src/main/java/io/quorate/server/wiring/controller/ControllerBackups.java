@@ -128,7 +128,7 @@ final class ControllerBackups implements BackupService {
         if (state.partitions().isEmpty()) {
             whenRefused.accept(Optional.of("the cluster has no partitions yet: start its workers"));
         } else if (state.level() < BackupState.LEVEL) {
-            whenRefused.accept(Optional.of(ClusterState.LEVEL_TOO_LOW));
+            whenRefused.accept(loop.core().lacking(BackupState.LEVEL));
         } else {
             RunningBackup.atTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, whenRefused);
         }
@@ -201,11 +201,17 @@ final class ControllerBackups implements BackupService {
     }
 
     @Override
+    public void flush(Runnable whenDone) {
+        backup.ifPresentOrElse(running -> running.flush(whenDone), whenDone);
+    }
+
+    @Override
     public Standing standing() {
         Now now = loop.now();
         Optional<BackupRounds> rounds = backup.map(running -> running.rounds);
         Optional<Mark> newest = rounds.flatMap(BackupRounds::newest);
-        long sinceMillis = newest.map(Mark::beganMillis)
+        long sinceMillis = rounds.flatMap(BackupRounds::current)
+                .map(Mark::beganMillis)
                 .or(() -> state.backup().plan().map(BackupPlan::startedMillis))
                 .orElse(now.wallMillis());
         return new Standing(

@@ -2,7 +2,6 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.message.Message;
@@ -132,10 +131,7 @@ final class GroupDesk implements GroupService {
     }
 
     private Optional<String> problem(Set<String> after, Map<String, Software> heard) {
-        return loop.core().hearing()
-                ? Optional.of(ControllerCore.HEARING)
-                : new GroupChange(ids(peers()), after)
-                        .problem(loop.core().state().level(), heard);
+        return loop.core().groupProblem(new GroupChange(ids(peers()), after), heard);
     }
 
     private Optional<String> unfit(String address, Said said) {
