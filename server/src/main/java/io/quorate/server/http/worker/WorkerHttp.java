@@ -170,6 +170,10 @@ public final class WorkerHttp {
         if (!exchange.rights().read(query.prefix())) {
             throw ProblemException.of(access.refuse(exchange.caller(), exchange.method() + " " + exchange.path()));
         }
+        if (access.notesEverything()) {
+            String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
+            access.note("asked", exchange.caller(), "list " + prefix, "served");
+        }
         service.keys(query, exchange.guarded(page -> KeyPages.answer(exchange, page, _ -> {})));
     }
 
