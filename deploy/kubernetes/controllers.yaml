@@ -28,8 +28,6 @@ spec:
   replicas: 3
   # The first is never ready alone.
   podManagementPolicy: Parallel
-  # Time to catch up, and for the old address to leave the caches, before the next pod is updated.
-  minReadySeconds: 30
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: controller}
   template:
@@ -73,7 +71,9 @@ spec:
             - {name: peer, containerPort: 9000}
           startupProbe: {httpGet: {path: /livez, port: http}, periodSeconds: 2, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
-          readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 2, timeoutSeconds: 2}
+          # An update continues when the pod has caught up and its old address has left the DNS caches. The delay is
+          # here because Kubernetes before 1.34 ignores minReadySeconds under Parallel.
+          readinessProbe: {httpGet: {path: /readyz, port: http}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
           resources:
             requests: {cpu: 100m, memory: 512Mi}
             limits: {memory: 512Mi}

@@ -23,3 +23,19 @@ tests:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
       - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 13}]}
+  - name: one of several clusters loses all controllers
+    interval: 1m
+    input_series:
+      - {series: 'quorate_controller_active{job="healthy",instance="c1"}', values: 1+0x40}
+      - {series: 'quorate_controller_active{job="healthy",instance="c2"}', values: 0+0x40}
+      - {series: 'up{job="healthy"}', values: 1+0x40}
+      - {series: 'quorate_controller_active{job="all-down"}', values: 1+0x20 stale}
+      - {series: 'up{job="all-down"}', values: 1+0x20 0+0x20}
+      - {series: 'quorate_disk_low{job="workers-only"}', values: 0+0x40}
+      - {series: 'quorate_controller_active{job="retired"}', values: 1+0x20 stale}
+      - {series: 'up{job="retired"}', values: 1+0x20 stale}
+      - {series: 'up{job="another-program"}', values: 0+0x40}
+    promql_expr_test:
+      - eval_time: 40m
+        expr: count by (job) (ALERTS{alertname="QuorateNoActiveController",alertstate="firing"})
+        exp_samples: [{labels: '{job="all-down"}', value: 1}, {labels: '{job="workers-only"}', value: 1}]

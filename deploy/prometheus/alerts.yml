@@ -3,7 +3,12 @@ groups:
   - name: quorate
     rules:
       - alert: QuorateNoActiveController
-        expr: sum by (job) (quorate_controller_active) < 1 or absent(quorate_controller_active)
+        # Controllers that are down report nothing, so a cluster is known by its workers, or by the controllers that its
+        # job had within the last day.
+        expr: >
+          group by (job) (quorate_disk_low or (last_over_time(quorate_controller_active[1d]) and on (job) up))
+          unless on (job) quorate_controller_active > 0
+          or on () absent(quorate_controller_active)
         for: 30s
         labels: {severity: critical}
         annotations: {summary: "No controller is active, so nothing heals."}

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.quorate.acceptance.torture.machine.Namespaces;
@@ -72,6 +73,21 @@ class KubernetesIT {
                         .doesNotContainPattern("additionalProperties=\\{[^}]"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
+    void theReadinessProbeAlonePacesAnUpdate(String folder) throws IOException {
+        assertThat(manifests(folder).stream()
+                        .filter(StatefulSet.class::isInstance)
+                        .map(each -> readiness((StatefulSet) each)))
+                .hasSize(2)
+                .allSatisfy(probe -> assertThat(probe.getInitialDelaySeconds()).isGreaterThanOrEqualTo(30))
+                .anyMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
+    }
+
+    private static Probe readiness(StatefulSet set) {
+        return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getReadinessProbe();
+    }
+
     @Test
     @Tag("long")
     void everyPodComesBackUnderANewAddressAndNoRequestFails() throws IOException {
@@ -106,7 +122,7 @@ class KubernetesIT {
                 assertThat(old.onExit()).succeedsWithin(Duration.ofSeconds(30));
                 programs.run(network.inside(places.get(PODS.indexOf(pod)), Programs.words("ip link set eth0 down")));
                 start(pod, network, free.next(), pod.equals(LOSES_ITS_DISK) ? "new-disk" : pod);
-                awaitReady(pod, set(pod).getSpec().getMinReadySeconds());
+                awaitReady(pod, readiness(set(pod)).getInitialDelaySeconds());
             }
             Programs.awaitHealthy("http://" + addresses.get(PODS.getFirst()) + ":8000");
             client.getOutputStream().close();
@@ -178,7 +194,7 @@ class KubernetesIT {
                 + container.getReadinessProbe().getHttpGet().getPath();
         await(pod)
                 .atMost(Programs.PATIENCE)
-                .during(Duration.ofSeconds(seconds))
+                .pollDelay(Duration.ofSeconds(seconds))
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .untilAsserted(() -> Programs.get(probe));

@@ -40,11 +40,19 @@ class ContractIT {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("contract", FLAGS);
                 ContractClient client = new ContractClient(cluster)) {
             answersEverything(client);
+            awaitRollout(client, "w1");
             doesNotKnowWhenFollowersHang(cluster, client);
             tooFewAcks(client, cluster::stop);
             end(List.of("w2", "w3"), cluster::kill);
             refusesWithoutQuorum(client);
+            assertThat(client.send("w1", "GET", "/rolloutz").status()).isEqualTo(200);
         }
+    }
+
+    private static void awaitRollout(ContractClient client, String id) {
+        await(id + " has caught up")
+                .atMost(LIMIT)
+                .until(() -> client.send(id, "GET", "/rolloutz").status() == 200);
     }
 
     @Test
@@ -68,6 +76,7 @@ class ContractIT {
                     .isEqualTo(507);
             assertThat(client.send("w1", "DELETE", "/kv/k").status()).isEqualTo(204);
             assertThat(client.send("w1", "GET", "/readyz?verbose").status()).isEqualTo(503);
+            assertThat(client.send("w1", "GET", "/rolloutz?verbose").status()).isEqualTo(200);
         }
     }
 

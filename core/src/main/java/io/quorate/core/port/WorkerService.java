@@ -53,6 +53,11 @@ public interface WorkerService {
 
     WorkerStatus status();
 
+    /** The checks of {@code /rolloutz} by name: a rolling update may continue when all of them hold. */
+    default java.util.SequencedMap<String, Boolean> rolloutChecks() {
+        return status().checks();
+    }
+
     /**
      * Selects the keys to list.
      *

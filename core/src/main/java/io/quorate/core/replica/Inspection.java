@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A view of a replica from outside, for checks of invariants. It changes nothing. */
+/** A view of a replica from outside, for probes and checks of invariants. It changes nothing. */
 public final class Inspection {
     private final ReplicaRoles roles;
     private final Replica replica;
@@ -39,6 +39,11 @@ public final class Inspection {
 
     public boolean leads() {
         return roles.leads();
+    }
+
+    /** Whether the replica leads, or has received all that its leader has committed. */
+    public boolean isCaughtUp() {
+        return leads() || roles.follower().isCaughtUp();
     }
 
     /** Whether the replica leads and has committed its barrier. */

@@ -43,6 +43,11 @@ public final class Follower {
         return Optional.ofNullable(leader);
     }
 
+    /** Whether this replica has received every entry that the leader of its term last reported as committed. */
+    public boolean isCaughtUp() {
+        return leaderCommit > 0 && confirmed >= leaderCommit;
+    }
+
     public void termRaised() {
         leader = null;
         confirmed = 0;

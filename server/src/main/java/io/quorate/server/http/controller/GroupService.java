@@ -13,6 +13,11 @@ public interface GroupService {
     /** The members, by id. */
     List<Controller> members();
 
+    /** Whether this controller has caught up with the metadata log since its start. Once true, it stays true. */
+    default boolean hasCaughtUp() {
+        return false;
+    }
+
     /** Adds the controller that waits at an HTTP address, unless it is a member. The answer is empty once it is one. */
     void add(String address, Consumer<Optional<Obstacle>> whenDone);
 

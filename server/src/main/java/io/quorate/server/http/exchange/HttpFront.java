@@ -161,6 +161,7 @@ public final class HttpFront {
 
     private void serve(HttpServerRequest request, ClientConnection connection) {
         connection.awaitServer();
+        addDate(request.response());
         RequestTarget target = RequestTarget.of(request.uri());
         Exchange exchange = new Exchange(request, target, connection, budget, meter);
         exchange.attempt(() -> {
@@ -169,7 +170,14 @@ public final class HttpFront {
         });
     }
 
+    /** The date is that of the response, which may be sent long after the request arrived. */
+    private static void addDate(HttpServerResponse response) {
+        response.headersEndHandler(
+                _ -> response.headers().add(HttpHeaders.DATE, HttpDate.at(System.currentTimeMillis())));
+    }
+
     private static void malformed(HttpServerRequest request) {
+        addDate(request.response());
         DecoderResult result = request.decoderResult();
         ProblemException refusal = switch (result.cause()) {
             case TooLongHttpLineException tooLong ->

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.core.JsonGenerator;
 
-/** {@code /livez}, {@code /readyz} and {@code /metrics}. */
+/** {@code /livez}, {@code /readyz}, {@code /rolloutz} and {@code /metrics}. */
 public final class Probes {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
     private static final List<String> PARAMETERS = List.of("verbose");
@@ -34,8 +34,12 @@ public final class Probes {
     }
 
     public void ready(Exchange exchange) {
+        ready(exchange, checks.get());
+    }
+
+    /** Answers 200 if all of these checks hold, and otherwise 503 with the names of those that do not. */
+    public void ready(Exchange exchange, SequencedMap<String, Boolean> results) {
         boolean verbose = exchange.query(PARAMETERS).flag("verbose");
-        SequencedMap<String, Boolean> results = checks.get();
         String failed = results.entrySet().stream()
                 .filter(check -> !check.getValue())
                 .map(Map.Entry::getKey)

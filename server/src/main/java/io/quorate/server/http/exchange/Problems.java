@@ -33,7 +33,8 @@ public final class Problems {
     /** A whole answer in HTTP/1.1, after which the connection ends, for who is refused before a request is read. */
     public static Bytes lastAnswer(ProblemException refusal) {
         Bytes body = body(refusal, NOT_APPLIED, json -> {});
-        return Bytes.utf8("HTTP/1.1 " + refusal.status() + " " + title(refusal.problem()) + "\r\nContent-Type: "
+        return Bytes.utf8("HTTP/1.1 " + refusal.status() + " " + title(refusal.problem()) + "\r\nDate: "
+                + HttpDate.at(System.currentTimeMillis()) + "\r\nContent-Type: "
                 + MEDIA_TYPE + "\r\nContent-Length: " + body.length() + "\r\nConnection: close\r\n\r\n"
                 + body.asUtf8().orElseThrow());
     }

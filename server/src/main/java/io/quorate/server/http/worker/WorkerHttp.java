@@ -45,8 +45,8 @@ import java.util.function.Supplier;
  */
 public final class WorkerHttp {
     private static final String PATHS =
-            "/kv, /kv/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position, /pull, /map, /health, /livez, /readyz, /metrics,"
-                    + " /openapi.json";
+            "/kv, /kv/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position, /pull, /map, /health,"
+                    + " /livez, /readyz, /rolloutz, /metrics, /openapi.json";
 
     private final WorkerService service;
     private final AccessService access;
@@ -112,7 +112,7 @@ public final class WorkerHttp {
             return Need.SIGN_IN;
         }
         return switch (path) {
-            case "/map", "/health", "/livez", "/readyz", "/openapi.json" -> Need.NOTHING;
+            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Need.NOTHING;
             case "/scan-position" -> Need.PROCESS;
             case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Need.SIGN_IN;
             case "/metrics" -> Need.MONITOR;
@@ -142,6 +142,7 @@ public final class WorkerHttp {
             case "/health" -> Routes.get(exchange, this::health);
             case "/livez" -> Routes.get(exchange, probes::live);
             case "/readyz" -> Routes.get(exchange, probes::ready);
+            case "/rolloutz" -> Routes.get(exchange, get -> probes.ready(get, service.rolloutChecks()));
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             default -> Routes.notFound(exchange, PATHS);

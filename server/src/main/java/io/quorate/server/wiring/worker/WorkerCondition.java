@@ -1,10 +1,17 @@
 package io.quorate.server.wiring.worker;
 
+import io.quorate.core.worker.InitialCatchUp;
+
 /** What a worker's parts know of its condition; read and written on its event loop. */
 final class WorkerCondition {
     private boolean controllerAnswered;
     private boolean draining;
     private boolean diskLow;
+    private final InitialCatchUp catchUp = new InitialCatchUp();
+
+    InitialCatchUp catchUp() {
+        return catchUp;
+    }
 
     boolean controllerAnswered() {
         return controllerAnswered;

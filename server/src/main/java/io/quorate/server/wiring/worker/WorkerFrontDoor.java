@@ -12,6 +12,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Refusal;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Member;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.PartitionReport;
@@ -175,5 +176,15 @@ final class WorkerFrontDoor implements WorkerService {
                 condition.draining(),
                 checks,
                 secure.software());
+    }
+
+    @Override
+    public SequencedMap<String, Boolean> rolloutChecks() {
+        Member self = new Member(identity.get().worker(), identity.get().disk());
+        SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
+        checks.put("controller has answered", condition.controllerAnswered());
+        checks.put("replicas have caught up", condition.catchUp().isComplete(self, loop.core(), loop.now()));
+        checks.put("not draining", !condition.draining());
+        return checks;
     }
 }

@@ -1,0 +1,114 @@
+package io.quorate.core.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Worker w3 was down while w1 and w2 committed more entries, and has started again. */
+class InitialCatchUpTest {
+    private static final long LONG_NANOS = 2 * InitialCatchUp.LEADERLESS_WAIT_NANOS;
+
+    private final ScenarioWorld world = new ScenarioWorld();
+    private final ScenarioScript script = new ScenarioScript(world);
+    private final InitialCatchUp catchUp = new InitialCatchUp();
+
+    @BeforeEach
+    void w3MissesWritesAndRestarts() {
+        run("workers w1 w2 w3 quorum 2 append 1 flight 1", "create term 1", "sync", "lead w1 term 1", "settle");
+        run("crash w3");
+        for (int i = 0; i < 5; i++) {
+            Command put = new Command.Put(Bytes.utf8("k"), Value.json(Integer.toString(i)));
+            world.write("k=" + i, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
+            world.settle();
+        }
+        run("restart w3");
+    }
+
+    @Test
+    void itIsCompleteOnlyWithTheLastCommittedEntry() {
+        for (int round = 0; round < 100 && lastIndex("w3") < lastIndex("w1"); round++) {
+            assertThat(isComplete()).isFalse();
+            run("deliver w1 w3", "sync w3", "deliver w3 w1");
+        }
+
+        assertThat(isComplete()).isTrue();
+    }
+
+    @Test
+    void aWorkerThatTheLeaderCannotReachNeverCompletes() {
+        run("cut w1 w3");
+        assertThat(isComplete()).isFalse();
+
+        world.pass(LONG_NANOS);
+
+        assertThat(isComplete()).isFalse();
+    }
+
+    @Test
+    void anOutageDoesNotUndoIt() {
+        world.settle();
+        assertThat(isComplete()).isTrue();
+
+        run("crash w1", "crash w2", "fence w3 term 2");
+        world.route(2, Optional.empty(), 1, configuration());
+
+        assertThat(isComplete()).isTrue();
+    }
+
+    @Test
+    void aPartitionWithoutALeaderIsWaitedForOnlyForAWhile() {
+        world.route(2, Optional.empty(), 1, configuration());
+        world.settle();
+        assertThat(isComplete()).as("it follows the leader of an older term").isFalse();
+
+        world.pass(InitialCatchUp.LEADERLESS_WAIT_NANOS);
+
+        assertThat(isComplete()).isTrue();
+    }
+
+    @Test
+    void aWorkerOnANewDiskWaitsUntilTheOldOneIsReplaced() {
+        Member leader = world.worker("w1").member;
+        Member second = world.worker("w2").member;
+        Member oldDisk = new Member("w3", new UUID(9, 9));
+        world.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second, oldDisk), 2));
+        world.settle();
+        assertThat(isComplete()).isFalse();
+
+        world.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second), 2));
+
+        assertThat(isComplete()).isTrue();
+    }
+
+    private void run(String... lines) {
+        Stream.of(lines).forEach(script::run);
+    }
+
+    private Configuration configuration() {
+        return world.route().orElseThrow().configuration();
+    }
+
+    private long lastIndex(String worker) {
+        return world.worker(worker).report().orElseThrow().last().index();
+    }
+
+    private boolean isComplete() {
+        ScenarioWorker worker = world.worker("w3");
+        List<Boolean> answer = new ArrayList<>();
+        worker.act(core -> answer.add(catchUp.isComplete(worker.member, core, worker.now())));
+        return answer.getFirst();
+    }
+}
