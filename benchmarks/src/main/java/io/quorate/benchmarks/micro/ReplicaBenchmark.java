@@ -3,6 +3,7 @@ package io.quorate.benchmarks.micro;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.state.ReplicaLog;
@@ -55,7 +56,7 @@ public class ReplicaBenchmark {
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public KeyTable apply() {
-        KeyTable table = new KeyTable(NOTHING, 0, 0, 1, new ByteWriter());
+        KeyTable table = new KeyTable(NOTHING, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
         for (Entry entry : entries) {
             table.apply(entry);
         }

@@ -1,6 +1,7 @@
 package io.quorate.core.backup;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -30,6 +31,7 @@ public sealed interface BackupFile {
      * The state of a partition after one entry.
      *
      * @param logTimeMillis of that entry
+     * @param clockOffset of that entry
      * @param takenMillis when the copy was finished, by its worker's clock
      */
     record FullCopy(
@@ -39,8 +41,26 @@ public sealed interface BackupFile {
             int partition,
             LogPosition position,
             long logTimeMillis,
+            ClockOffset clockOffset,
             long takenMillis)
             implements BackupFile {
+        /** A copy without a clock offset. */
+        public FullCopy(
+                String name,
+                long bytes,
+                int partCount,
+                int partition,
+                LogPosition position,
+                long logTimeMillis,
+                long takenMillis) {
+            this(name, bytes, partCount, partition, position, logTimeMillis, ClockOffset.NONE, takenMillis);
+        }
+
+        /** This copy with another clock offset. */
+        public FullCopy with(ClockOffset offset) {
+            return new FullCopy(name, bytes, partCount, partition, position, logTimeMillis, offset, takenMillis);
+        }
+
         public static String part(String name, int number) {
             return name + "." + number;
         }

@@ -3,8 +3,10 @@ package io.quorate.core.message;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The messages of replication, each about one partition in one term. */
 public final class Replication {
@@ -36,12 +38,25 @@ public final class Replication {
      * Entries that follow {@code previous}. Without entries it probes the log, or announces the commit index.
      *
      * @param commitIndex the last committed index, possibly beyond these entries
+     * @param logTimeMillis the leader's log time when it sent this; empty below feature level 4
      */
     public record Append(
-            int partition, long term, Member leader, LogPosition previous, long commitIndex, List<Entry> entries)
+            int partition,
+            long term,
+            Member leader,
+            LogPosition previous,
+            long commitIndex,
+            List<Entry> entries,
+            OptionalLong logTimeMillis)
             implements Request {
         public Append {
             entries = List.copyOf(entries);
+        }
+
+        /** An append without the leader's log time. */
+        public Append(
+                int partition, long term, Member leader, LogPosition previous, long commitIndex, List<Entry> entries) {
+            this(partition, term, leader, previous, commitIndex, entries, OptionalLong.empty());
         }
     }
 
@@ -87,6 +102,7 @@ public final class Replication {
      * @param transfer identifies the transfer within the term
      * @param position the log position of the state
      * @param logTimeMillis the log time at that position
+     * @param clockOffset the clock offset at that position
      * @param remembered how many idempotency keys and sessions are in the state
      * @param sequence the number of the piece, from 0 without gaps
      * @param forced whether the receiver asked for the snapshot to repair itself, and takes it although it holds the
@@ -99,6 +115,7 @@ public final class Replication {
             long transfer,
             LogPosition position,
             long logTimeMillis,
+            ClockOffset clockOffset,
             int remembered,
             int sequence,
             boolean last,

@@ -1,6 +1,7 @@
 package io.quorate.core.port;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 
 /**
  * What a store knows of a replica besides its keys. It changes in one step with them.
@@ -11,6 +12,7 @@ import io.quorate.core.cluster.LogPosition;
  * @param term the greatest term that was persisted
  * @param applied the last entry that the stored state contains
  * @param logTimeMillis that entry's log time
+ * @param clockOffset that entry's clock offset
  * @param remembered how many idempotency keys and sessions are in the state
  */
 public record ReplicaMeta(
@@ -20,7 +22,25 @@ public record ReplicaMeta(
         long term,
         LogPosition applied,
         long logTimeMillis,
+        ClockOffset clockOffset,
         int remembered) {
+    /** The meta record of a replica without a clock offset. */
+    public ReplicaMeta(
+            int partition,
+            int generation,
+            boolean present,
+            long term,
+            LogPosition applied,
+            long logTimeMillis,
+            int remembered) {
+        this(partition, generation, present, term, applied, logTimeMillis, ClockOffset.NONE, remembered);
+    }
+
+    /** This record with another clock offset. */
+    public ReplicaMeta with(ClockOffset offset) {
+        return new ReplicaMeta(partition, generation, present, term, applied, logTimeMillis, offset, remembered);
+    }
+
     /** The meta record of a deleted replica, of which only the term is kept. */
     public static ReplicaMeta dropped(int partition, int generation, long term) {
         return new ReplicaMeta(partition, generation, false, term, LogPosition.START, 0, 0);

@@ -20,6 +20,12 @@ public final class BackupCodecV1 {
     /** The most files or marks of a page, and the most ranges of an increment. */
     static final int MAX_ITEMS = 1 << 20;
 
+    private static final int INCREMENT = 0;
+    private static final int FULL_COPY = 1;
+
+    /** From feature level 4 on: a full copy, then its clock offset, which is not zero. */
+    private static final int OFFSET_FULL_COPY = 2;
+
     private BackupCodecV1() {}
 
     public static Bytes encode(CatalogPage page) {
@@ -48,15 +54,21 @@ public final class BackupCodecV1 {
     static void writeFile(ByteWriter out, BackupFile file) {
         writeText(out, file.name());
         out.nonNegative(file.bytes());
-        out.flag(file instanceof FullCopy);
         switch (file) {
-            case Increment increment -> writeRanges(out, increment.ranges());
+            case Increment increment -> {
+                out.u8(INCREMENT);
+                writeRanges(out, increment.ranges());
+            }
             case FullCopy copy -> {
+                out.u8(copy.clockOffset().isNone() ? FULL_COPY : OFFSET_FULL_COPY);
                 out.nonNegative(copy.partCount());
                 ClusterCodecV1.writePartition(out, copy.partition());
                 ClusterCodecV1.writePosition(out, copy.position());
                 out.zigzag(copy.logTimeMillis());
                 out.zigzag(copy.takenMillis());
+                if (!copy.clockOffset().isNone()) {
+                    out.zigzag(copy.clockOffset().millis());
+                }
             }
         }
     }
@@ -64,16 +76,24 @@ public final class BackupCodecV1 {
     static BackupFile readFile(ByteReader in) {
         String name = readText(in);
         long bytes = in.nonNegative();
-        return in.flag()
-                ? new FullCopy(
-                        name,
-                        bytes,
-                        in.nonNegativeInt(),
-                        ClusterCodecV1.readPartition(in),
-                        ClusterCodecV1.readPosition(in),
-                        in.zigzag(),
-                        in.zigzag())
-                : new Increment(name, bytes, readRanges(in));
+        int kind = in.u8();
+        return switch (kind) {
+            case INCREMENT -> new Increment(name, bytes, readRanges(in));
+            case FULL_COPY -> readFullCopy(in, name, bytes);
+            case OFFSET_FULL_COPY -> readFullCopy(in, name, bytes).with(ClusterCodecV1.readClockOffset(in));
+            default -> throw in.unknown("kind of backup file", kind);
+        };
+    }
+
+    private static FullCopy readFullCopy(ByteReader in, String name, long bytes) {
+        return new FullCopy(
+                name,
+                bytes,
+                in.nonNegativeInt(),
+                ClusterCodecV1.readPartition(in),
+                ClusterCodecV1.readPosition(in),
+                in.zigzag(),
+                in.zigzag());
     }
 
     public static void writeRanges(ByteWriter out, List<EntryRange> ranges) {

@@ -4,6 +4,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.ClockOffset;
 import java.util.List;
 
 /** The forms that orders, routes and log records share: partitions, positions, configurations. */
@@ -55,5 +56,14 @@ final class ClusterCodecV1 {
 
     static List<Member> readLearners(ByteReader reader, MembersV1.Source members) {
         return reader.list(WireLimits.MAX_LEARNERS, MembersV1.MIN_BYTES, members::read);
+    }
+
+    /** Reads a clock offset, which is written only if it is not zero. */
+    public static ClockOffset readClockOffset(ByteReader reader) {
+        ClockOffset offset = new ClockOffset(reader.zigzag());
+        if (offset.isNone()) {
+            throw reader.malformed("a clock offset of 0");
+        }
+        return offset;
     }
 }

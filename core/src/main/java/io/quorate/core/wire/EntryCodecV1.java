@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.RememberedIds;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
  *
  * <p>It has term, index, the previous term and commit index as distances from these two, log time, and changes. A put
  * leaves out its record's revision, which is the entry's (term, index), and has its modified time as the distance from
- * log time.
+ * log time. From feature level 4 on, a clock offset other than zero precedes the changes and is counted as one of them.
  */
 public final class EntryCodecV1 {
     /** The length of the shortest entry, in bytes. */
@@ -30,10 +31,11 @@ public final class EntryCodecV1 {
     private static final int TIME = 7;
     private static final int RENEW = 8;
     private static final int CLEAR = 9;
+    private static final int CLOCK_OFFSET = 10;
 
     private static final int MIN_CHANGE_BYTES = 1;
     private static final int MAX_VARINT_BYTES = 10;
-    private static final int MAX_ENTRY_BYTES = 6 * MAX_VARINT_BYTES;
+    private static final int MAX_ENTRY_BYTES = 8 * MAX_VARINT_BYTES;
     private static final int MAX_CHANGE_BYTES = 5 * MAX_VARINT_BYTES;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
@@ -85,7 +87,12 @@ public final class EntryCodecV1 {
         writer.zigzag(entry.logTimeMillis());
         writer.below(entry.index(), entry.commitIndex());
         List<Change> changes = entry.changes();
-        writer.count(changes.size(), WireLimits.MAX_CHANGES);
+        boolean hasOffset = !entry.clockOffset().isNone();
+        writer.count(changes.size() + (hasOffset ? 1 : 0), WireLimits.MAX_CHANGES);
+        if (hasOffset) {
+            writer.u8(CLOCK_OFFSET);
+            writer.zigzag(entry.clockOffset().millis());
+        }
         for (Change change : changes) {
             writeChange(writer, entry, change);
         }
@@ -110,10 +117,16 @@ public final class EntryCodecV1 {
         int count = reader.count(WireLimits.MAX_CHANGES, MIN_CHANGE_BYTES);
         List<Change> changes = new ArrayList<>(count);
         Revision revision = new Revision(term, index);
+        ClockOffset offset = ClockOffset.NONE;
         for (int i = 0; i < count; i++) {
-            changes.add(readChange(reader, revision, logTimeMillis));
+            int kind = reader.u8();
+            if (i == 0 && kind == CLOCK_OFFSET) {
+                offset = ClusterCodecV1.readClockOffset(reader);
+            } else {
+                changes.add(readChange(reader, kind, revision, logTimeMillis));
+            }
         }
-        return new Entry(term, index, previousTerm, logTimeMillis, commitIndex, changes);
+        return new Entry(term, index, previousTerm, logTimeMillis, offset, commitIndex, changes);
     }
 
     private static void writeChange(ByteWriter writer, Entry entry, Change change) {
@@ -165,8 +178,7 @@ public final class EntryCodecV1 {
         return id;
     }
 
-    private static Change readChange(ByteReader reader, Revision revision, long logTimeMillis) {
-        int kind = reader.u8();
+    private static Change readChange(ByteReader reader, int kind, Revision revision, long logTimeMillis) {
         return switch (kind) {
             case PUT ->
                 new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));

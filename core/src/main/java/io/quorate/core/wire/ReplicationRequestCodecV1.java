@@ -3,9 +3,11 @@ package io.quorate.core.wire;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Replication;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The form of replication requests: kind, partition, term, leader, then the fields of the kind. */
 final class ReplicationRequestCodecV1 {
@@ -15,6 +17,12 @@ final class ReplicationRequestCodecV1 {
     private static final int CHECKSUM_WANTED = 4;
     private static final int REPAIR_WANTED = 5;
     private static final int TRACE = 6;
+
+    /** From feature level 4 on: the leader's log time, then an append. */
+    private static final int TIMED_APPEND = 7;
+
+    /** From feature level 4 on: a clock offset other than zero, then a snapshot chunk. */
+    private static final int OFFSET_SNAPSHOT_CHUNK = 8;
 
     private static final int MIN_BYTES = 5;
 
@@ -33,7 +41,8 @@ final class ReplicationRequestCodecV1 {
     private static void writeRequest(ByteWriter writer, Replication.Request request, MembersV1.Sink members) {
         switch (request) {
             case Replication.Append append -> {
-                head(writer, APPEND, request, members);
+                head(writer, append.logTimeMillis().isPresent() ? TIMED_APPEND : APPEND, request, members);
+                append.logTimeMillis().ifPresent(writer::zigzag);
                 writeAppend(writer, append);
             }
             case Replication.LeaseRequest lease -> {
@@ -41,7 +50,7 @@ final class ReplicationRequestCodecV1 {
                 writer.fixed64(lease.sentNanos());
             }
             case Replication.SnapshotChunk chunk -> {
-                head(writer, SNAPSHOT_CHUNK, request, members);
+                head(writer, chunk.clockOffset().isNone() ? SNAPSHOT_CHUNK : OFFSET_SNAPSHOT_CHUNK, request, members);
                 writeChunk(writer, chunk);
             }
             case Replication.ChecksumWanted wanted -> {
@@ -65,9 +74,12 @@ final class ReplicationRequestCodecV1 {
         long term = reader.nonNegative();
         Member leader = members.read(reader);
         return switch (kind) {
-            case APPEND -> readAppend(reader, partition, term, leader);
+            case APPEND -> readAppend(reader, partition, term, leader, OptionalLong.empty());
+            case TIMED_APPEND -> readAppend(reader, partition, term, leader, OptionalLong.of(reader.zigzag()));
             case LEASE_REQUEST -> new Replication.LeaseRequest(partition, term, leader, reader.fixed64());
-            case SNAPSHOT_CHUNK -> readChunk(reader, partition, term, leader);
+            case SNAPSHOT_CHUNK -> readChunk(reader, partition, term, leader, ClockOffset.NONE);
+            case OFFSET_SNAPSHOT_CHUNK ->
+                readChunk(reader, partition, term, leader, ClusterCodecV1.readClockOffset(reader));
             case CHECKSUM_WANTED -> new Replication.ChecksumWanted(partition, term, leader, reader.varint());
             case TRACE -> new Replication.Trace(partition, term, leader, reader.nonNegative());
             case REPAIR_WANTED -> new Replication.RepairWanted(partition, term, leader, reader.nonNegative());
@@ -81,14 +93,18 @@ final class ReplicationRequestCodecV1 {
         writer.list(append.entries(), WireLimits.MAX_ENTRIES, EntryCodecV1::write);
     }
 
-    private static Replication.Request readAppend(ByteReader reader, int partition, long term, Member leader) {
+    private static Replication.Request readAppend(
+            ByteReader reader, int partition, long term, Member leader, OptionalLong logTimeMillis) {
         LogPosition previous = ClusterCodecV1.readPosition(reader);
         long commitIndex = reader.below(previous.index());
         List<Entry> entries = reader.list(WireLimits.MAX_ENTRIES, EntryCodecV1.MIN_BYTES, EntryCodecV1::read);
-        return new Replication.Append(partition, term, leader, previous, commitIndex, entries);
+        return new Replication.Append(partition, term, leader, previous, commitIndex, entries, logTimeMillis);
     }
 
     private static void writeChunk(ByteWriter writer, Replication.SnapshotChunk chunk) {
+        if (!chunk.clockOffset().isNone()) {
+            writer.zigzag(chunk.clockOffset().millis());
+        }
         writer.varint(chunk.transfer());
         ClusterCodecV1.writePosition(writer, chunk.position());
         writer.zigzag(chunk.logTimeMillis());
@@ -99,7 +115,8 @@ final class ReplicationRequestCodecV1 {
         writer.bytes(chunk.data(), WireLimits.MAX_ENCODED_BYTES);
     }
 
-    private static Replication.Request readChunk(ByteReader reader, int partition, long term, Member leader) {
+    private static Replication.Request readChunk(
+            ByteReader reader, int partition, long term, Member leader, ClockOffset offset) {
         long transfer = reader.varint();
         LogPosition position = ClusterCodecV1.readPosition(reader);
         long logTimeMillis = reader.zigzag();
@@ -109,7 +126,18 @@ final class ReplicationRequestCodecV1 {
         boolean forced = reader.flag();
         Bytes data = reader.bytes(WireLimits.MAX_ENCODED_BYTES);
         return new Replication.SnapshotChunk(
-                partition, term, leader, transfer, position, logTimeMillis, remembered, sequence, last, forced, data);
+                partition,
+                term,
+                leader,
+                transfer,
+                position,
+                logTimeMillis,
+                offset,
+                remembered,
+                sequence,
+                last,
+                forced,
+                data);
     }
 
     private static void head(ByteWriter writer, int kind, Replication.Request request, MembersV1.Sink members) {

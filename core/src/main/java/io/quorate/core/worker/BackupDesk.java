@@ -44,7 +44,8 @@ public final class BackupDesk {
                             partition,
                             ticket,
                             replica.table().applied(),
-                            replica.table().logTimeMillis()));
+                            replica.table().logTimeMillis(),
+                            replica.table().clockOffset()));
         });
         return whole.isPresent();
     }

@@ -10,6 +10,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
@@ -149,8 +150,12 @@ final class OwnReads {
                 request.consistency(),
                 Positions.revision(look.applied()),
                 Freshness.millis(look.stalenessNanos()));
+        Replica replica = look.roles().replica();
+        ClockOffset offset = look.roles().leader().isPresent()
+                ? replica.clock().offset()
+                : replica.table().clockOffset();
         return found.filter(record -> !record.expiredAt(look.logTimeMillis()))
-                .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
+                .<ReadOutcome>map(record -> new ReadOutcome.Found(offset.toWallTime(record), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 

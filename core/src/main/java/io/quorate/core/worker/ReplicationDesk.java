@@ -55,6 +55,14 @@ final class ReplicationDesk {
     }
 
     void request(String from, Replication.Request request) {
+        if (request instanceof Replication.Append append
+                && append.logTimeMillis().isPresent()) {
+            // Taken on arrival, even before the registration, because a sample that is kept for later is stale.
+            replicas.find(append.partition())
+                    .ifPresent(held -> held.replica()
+                            .clock()
+                            .heard(append.term(), append.logTimeMillis().getAsLong()));
+        }
         if (!registered) {
             keep(from, request);
             return;

@@ -30,6 +30,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -164,7 +165,8 @@ final class MessageSamples {
                 new Replication.Append(4, 7, W1, LogPosition.START, 0, List.of()),
                 new Replication.LeaseRequest(3, 7, W1, -5),
                 new Replication.SnapshotChunk(
-                        3, 7, W1, 9, POSITION, TIME, 5, 2, true, false, Bytes.copyOf(new byte[] {1, 2})),
+                        3, 7, W1, 9, POSITION, TIME, ClockOffset.NONE, 5, 2, true, false, Bytes.copyOf(new byte[] {1, 2
+                        })),
                 new Replication.ChecksumWanted(3, 7, W2, 17),
                 new Replication.RepairWanted(3, 7, W2, 18)));
     }

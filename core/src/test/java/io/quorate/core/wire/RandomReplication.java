@@ -1,7 +1,9 @@
 package io.quorate.core.wire;
 
 import io.quorate.core.cluster.Member;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
+import java.util.OptionalLong;
 
 /** Random requests and replies of replication. */
 final class RandomReplication {
@@ -30,7 +32,8 @@ final class RandomReplication {
                         leader,
                         words.position(),
                         words.number(),
-                        words.several(words.below(4), log::entry));
+                        words.several(words.below(4), log::entry),
+                        words.coin() ? OptionalLong.empty() : OptionalLong.of(words.anyLong()));
         };
     }
 
@@ -59,6 +62,7 @@ final class RandomReplication {
                 words.anyLong(),
                 words.position(),
                 words.anyLong(),
+                words.coin() ? ClockOffset.NONE : new ClockOffset(words.anyLong()),
                 words.intNumber(),
                 words.intNumber(),
                 words.coin(),

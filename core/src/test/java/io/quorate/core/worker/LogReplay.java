@@ -8,6 +8,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.evaluation.Evaluation;
@@ -104,7 +105,8 @@ final class LogReplay {
         Changed changed = new Changed(new ScenarioPlace(Space.KEYS, command.key()), index);
         Optional<Record> current = Objects.requireNonNull(before.get(changed), "the entry does not change the key")
                 .filter(record -> !record.expiredAt(entry.logTimeMillis()));
-        var verdict = new Evaluation(applied.revision(), entry.logTimeMillis()).of(command, current);
+        var verdict =
+                new Evaluation(applied.revision(), entry.logTimeMillis(), entry.clockOffset()).of(command, current);
         assertThat(applied.existed()).isEqualTo(current.isPresent());
         if (verdict instanceof Evaluation.Verdict.Store store) {
             assertThat(entry.changes()).contains(new Change.Put(command.key(), store.record()));
@@ -124,7 +126,7 @@ final class LogReplay {
                         .map(Change.Put::record)
                         .findFirst());
         assertThat(there.map(Record::revision).orElse(Revision.NONE)).isEqualTo(current);
-        assertThat(new Evaluation(new Revision(9, 9), 0).of(command, there))
+        assertThat(new Evaluation(new Revision(9, 9), 0, ClockOffset.NONE).of(command, there))
                 .isInstanceOf(Evaluation.Verdict.Refuse.class);
     }
 }

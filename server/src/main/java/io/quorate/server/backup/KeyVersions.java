@@ -8,6 +8,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.backup.BackupFile.FullCopy;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.replica.state.Positions;
 import java.util.Iterator;
@@ -28,7 +29,7 @@ public final class KeyVersions {
         GONE
     }
 
-    /** @param millis log time, since 1970 */
+    /** @param millis wall-clock time, since 1970 */
     public record Version(Revision revision, long millis, Event event, Optional<Record> record) {}
 
     private final Bytes key;
@@ -59,13 +60,14 @@ public final class KeyVersions {
     }
 
     private void take(Entry entry) {
+        ClockOffset offset = entry.clockOffset();
         for (Change change : entry.changes()) {
             if (change instanceof Change.Put put && put.key().equals(key)) {
-                put(put.record(), entry.logTimeMillis());
+                put(offset.toWallTime(put.record()), offset.toWallTime(entry.logTimeMillis()));
             } else if (change instanceof Change.Clear || change.clientKey().equals(Optional.of(key))) {
                 remove(
                         entry.position(),
-                        entry.logTimeMillis(),
+                        offset.toWallTime(entry.logTimeMillis()),
                         change instanceof Change.Expire ? Event.EXPIRED : Event.DELETED);
             }
         }
@@ -73,14 +75,14 @@ public final class KeyVersions {
 
     private void take(FullCopy copy, Iterator<KeyedRecord> records) {
         for (int order = -1; order < 0 && records.hasNext(); ) {
-            KeyedRecord each = records.next();
+            KeyedRecord each = copy.clockOffset().toWallTime(records.next());
             order = each.key().compareTo(key);
             if (order == 0) {
                 put(each.record(), each.record().modifiedMillis());
                 return;
             }
         }
-        remove(copy.position(), copy.logTimeMillis(), Event.GONE);
+        remove(copy.position(), copy.clockOffset().toWallTime(copy.logTimeMillis()), Event.GONE);
     }
 
     private void put(Record record, long millis) {

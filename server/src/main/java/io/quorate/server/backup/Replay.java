@@ -6,6 +6,7 @@ import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.Mark;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.wire.RecordCodecV1;
 import java.nio.file.Path;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of some partitions at a mark: each partition's full copy, under the changes that followed it. Increments mix
- * partitions, so all that are needed are read once, at the start. Not thread-safe.
+ * partitions, so all that are needed are read once, at the start. Records are returned with wall-clock times.
+ * Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
@@ -35,6 +37,9 @@ public final class Replay implements AutoCloseable {
     private static final class Partition {
         final Coverage.Chain chain;
         long logTimeMillis;
+
+        /** The clock offset at the restore point. */
+        ClockOffset offset;
         /** The last entry that removed all keys; 0 if none did. */
         long cleared;
         /** The entries that were read, counted from the copy. */
@@ -43,6 +48,7 @@ public final class Replay implements AutoCloseable {
         Partition(Coverage.Chain chain) {
             this.chain = chain;
             this.logTimeMillis = chain.copy().logTimeMillis();
+            this.offset = chain.copy().clockOffset();
         }
     }
 
@@ -111,8 +117,12 @@ public final class Replay implements AutoCloseable {
         if (partition == null || !partition.chain.contains(entry.position())) {
             return;
         }
-        partition.read.set(Math.toIntExact(
-                entry.index() - partition.chain.copy().position().index()));
+        int place = Math.toIntExact(
+                entry.index() - partition.chain.copy().position().index());
+        if (place >= partition.read.length()) {
+            partition.offset = entry.clockOffset();
+        }
+        partition.read.set(place);
         partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
         for (Change each : entry.changes()) {
             if (each instanceof Change.Clear) {
@@ -128,9 +138,10 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** The log time of the partition's last entry. */
-    public long logTimeMillis(int partition) {
-        return Objects.requireNonNull(partitions.get(partition)).logTimeMillis;
+    /** The wall-clock time of the partition's last entry. */
+    public long lastWallMillis(int partition) {
+        Partition replayed = Objects.requireNonNull(partitions.get(partition));
+        return replayed.offset.toWallTime(replayed.logTimeMillis);
     }
 
     /** The records of one partition, by key. Partitions have to be asked for in ascending order. */
@@ -182,7 +193,7 @@ public final class Replay implements AutoCloseable {
                 Optional<KeyedRecord> found = step().filter(each ->
                         each.key().startsWith(prefix) && !each.record().expiredAt(partition.logTimeMillis));
                 if (found.isPresent()) {
-                    return found;
+                    return found.map(partition.offset::toWallTime);
                 }
             }
             return Optional.empty();

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What must hold of every replica after every turn of its worker; the first breach ends the run. */
 public final class ReplicaChecks {
@@ -47,7 +48,11 @@ public final class ReplicaChecks {
     private final Map<Led, String> leaders = new HashMap<>();
     private final Map<String, Map<Integer, Seen>> seen = new HashMap<>();
 
+    private final List<TimeChecks> times = new ArrayList<>();
     private final SimulatedCluster world;
+
+    /** The worker whose turn ended last: the entries that are being written are its effects. */
+    private @Nullable SimulatedWorker turning;
 
     public ReplicaChecks(SimulatedCluster world, int partitions) {
         this.world = world;
@@ -55,6 +60,7 @@ public final class ReplicaChecks {
             committed.add(new CommittedLog(partition));
             written.add(new WrittenEntries());
             establishedTerms.add(0L);
+            times.add(new TimeChecks(partition, world.time));
         }
     }
 
@@ -62,8 +68,18 @@ public final class ReplicaChecks {
         return committed.get(partition);
     }
 
+    /** Whether a client that read at an index was shown the stored record, with its times converted. */
+    public boolean shows(int partition, long index, Optional<Record> stored, Optional<Record> shown) {
+        return (stored.isEmpty() || shown.isEmpty())
+                ? stored.equals(shown)
+                : times.get(partition).shows(committed(partition).at(index), stored.get(), shown.get());
+    }
+
     /** A worker writes an entry to its log. */
     public void written(int partition, Entry entry) {
+        if (turning != null) {
+            times.get(partition).written(turning, entry);
+        }
         if (entry.index() > committed(partition).last()) {
             written.get(partition).written(entry);
         }
@@ -75,6 +91,8 @@ public final class ReplicaChecks {
     }
 
     public void check(SimulatedWorker worker, WorkerCore core) {
+        turning = worker;
+        times.forEach(each -> each.running(worker));
         Map<Integer, Seen> ofWorker = seen.computeIfAbsent(worker.id, _ -> new HashMap<>());
         for (Inspection replica : core.inspect()) {
             Seen before = ofWorker.computeIfAbsent(replica.partition(), _ -> new Seen(worker.member()));

@@ -83,6 +83,7 @@ public final class AnswerChecks {
         for (int i = 0; i < items.size(); i++) {
             Command command = asked.commands().get(i);
             Optional<Record> before = log.visible(command.key(), index - 1, log.logTime(index));
+            Optional<Record> shown = entry.flatMap(found -> before.map(found.clockOffset()::toWallTime));
             if (entry.filter(found -> ExpectedEffects.has(found, asked, command, done, before))
                     .isEmpty()) {
                 throw new Violation(
@@ -93,8 +94,8 @@ public final class AnswerChecks {
             if (command instanceof Command.Clear) {
                 world.coverage().happened(Coverage.Happening.PARTITION_CLEARED);
             } else if (before.isPresent() != items.get(i).existed()
-                    || !tells(command, items.get(i), before)
-                    || !ExpectedEffects.holds(command, before)) {
+                    || !tells(command, items.get(i), shown)
+                    || !ExpectedEffects.holds(command, shown)) {
                 throw new Violation(
                         Promise.CONDITIONS_FOLLOW_THE_LOG,
                         "%s was told %s, but before it there was %s".formatted(asked, done, before));
@@ -144,7 +145,7 @@ public final class AnswerChecks {
         } else {
             Optional<Record> there = log.state(new KeyPlace(Space.KEYS, command.key()), current.index());
             right = there.filter(record -> record.revision().equals(current)).isPresent()
-                    && !ExpectedEffects.holds(command, there)
+                    && (mayDependOnOffset(command) || !ExpectedEffects.holds(command, there))
                     && current.index() >= acknowledged;
         }
         if (!right) {
@@ -152,6 +153,11 @@ public final class AnswerChecks {
                     Promise.CONDITIONS_FOLLOW_THE_LOG,
                     "%s was answered %s, and that was not so".formatted(asked, failed));
         }
+    }
+
+    /** A refusal logs nothing, so the clock offset with which a time was compared is not known. */
+    private boolean mayDependOnOffset(Command command) {
+        return command instanceof Command.Replicate && world.time.lastClockStepNanos() > 0;
     }
 
     public void read(Asked asked, ReadOutcome outcome) {
@@ -169,7 +175,7 @@ public final class AnswerChecks {
     private void read(Asked asked, Optional<Record> record, ReadOutcome.Served served) {
         CommittedLog log = invariants.committed(asked.partition());
         long applied = served.applied().index();
-        if (!log.visible(asked.key(), applied).equals(record)) {
+        if (!invariants.shows(asked.partition(), applied, log.visible(asked.key(), applied), record)) {
             throw new Violation(
                     Promise.STATE_FOLLOWS_FROM_LOG,
                     "%s saw %s at %s, but the log makes it %s"

@@ -77,8 +77,7 @@ final class ExpectedEffects {
             Record record, Command command, Outcome.Applied done, Optional<Record> before, Entry entry) {
         return switch (command) {
             case Command.Put put ->
-                record.value().equals(put.value())
-                        && record.expiresMillis() == expires(put.lifetime(), before, entry.logTimeMillis());
+                record.value().equals(put.value()) && record.expiresMillis() == expires(put.lifetime(), before, entry);
             case Command.Replicate replicate -> record.value().equals(replicate.value());
             case Command.Add add -> {
                 long sum = before.map(found -> number(found.value())).orElse(0L) + add.amount();
@@ -89,17 +88,18 @@ final class ExpectedEffects {
             }
             case Command.Retime retime ->
                 before.filter(found -> found.value().equals(record.value())).isPresent()
-                        && record.expiresMillis() == expires(retime.lifetime(), before, entry.logTimeMillis());
+                        && record.expiresMillis() == expires(retime.lifetime(), before, entry);
             case Command.Delete _, Command.Get _, Command.OpenSession _, Command.Clear _ -> false;
         };
     }
 
-    private static long expires(Lifetime lifetime, Optional<Record> before, long logTimeMillis) {
+    private static long expires(Lifetime lifetime, Optional<Record> before, Entry entry) {
         return switch (lifetime) {
             case Lifetime.Forever _ -> Record.NEVER;
             case Lifetime.Keep _ -> before.map(Record::expiresMillis).orElse(Record.NEVER);
-            case Lifetime.For(long millis) -> logTimeMillis + millis;
-            case Lifetime.Until(long unixMillis) -> unixMillis;
+            case Lifetime.For(long millis) -> entry.logTimeMillis() + millis;
+            case Lifetime.Until(long unixMillis) ->
+                unixMillis + entry.clockOffset().millis();
         };
     }
 

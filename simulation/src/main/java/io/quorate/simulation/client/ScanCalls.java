@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Clients that scan partitions, and what the pages they get must show. */
 final class ScanCalls {
@@ -113,7 +114,7 @@ final class ScanCalls {
         List<KeyedRecord> first =
                 wanted.subList(0, Math.min(wanted.size(), scan.request().limit()));
         boolean ends = page.next().isEmpty();
-        boolean right = page.records().equals(first)
+        boolean right = shows(scan.request().partition(), by.applied().index(), first, page.records())
                 && page.count() == first.size()
                 && (!ends || wanted.size() <= scan.request().limit())
                 && page.next()
@@ -134,6 +135,17 @@ final class ScanCalls {
             throw new Violation(
                     Promise.READ_IS_FRESH, "%s was answered by %s, after more was acknowledged".formatted(scan, by));
         }
+    }
+
+    private boolean shows(int partition, long index, List<KeyedRecord> stored, List<KeyedRecord> shown) {
+        return stored.size() == shown.size()
+                && IntStream.range(0, stored.size())
+                        .allMatch(i -> stored.get(i).key().equals(shown.get(i).key())
+                                && invariants.shows(
+                                        partition,
+                                        index,
+                                        Optional.of(stored.get(i).record()),
+                                        Optional.of(shown.get(i).record())));
     }
 
     /** Whether going on there would leave a key out or show one twice. */

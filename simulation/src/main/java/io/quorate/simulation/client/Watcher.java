@@ -14,6 +14,7 @@ import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.check.TimeChecks;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
@@ -150,7 +151,7 @@ final class Watcher {
     private void show(ClusterWatch.Given given) {
         world.coverage().happened(Coverage.Happening.CHANGE_WATCHED);
         Optional<KeyChange> wanted = next(given.partition(), Long.MAX_VALUE);
-        if (!wanted.equals(Optional.of(given.change()))) {
+        if (!wanted.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(given.change())))) {
             throw new Violation(
                     Promise.WATCH_IS_WHOLE,
                     "a watch of partition %d after %s was shown %s where the log has %s"
@@ -158,6 +159,15 @@ final class Watcher {
         }
         shown[given.partition()] =
                 new Place(given.change().revision().index(), given.change().item());
+    }
+
+    private static KeyChange withoutOffset(KeyChange change) {
+        return switch (change) {
+            case KeyChange.Put put ->
+                new KeyChange.Put(put.key(), TimeChecks.withoutOffset(put.record()), put.item(), 0);
+            case KeyChange.Deleted _ -> new KeyChange.Deleted(change.key(), change.revision(), change.item(), 0);
+            case KeyChange.Expired _ -> new KeyChange.Expired(change.key(), change.revision(), change.item(), 0);
+        };
     }
 
     /** All up to the position was shown. */

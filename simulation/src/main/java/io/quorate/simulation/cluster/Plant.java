@@ -29,6 +29,7 @@ public enum Plant {
     DAMAGED_IS_ABSENT("what does not read back from a store is taken for absent"),
     SNAPSHOT_FORGETS_REPEATS("a snapshot leaves out what is remembered of writes that may be repeated"),
     EXPIRY_BY_LOCAL_CLOCK("a leader calls a record expired by its own clock, before the log's time has got there"),
+    TERM_BEGINS_AT_WALL_CLOCK("a new leader sets log time by its wall clock, although that was stepped"),
     BATCH_HALF_APPLIED("the commands of one write go into the log one by one"),
     SESSION_FORGETS_LOWEST("a session believes the lowest number of each write, also of an older one"),
     ENDED_SESSION_WRITES("a session takes writes until it is removed, though it has ended"),

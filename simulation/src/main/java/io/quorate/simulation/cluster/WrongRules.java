@@ -84,6 +84,11 @@ record WrongRules(Plant plant) implements Rules {
     }
 
     @Override
+    public long firstLogTime(long continuedMillis, long wallMillis) {
+        return is(Plant.TERM_BEGINS_AT_WALL_CLOCK) ? wallMillis : continuedMillis;
+    }
+
+    @Override
     public boolean mayCloseBetween() {
         return is(Plant.BATCH_HALF_APPLIED);
     }

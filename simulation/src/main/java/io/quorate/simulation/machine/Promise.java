@@ -12,7 +12,8 @@ public enum Promise {
     ACKNOWLEDGED_IS_COMMITTED("an acknowledged write is committed under its revision"),
     CONDITIONS_FOLLOW_THE_LOG("a condition is judged by what the log holds before it"),
     REPEATED_IS_DONE_ONCE(
-            "a write with a name, its idempotency key or its number in a session, takes effect once, whoever is asked how often"),
+            "a write with a name, its idempotency key or its number in a session, takes effect once, whoever is asked"
+                    + " how often"),
     REFUSED_IS_NOT_APPLIED("what was refused as not applied is nowhere in the committed log"),
     READ_UNDER_LEASE("no read is served by a leader after one of a greater term served"),
     READ_IS_FRESH("a linearizable read sees every write acknowledged before it began"),
@@ -20,6 +21,7 @@ public enum Promise {
             "a bounded read sees every write acknowledged longer before it began than it allows for"),
     READ_SEES_ITS_MINIMUM("a read that is to see a revision is answered by a state that has it"),
     WATCH_IS_WHOLE("a watch shows every committed change of its keys once, in the order of the log"),
+    TTL_RUNS_IN_TRUE_TIME("a TTL counts down in true time, whatever steps the wall clocks make"),
     LINEARIZABLE("the calls on each key have an order that explains every answer"),
     ANSWERED_IN_TIME("every call is answered soon after its deadline unless its worker is lost"),
     CALM_SUCCEEDS("without faults every operation succeeds"),

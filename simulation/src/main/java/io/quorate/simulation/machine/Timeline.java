@@ -20,6 +20,8 @@ public final class Timeline {
     private final PriorityQueue<Step> steps = new PriorityQueue<>();
     private final RandomGenerator random;
     private long nowNanos = Now.NANOS_PER_MILLI;
+    private long wallOffsetMillis;
+    private long lastClockStepNanos;
     private long made;
     private long happened;
     private long hash;
@@ -38,7 +40,22 @@ public final class Timeline {
     }
 
     public Now now() {
-        return new Now(nowNanos, START_MILLIS + nowNanos / Now.NANOS_PER_MILLI);
+        return new Now(nowNanos, START_MILLIS + wallOffsetMillis + nowNanos / Now.NANOS_PER_MILLI);
+    }
+
+    /** Steps the wall clocks of all nodes and clients together, to this distance from the true time. */
+    public void wallOffset(long millis) {
+        wallOffsetMillis = millis;
+        noteClockStep();
+    }
+
+    void noteClockStep() {
+        lastClockStepNanos = nowNanos;
+    }
+
+    /** When any wall clock was last stepped; 0 if none was. */
+    public long lastClockStepNanos() {
+        return lastClockStepNanos;
     }
 
     /** How many steps were taken. */

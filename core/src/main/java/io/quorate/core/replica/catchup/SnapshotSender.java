@@ -2,6 +2,7 @@ package io.quorate.core.replica.catchup;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
@@ -16,6 +17,7 @@ public final class SnapshotSender {
     private final long transfer;
     private final LogPosition position;
     private final long logTimeMillis;
+    private final ClockOffset clockOffset;
     private final int remembered;
     private final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
@@ -33,6 +35,7 @@ public final class SnapshotSender {
         this.transfer = context.nextTransfer();
         this.position = replica.table().applied();
         this.logTimeMillis = replica.table().logTimeMillis();
+        this.clockOffset = replica.table().clockOffset();
         this.remembered = replica.table().remembered();
     }
 
@@ -70,6 +73,7 @@ public final class SnapshotSender {
                 transfer,
                 position,
                 logTimeMillis,
+                clockOffset,
                 remembered,
                 sequence,
                 last,

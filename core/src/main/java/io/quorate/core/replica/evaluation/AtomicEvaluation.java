@@ -46,7 +46,7 @@ public sealed interface AtomicEvaluation {
                     after.put(key, Optional.empty());
                     items.add(new ItemResult(current.isPresent(), Optional.empty()));
                 }
-                case Evaluation.Verdict.Tell _ -> items.add(ItemResult.of(current));
+                case Evaluation.Verdict.Tell _ -> items.add(ItemResult.of(current.map(evaluation::toWallTime)));
                 case Evaluation.Verdict.Refuse(Outcome outcome) -> {
                     return new Refused(numbered(outcome, items.size()));
                 }

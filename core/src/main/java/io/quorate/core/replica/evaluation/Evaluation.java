@@ -9,6 +9,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.log.ClockOffset;
 import java.util.Optional;
 
 /** Evaluates a command against what is there: the state machine of a key. */
@@ -36,14 +37,17 @@ public final class Evaluation {
 
     private final Revision revision;
     private final long logTimeMillis;
+    private final ClockOffset offset;
 
     /**
      * @param revision of the entry that will carry the effect
      * @param logTimeMillis of that entry
+     * @param offset of that entry; it converts the wall-clock times in commands and results
      */
-    public Evaluation(Revision revision, long logTimeMillis) {
+    public Evaluation(Revision revision, long logTimeMillis, ClockOffset offset) {
         this.revision = revision;
         this.logTimeMillis = logTimeMillis;
+        this.offset = offset;
     }
 
     /** Whether the command has the same effect whatever is there. Only whether it replaces something may differ. */
@@ -85,12 +89,23 @@ public final class Evaluation {
     }
 
     private Verdict put(Command.Put command, Optional<Record> current) {
-        return stored(command.value(), command.lifetime().expiresMillis(logTimeMillis, current), Optional.empty());
+        return stored(command.value(), expiresMillis(command.lifetime(), current), Optional.empty());
     }
 
     private Verdict retime(Command.Retime command, Record current) {
-        long expires = command.lifetime().expiresMillis(logTimeMillis, Optional.of(current));
+        long expires = expiresMillis(command.lifetime(), Optional.of(current));
         return stored(current.value(), expires, Optional.empty());
+    }
+
+    private long expiresMillis(Lifetime lifetime, Optional<Record> current) {
+        return lifetime instanceof Lifetime.Until(long unixMillis)
+                ? Math.max(0, offset.toLogTime(unixMillis))
+                : lifetime.expiresMillis(logTimeMillis, current);
+    }
+
+    /** A stored record as the client sees it. */
+    Record toWallTime(Record stored) {
+        return offset.toWallTime(stored);
     }
 
     private Verdict stored(Value value, long expiresMillis, Optional<Bytes> result) {
@@ -136,11 +151,12 @@ public final class Evaluation {
     }
 
     private Verdict replicate(Command.Replicate command, Optional<Record> current) {
-        if (current.filter(record -> !isNewer(command, record)).isPresent()) {
+        if (current.filter(record -> !isNewer(command, toWallTime(record))).isPresent()) {
             return conditionFailed(current);
         }
         long time = command.originTimeMillis();
-        long modified = time == Command.Replicate.ONLY_IF_ABSENT ? logTimeMillis : time;
+        long wallMillis = time == Command.Replicate.ONLY_IF_ABSENT ? offset.toWallTime(logTimeMillis) : time;
+        long modified = command.origin().isEmpty() ? offset.toLogTime(wallMillis) : wallMillis;
         return new Verdict.Store(
                 new Record(command.value(), revision, modified, Record.NEVER, command.origin()), Optional.empty());
     }

@@ -145,6 +145,7 @@ public final class SnapshotReceiver {
                 replica.term(),
                 chunk.position(),
                 chunk.logTimeMillis(),
+                chunk.clockOffset(),
                 chunk.remembered());
         installing = meta;
         replica.installing();

@@ -4,10 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.replica.evaluation.Evaluation;
+import io.quorate.core.replica.state.LogClock;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
@@ -42,18 +45,22 @@ final class Batch {
     private final Set<Bytes> ids = new HashSet<>();
     private int bytes;
     private long logTimeMillis;
+    private ClockOffset offset = ClockOffset.NONE;
     private long closedMillis;
+    private ClockOffset closedOffset;
 
     Batch(Replica replica, WorkerContext context, long term) {
         this.replica = replica;
         this.context = context;
         this.term = term;
         ReplicaLog log = replica.log();
-        long lastTime = log.holds(log.last().index())
-                ? log.entryAt(log.last().index()).logTimeMillis()
-                : replica.table().logTimeMillis();
-        this.closedMillis = lastTime;
-        this.clock = new LogClock(lastTime, context.now());
+        Optional<Entry> last =
+                Optional.of(log.last().index()).filter(log::holds).map(log::entryAt);
+        this.closedMillis =
+                last.map(Entry::logTimeMillis).orElse(replica.table().logTimeMillis());
+        this.closedOffset = last.map(Entry::clockOffset).orElse(replica.table().clockOffset());
+        this.clock = replica.clock();
+        clock.lead(term, log.last().term(), closedMillis, closedOffset);
         for (long index = replica.table().applied().index() + 1;
                 index <= log.last().index();
                 index++) {
@@ -97,9 +104,26 @@ final class Batch {
     /** The log time that a change gets if it is made now. */
     long logTimeMillis() {
         if (changes.isEmpty()) {
-            logTimeMillis = clock.next(context.now());
+            logTimeMillis = clock.next();
+            offset = clock.offset();
         }
         return logTimeMillis;
+    }
+
+    /** Evaluates commands for the entry being gathered. */
+    Evaluation evaluation() {
+        long logTime = logTimeMillis();
+        return new Evaluation(revision(), logTime, offset);
+    }
+
+    /** Logs the clock offset if it has changed, so that a restart or a backup finds it even in an idle partition. */
+    void logOffset() {
+        if (!changes.isEmpty() && !offset.equals(clock.offset())) {
+            close();
+        }
+        if (changes.isEmpty() && !closedOffset.equals(clock.offset())) {
+            add(new Change.Time());
+        }
     }
 
     /**
@@ -190,9 +214,11 @@ final class Batch {
             return;
         }
         ReplicaLog log = replica.log();
-        Entry entry = new Entry(term, index(), log.last().term(), logTimeMillis, replica.commitIndex(), changes);
+        Entry entry =
+                new Entry(term, index(), log.last().term(), logTimeMillis, offset, replica.commitIndex(), changes);
         log.append(entry, replica.persist(new LogRecord.EntryWritten(replica.partition, entry)));
         closedMillis = logTimeMillis;
+        closedOffset = offset;
         changes = new ArrayList<>();
         keys.clear();
         ids.clear();

@@ -217,6 +217,7 @@ public final class Leader {
 
     /** Does everything that is due. */
     public void tick() {
+        batch.logOffset();
         replicator.tick();
         wide.tick();
         reads.tick();

@@ -127,7 +127,8 @@ final class Reads {
     private ReadOutcome outcome(Optional<Record> value, LogPosition applied) {
         var served = new ReadOutcome.Served(
                 context.self.worker(), "leader", Consistency.LINEARIZABLE, Positions.revision(applied));
-        return value.<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
+        return value.<ReadOutcome>map(
+                        record -> new ReadOutcome.Found(replica.clock().offset().toWallTime(record), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Consistency;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.replica.catchup.LedTerm;
 import io.quorate.core.replica.lease.Lease;
@@ -14,6 +16,7 @@ import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import io.quorate.core.replica.table.ScannedPage;
+import java.util.List;
 
 /**
  * A leader's scans. Each page shows the state at one applied index. Like a read, it is answered only if nobody else
@@ -90,7 +93,11 @@ final class Scans {
         underWay--;
         var served = new ReadOutcome.Served(
                 context.self.worker(), "leader", Consistency.LINEARIZABLE, Positions.revision(applied));
-        answer(scanning.origin(), new ScanOutcome.Page(page.records(), page.count(), page.next(), served));
+        ClockOffset offset = replica.clock().offset();
+        List<KeyedRecord> records = offset.isNone()
+                ? page.records()
+                : page.records().stream().map(offset::toWallTime).toList();
+        answer(scanning.origin(), new ScanOutcome.Page(records, page.count(), page.next(), served));
     }
 
     private void answer(Origin origin, ScanOutcome outcome) {

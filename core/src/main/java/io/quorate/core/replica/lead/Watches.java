@@ -8,6 +8,7 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.replica.lease.Lease;
@@ -196,7 +197,7 @@ final class Watches {
     }
 
     /** Adds the entry's changes from {@code fromItem} on; returns their bytes. */
-    private static long add(List<KeyChange> changes, Entry entry, int fromItem, Bytes prefix) {
+    private long add(List<KeyChange> changes, Entry entry, int fromItem, Bytes prefix) {
         long bytes = 0;
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
@@ -209,12 +210,14 @@ final class Watches {
         return bytes;
     }
 
-    private static KeyChange shown(Change change, Entry entry, int item) {
+    private KeyChange shown(Change change, Entry entry, int item) {
+        ClockOffset offset = replica.clock().offset();
+        long timeMillis = offset.toWallTime(entry.logTimeMillis());
         Revision revision = Positions.revision(entry.position());
         return switch (change) {
-            case Change.Put put -> new KeyChange.Put(put.key(), put.record(), item, entry.logTimeMillis());
-            case Change.Delete delete -> new KeyChange.Deleted(delete.key(), revision, item, entry.logTimeMillis());
-            case Change.Expire expire -> new KeyChange.Expired(expire.key(), revision, item, entry.logTimeMillis());
+            case Change.Put put -> new KeyChange.Put(put.key(), offset.toWallTime(put.record()), item, timeMillis);
+            case Change.Delete delete -> new KeyChange.Deleted(delete.key(), revision, item, timeMillis);
+            case Change.Expire expire -> new KeyChange.Expired(expire.key(), revision, item, timeMillis);
             default -> throw new IllegalStateException("only changes of a key are shown");
         };
     }

@@ -150,7 +150,7 @@ final class Writes {
         long logTime = batch.logTimeMillis();
         Revision revision = batch.revision();
         batch.add(
-                switch (new Evaluation(revision, logTime).of(command, Optional.empty())) {
+                switch (batch.evaluation().of(command, Optional.empty())) {
                     case Evaluation.Verdict.Store store -> new Change.Put(command.key(), store.record());
                     case Evaluation.Verdict.Remove _ -> new Change.Delete(command.key());
                     case Evaluation.Verdict.Tell _, Evaluation.Verdict.Refuse _ ->
@@ -196,7 +196,7 @@ final class Writes {
                 request.commands().stream().map(Command::key).toList(),
                 request.name().map(RememberedIds::of));
         long logTime = batch.logTimeMillis();
-        Evaluation evaluation = new Evaluation(batch.revision(), logTime);
+        Evaluation evaluation = batch.evaluation();
         switch (AtomicEvaluation.of(request.commands(), evaluation, key -> unexpired(attempt, key, logTime))) {
             case AtomicEvaluation.Refused(Outcome outcome) -> {
                 reachWhatHasExpired(attempt, logTime);

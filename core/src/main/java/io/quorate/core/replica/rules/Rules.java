@@ -148,6 +148,11 @@ public interface Rules {
         return true;
     }
 
+    /** A new leader continues its predecessor's log time, whatever its own wall clock shows. */
+    default long firstLogTime(long continuedMillis, long wallMillis) {
+        return continuedMillis;
+    }
+
     /**
      * The last entry that a watch may see.
      *

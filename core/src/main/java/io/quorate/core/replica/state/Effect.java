@@ -3,6 +3,7 @@ package io.quorate.core.replica.state;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
@@ -78,7 +79,8 @@ public sealed interface Effect {
     record CloseSnapshot(int partition, long transfer) implements StoreWork {}
 
     /** Open a snapshot of the stored state, which ends with that entry, for whoever called {@code BackupDesk.lend}. */
-    record LendSnapshot(int partition, long ticket, LogPosition position, long logTimeMillis) implements StoreWork {}
+    record LendSnapshot(int partition, long ticket, LogPosition position, long logTimeMillis, ClockOffset clockOffset)
+            implements StoreWork {}
 
     /** Stage a piece, then call {@code WorkerCore.pieceStaged}. The first piece replaces whatever was staged before. */
     record StagePiece(int partition, long transfer, int sequence, Bytes piece) implements StoreWork {}

@@ -1,6 +1,7 @@
 package io.quorate.core.replica.state;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 
 /**
  * A replica as the store and the log had it when the worker started.
@@ -17,6 +18,7 @@ public record RecoveredReplica(
         ReplicaLog log,
         LogPosition applied,
         long logTimeMillis,
+        ClockOffset clockOffset,
         int remembered,
         long commitIndex) {
     /** Whether the store or the log contains the entry. Everything that was applied is in the store. */
@@ -31,6 +33,14 @@ public record RecoveredReplica(
 
     public static RecoveredReplica empty(int partition, int generation, long term) {
         return new RecoveredReplica(
-                partition, generation, term, new ReplicaLog(LogPosition.START), LogPosition.START, 0, 0, 0);
+                partition,
+                generation,
+                term,
+                new ReplicaLog(LogPosition.START),
+                LogPosition.START,
+                0,
+                ClockOffset.NONE,
+                0,
+                0);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.core.replica.state;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.port.ReplicaMeta;
@@ -31,6 +32,7 @@ public final class Recovery {
         long term;
         LogPosition applied = LogPosition.START;
         long logTimeMillis;
+        ClockOffset clockOffset = ClockOffset.NONE;
         int remembered;
         long commitIndex;
         final List<Read> entries = new ArrayList<>();
@@ -78,6 +80,7 @@ public final class Recovery {
         building.term = meta.term();
         building.applied = meta.applied();
         building.logTimeMillis = meta.logTimeMillis();
+        building.clockOffset = meta.clockOffset();
         building.remembered = meta.remembered();
         building.commitIndex = meta.applied().index();
     }
@@ -116,6 +119,7 @@ public final class Recovery {
             building.restart(created.generation(), LogPosition.START);
             building.present = true;
             building.logTimeMillis = 0;
+            building.clockOffset = ClockOffset.NONE;
             building.remembered = 0;
         }
     }
@@ -173,6 +177,7 @@ public final class Recovery {
                 log,
                 building.applied,
                 building.logTimeMillis,
+                building.clockOffset,
                 building.remembered,
                 Math.min(building.commitIndex, building.last().index()));
     }

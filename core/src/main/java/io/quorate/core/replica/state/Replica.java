@@ -32,6 +32,7 @@ public final class Replica implements WorkerContext.DiskUser {
     private final StoreQueue store;
     private final StoreReads storeReads;
     private final Orphans orphans;
+    private final LogClock clock;
     private int generation;
     private long term;
     private long termSequence;
@@ -53,6 +54,7 @@ public final class Replica implements WorkerContext.DiskUser {
         this.table = new KeyTable(
                 recovered.applied(),
                 recovered.logTimeMillis(),
+                recovered.clockOffset(),
                 recovered.remembered(),
                 context.incarnation,
                 context.writer);
@@ -60,6 +62,7 @@ public final class Replica implements WorkerContext.DiskUser {
         this.store = new StoreQueue(context);
         this.storeReads = new StoreReads(this, context);
         this.orphans = new Orphans(answers);
+        this.clock = new LogClock(context);
     }
 
     public ReplicaLog log() {
@@ -76,6 +79,10 @@ public final class Replica implements WorkerContext.DiskUser {
 
     public StoreReads storeReads() {
         return storeReads;
+    }
+
+    public LogClock clock() {
+        return clock;
     }
 
     public Orphans orphans() {
@@ -194,7 +201,14 @@ public final class Replica implements WorkerContext.DiskUser {
 
     private ReplicaMeta meta() {
         return new ReplicaMeta(
-                partition, generation, true, term, table.applied(), table.logTimeMillis(), table.remembered());
+                partition,
+                generation,
+                true,
+                term,
+                table.applied(),
+                table.logTimeMillis(),
+                table.clockOffset(),
+                table.remembered());
     }
 
     /** The sequence number of the first entry that is not applied; {@link Long#MAX_VALUE} if all are. */

@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -92,6 +93,7 @@ public final class WorkerContext {
     private boolean logFull;
     private Room room = Room.ENOUGH;
     private int level = Level.FIRST;
+    private final SteadyClock steady = new SteadyClock();
     private long installs;
     private final List<Compared> comparisons = new ArrayList<>();
     private long requestsTaken;
@@ -120,6 +122,15 @@ public final class WorkerContext {
 
     public void at(Now time) {
         now = time;
+        if (steady.read(time) != 0) {
+            // Leaders log their new clock offsets at the next tick.
+            wakeBy(time.monotonicNanos());
+        }
+    }
+
+    /** The time by the worker's {@link SteadyClock}, in milliseconds. */
+    long steadyMillis() {
+        return now.wallMillis() - steady.steppedMillis();
     }
 
     public Now now() {

@@ -3,6 +3,7 @@ package io.quorate.core.replica.table;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
@@ -30,6 +31,7 @@ public final class KeyTable {
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
     private LogPosition applied;
     private long logTimeMillis;
+    private ClockOffset clockOffset;
     private int remembered;
     private @Nullable FrozenTable firstOfItsOwn;
 
@@ -37,12 +39,19 @@ public final class KeyTable {
      * @param seed for the hashes of its keys, see {@link Bytes#hash(long)}
      * @param writer encodes records; tables that are used by one thread can share it
      */
-    public KeyTable(LogPosition applied, long logTimeMillis, int remembered, long seed, ByteWriter writer) {
+    public KeyTable(
+            LogPosition applied,
+            long logTimeMillis,
+            ClockOffset clockOffset,
+            int remembered,
+            long seed,
+            ByteWriter writer) {
         this.seed = seed;
         this.writer = writer;
         this.active = new Layer(seed);
         this.applied = applied;
         this.logTimeMillis = logTimeMillis;
+        this.clockOffset = clockOffset;
         this.remembered = remembered;
     }
 
@@ -59,6 +68,11 @@ public final class KeyTable {
 
     public long logTimeMillis() {
         return logTimeMillis;
+    }
+
+    /** The clock offset of the last applied entry. */
+    public ClockOffset clockOffset() {
+        return clockOffset;
     }
 
     /** How many idempotency keys and sessions are in the state. */
@@ -116,6 +130,7 @@ public final class KeyTable {
         }
         applied = entry.position();
         logTimeMillis = entry.logTimeMillis();
+        clockOffset = entry.clockOffset();
     }
 
     private void apply(Change change) {
@@ -178,6 +193,7 @@ public final class KeyTable {
         firstOfItsOwn = null;
         applied = state.applied();
         logTimeMillis = state.logTimeMillis();
+        clockOffset = state.clockOffset();
         remembered = state.remembered();
     }
 

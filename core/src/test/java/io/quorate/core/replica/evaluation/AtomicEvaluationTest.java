@@ -14,6 +14,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.replica.Entries;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,9 @@ final class AtomicEvaluationTest {
 
     private AtomicEvaluation of(Command... commands) {
         return AtomicEvaluation.of(
-                List.of(commands), new Evaluation(REVISION, 100), key -> Optional.ofNullable(there.get(key)));
+                List.of(commands),
+                new Evaluation(REVISION, 100, ClockOffset.NONE),
+                key -> Optional.ofNullable(there.get(key)));
     }
 
     private static Command put(String key, String value) {

@@ -12,6 +12,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.log.ClockOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ final class EvaluationTest {
             new Condition.NoneOf(List.of(THERE)),
             new Condition.NoneOf(List.of(OTHER)));
 
-    private final Evaluation evaluation = new Evaluation(HERE, LOG_TIME);
+    private final Evaluation evaluation = new Evaluation(HERE, LOG_TIME, ClockOffset.NONE);
 
     private static Record there(String value) {
         return new Record(Value.json(value), THERE, 1_000, EXPIRES, "");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.table.KeyTable;
@@ -92,7 +93,7 @@ final class TailTest {
 
     @Test
     void tailAndTableTogetherCountTheSameWhateverIsApplied() {
-        KeyTable table = new KeyTable(LogPosition.START, 0, 0, 1, new ByteWriter());
+        KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
         List<Entry> entries = List.of(
                 add(1, remember("x")), add(2, remember("y"), expire(Space.REMEMBERED, "x")), add(3, remember("z")));
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.ByteWriter;
@@ -19,7 +20,7 @@ final class KeyTableTest {
     private static final Lookup ABSENT = Lookup.Absent.ABSENT;
     private static final Lookup UNKNOWN = Lookup.NotInMemory.NOT_IN_MEMORY;
 
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, 0, 1, new ByteWriter());
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
 
     private void apply(Change... changes) {
         table.apply(changing(table.applied().index() + 1, changes));

@@ -15,6 +15,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.Entries;
 import io.quorate.core.wire.ByteWriter;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MemoryRangeTest {
-    private final KeyTable table = new KeyTable(LogPosition.START, 0, 0, 1, new ByteWriter());
+    private final KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
     private final NavigableMap<Bytes, Record> store = new TreeMap<>();
     private final Deque<FrozenTable> unflushed = new ArrayDeque<>();
     private int storeReads;

@@ -5,7 +5,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.ReplicaState;
-import io.quorate.server.store.ReplicaStateV2;
+import io.quorate.server.store.ReplicaStateV3;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class JsonInstall {
     /** Decides: makes the staged folder, whose files are on disk, the replica's state. */
     static JsonInstall decide(JsonFolders folders, Path staged, ReplicaMeta meta) throws IOException {
         JsonInstall install = new JsonInstall(folders, meta.partition());
-        DurableFiles.replace(staged.resolve(META), ReplicaStateV2.encode(new ReplicaState(meta, 0)));
+        DurableFiles.replace(staged.resolve(META), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
         DurableFiles.syncFolder(staged);
         DurableFiles.move(staged, install.folder);
         DurableFiles.syncFolder(folders.installing());
@@ -104,7 +104,7 @@ final class JsonInstall {
     /** The meta in the file; throws {@link MalformedException} when it is damaged or another partition's. */
     static ReplicaMeta readMeta(Path file, int partition) throws IOException {
         ReplicaMeta meta =
-                ReplicaStateV2.decode(Bytes.wrap(Files.readAllBytes(file))).meta();
+                ReplicaStateV3.decode(Bytes.wrap(Files.readAllBytes(file))).meta();
         if (meta.partition() != partition) {
             throw new MalformedException(file + " is of partition " + meta.partition());
         }
@@ -112,7 +112,7 @@ final class JsonInstall {
     }
 
     static void writeMeta(JsonFolders folders, ReplicaMeta meta) throws IOException {
-        DurableFiles.replace(folders.replica(meta.partition()), ReplicaStateV2.encode(new ReplicaState(meta, 0)));
+        DurableFiles.replace(folders.replica(meta.partition()), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
         DurableFiles.syncFolder(folders.replicas());
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.api.Record;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.server.store.ReplicaState;
-import io.quorate.server.store.ReplicaStateV2;
+import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
 import org.rocksdb.RocksDBException;
@@ -60,7 +60,7 @@ final class RocksBatch implements AutoCloseable {
         put(
                 RocksFamily.META,
                 MetaKeys.replica(state.meta().partition()),
-                ReplicaStateV2.encode(state).toArray());
+                ReplicaStateV3.encode(state).toArray());
     }
 
     void putFormat(int version) {

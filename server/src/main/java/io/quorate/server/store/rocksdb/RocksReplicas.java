@@ -6,7 +6,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.ReplicaState;
-import io.quorate.server.store.ReplicaStateV2;
+import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreRefusedException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class RocksReplicas {
         RocksReplicas replicas = new RocksReplicas(database);
         try (RocksCursor cursor = database.metaCursor(MetaKeys.REPLICA)) {
             for (; cursor.valid(); cursor.next()) {
-                replicas.take(ReplicaStateV2.decode(Bytes.wrap(cursor.value())), cursor.key());
+                replicas.take(ReplicaStateV3.decode(Bytes.wrap(cursor.value())), cursor.key());
             }
             replicas.removeUnowned();
         } catch (MalformedException | DamagedException e) {
@@ -91,7 +91,8 @@ final class RocksReplicas {
         return states;
     }
 
-    @Nullable ReplicaState state(int partition) {
+    @Nullable
+    ReplicaState state(int partition) {
         return states.get(partition);
     }
 

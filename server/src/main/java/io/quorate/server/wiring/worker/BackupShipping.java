@@ -194,11 +194,12 @@ final class BackupShipping {
                     .read(
                             partition,
                             loan -> target.copy(
-                                    partition,
-                                    loan.of().position(),
-                                    loan.of().logTimeMillis(),
-                                    loan.source(),
-                                    bytes -> pace(plan, bytes)))
+                                            partition,
+                                            loan.of().position(),
+                                            loan.of().logTimeMillis(),
+                                            loan.source(),
+                                            bytes -> pace(plan, bytes))
+                                    .with(loan.of().clockOffset()))
                     .ifPresent(copy -> stored(plan, copy));
         } catch (DamagedException damage) {
             store.damaged(damage);

@@ -6,6 +6,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.backup.Mark;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
 import io.quorate.core.message.BackupMessage.RestoreWanted;
@@ -173,7 +174,8 @@ final class Restoring {
                     disk.member(),
                     transfer,
                     position,
-                    replay.logTimeMillis(partition),
+                    replay.lastWallMillis(partition),
+                    ClockOffset.NONE,
                     0,
                     sequence,
                     piece.isEmpty(),

@@ -1,0 +1,94 @@
+package io.quorate.core.replica.state;
+
+import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.SteadyClock;
+import io.quorate.core.log.ClockOffset;
+import java.util.OptionalLong;
+
+/**
+ * A replica's clock for log time, by which TTLs count down. It never goes back, and steps of the wall clock do not move
+ * it: they change its {@link #offset}.
+ *
+ * <p>The clock runs at a fixed distance from the worker's {@link SteadyClock}. A follower learns that distance from the
+ * log time that its leader sends with every append, and keeps it when it becomes the leader. A replica that has heard
+ * no leader since its worker started begins from its wall clock plus the offset of its last entry, so that TTLs also
+ * run during an outage. See docs/adr/0031-log-time-ignores-clock-steps.md.
+ */
+public final class LogClock {
+    /** The clocks of two nodes are assumed to drift apart by at most one part in this many. */
+    private static final long DRIFT_PARTS = 1_000;
+
+    private final WorkerContext context;
+
+    /** Log time minus steady time. */
+    private long distanceMillis;
+
+    /** The term of the leader that {@link #distanceMillis} comes from; -1 while it is unknown. */
+    private long sourceTerm = -1;
+
+    private long heardNanos;
+    private long lastMillis;
+
+    /** Whether the log has an offset, which proves that every node can read one. */
+    private boolean offsetIsLogged;
+
+    LogClock(WorkerContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Takes the log time at which the leader of a term sent a message. A delayed message understates the time, so the
+     * greatest sample of a term counts, until drift can explain the difference.
+     */
+    public void heard(long term, long logTimeMillis) {
+        long sample = logTimeMillis - context.steadyMillis();
+        long driftMillis = context.now().millisSince(heardNanos) / DRIFT_PARTS;
+        if (term > sourceTerm || (term == sourceTerm && sample >= distanceMillis - driftMillis)) {
+            distanceMillis = sample;
+            sourceTerm = term;
+            heardNanos = context.nanos();
+        }
+    }
+
+    /** Sets the clock for a term that this replica leads, given the term, log time and offset of its last entry. */
+    public void lead(long term, long lastTerm, long lastLogTimeMillis, ClockOffset logged) {
+        long wallMillis = context.now().wallMillis();
+        long continued =
+                sourceTerm >= lastTerm ? context.steadyMillis() + distanceMillis : logged.toLogTime(wallMillis);
+        long startMillis = Math.max(lastLogTimeMillis, context.rules.firstLogTime(continued, wallMillis));
+        distanceMillis = rounded(startMillis - wallMillis, logged) + wallMillis - context.steadyMillis();
+        sourceTerm = term;
+        heardNanos = context.nanos();
+        lastMillis = lastLogTimeMillis;
+        offsetIsLogged = !logged.isNone();
+    }
+
+    /** Ignores small differences between nodes, so that a change of leader does not move the keys' absolute times. */
+    private static long rounded(long offsetMillis, ClockOffset logged) {
+        if (Math.abs(offsetMillis - logged.millis()) <= SteadyClock.TOLERANCE_MILLIS) {
+            return logged.millis();
+        }
+        return Math.abs(offsetMillis) <= SteadyClock.TOLERANCE_MILLIS ? 0 : offsetMillis;
+    }
+
+    /** The leader's current log time. */
+    public long next() {
+        lastMillis = Math.max(lastMillis, context.steadyMillis() + distanceMillis);
+        return lastMillis;
+    }
+
+    /** The leader's current offset; none while a node of the cluster cannot read offsets. */
+    public ClockOffset offset() {
+        long millis = context.steadyMillis() + distanceMillis - context.now().wallMillis();
+        return millis != 0 && isUnderstood() ? new ClockOffset(millis) : ClockOffset.NONE;
+    }
+
+    /** The log time that the leader sends with an append; empty while a node of the cluster cannot read it. */
+    public OptionalLong announced() {
+        return isUnderstood() ? OptionalLong.of(next()) : OptionalLong.empty();
+    }
+
+    private boolean isUnderstood() {
+        return offsetIsLogged || context.level() >= Level.V0_3;
+    }
+}

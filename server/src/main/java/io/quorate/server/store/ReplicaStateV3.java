@@ -1,0 +1,48 @@
+package io.quorate.server.store;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.log.ClockOffset;
+import io.quorate.core.wire.ByteReader;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.MalformedException;
+
+/**
+ * Version 3 of a replica's meta record, which adds the clock offset.
+ *
+ * <p>Version (1 byte), clock offset in milliseconds (8), the record in version 2 with its length (1, 54), CRC32C of all
+ * that (4). A replica without an offset is written in version 2, which older releases read; there are no offsets below
+ * feature level 4.
+ */
+public final class ReplicaStateV3 {
+    private static final int VERSION = 3;
+    private static final int SIZE_BYTES = 68;
+
+    private ReplicaStateV3() {}
+
+    public static Bytes encode(ReplicaState state) {
+        ClockOffset offset = state.meta().clockOffset();
+        if (offset.isNone()) {
+            return ReplicaStateV2.encode(state);
+        }
+        ByteWriter writer = new ByteWriter(SIZE_BYTES, SIZE_BYTES);
+        writer.u8(VERSION);
+        writer.fixed64(offset.millis());
+        writer.bytes(ReplicaStateV2.encode(state), SIZE_BYTES);
+        return Checksum.append(writer);
+    }
+
+    /** Reads this version and the earlier ones; throws {@link MalformedException}. */
+    public static ReplicaState decode(Bytes encoded) {
+        if (encoded.isEmpty() || Byte.toUnsignedInt(encoded.at(0)) < VERSION) {
+            return ReplicaStateV2.decode(encoded);
+        }
+        ByteReader reader = new ByteReader(encoded);
+        reader.version("the record of a replica", VERSION);
+        Checksum.check(encoded);
+        ClockOffset offset = new ClockOffset(reader.fixed64());
+        ReplicaState state = ReplicaStateV2.decode(reader.bytes(SIZE_BYTES));
+        reader.fixed32();
+        reader.end();
+        return new ReplicaState(state.meta().with(offset), state.keyGeneration());
+    }
+}
