@@ -222,7 +222,11 @@ public final class Archive {
             bytes += writing.stream().mapToLong(CompletableFuture::join).sum();
         } catch (RuntimeException brokenOff) {
             // Each attempt would otherwise leave less room in a target that is nearly full.
-            IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
+            try {
+                IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
+            } catch (BackupException leftForPruning) {
+                brokenOff.addSuppressed(leftForPruning);
+            }
             throw brokenOff.getCause() instanceof BackupException ofPart ? ofPart : brokenOff;
         }
         return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());

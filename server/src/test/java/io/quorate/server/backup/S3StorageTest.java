@@ -1,31 +1,206 @@
 package io.quorate.server.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.Space;
+import io.quorate.core.wire.KeyRecordsV1;
+import io.quorate.server.backup.MockS3.Failure;
+import io.quorate.server.backup.MockS3.Request;
+import io.quorate.server.store.PieceSource;
+import io.quorate.server.tls.Certified;
+import io.quorate.server.tls.PemFiles;
+import io.quorate.server.tls.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is refused before any request is made. */
+/** The requests that a bucket receives, and what is made of its answers. */
 class S3StorageTest {
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "endpoint=http://127.0.0.1:9",
-                "endpoint_url=127.0.0.1:9",
-                "endpoint_url=http://127.0.0.1:99999",
-                "endpoint_url=http://127.0.0.1:x]",
-                "endpoint_url=http://ann:secret@127.0.0.1:9"
-            })
-    void aFileThatNamesNoServerIsRefused(String line, @TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("s3"), line);
+    private static final Bytes CONTENT = Bytes.utf8("content");
 
-        assertThatThrownBy(() -> new S3Storage("bucket", "", file))
-                .isInstanceOf(BackupException.class)
-                .hasMessageContaining("endpoint_url")
-                .hasMessageNotContaining("secret");
+    private final Path folder;
+    private final MockS3 server = new MockS3();
+
+    S3StorageTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        System.clearProperty("http.proxyHost");
+        System.clearProperty("http.proxyPort");
+    }
+
+    private S3Storage storage(String settings) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("s3"), "aws_access_key_id=id\naws_secret_access_key=key\nregion=test\n" + settings);
+        return new S3Storage("bucket", "", file);
+    }
+
+    private S3Storage storage() throws IOException {
+        return storage("endpoint_url=http://127.0.0.1:" + server.port());
+    }
+
+    private Archive archive() throws IOException {
+        return new Archive("s3://bucket", storage(), new BackupFormatV1(Optional.empty()));
+    }
+
+    private static FullCopy copyOfThreeParts(Archive archive) {
+        Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
+        var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
+        return archive.copy(0, LogPosition.START, 0, new PieceSource(pairs.iterator(), 0, () -> {}), _ -> {});
+    }
+
+    /** Fails the first attempts of each request. */
+    private void failAtFirst(int attempts, int status, String code) {
+        server.failures = request -> server.requests.stream()
+                                .filter(each -> each.method().equals(request.method())
+                                        && each.path().equals(request.path()))
+                                .count()
+                        <= attempts
+                ? Failure.of(status, code, "Try again.")
+                : Optional.empty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 500, InternalError", "1, 503, SlowDown", "1, 429, TooManyRequests"})
+    void aFullCopySurvivesTransientErrors(int attempts, int status, String code) throws IOException {
+        failAtFirst(attempts, status, code);
+        Archive archive = archive();
+
+        FullCopy copy = copyOfThreeParts(archive);
+
+        server.failures = _ -> Optional.empty();
+        assertThat(archive.records(copy)).toIterable().hasSize(3);
+        assertThat(server.requests.getLast().nanos()
+                        - server.requests.getFirst().nanos())
+                .as("the backoff")
+                .isGreaterThan(Duration.ofMillis(100).toNanos());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"increments/1-1", "cluster/1-1"})
+    void otherFilesAreRetriedToo(String name) throws IOException {
+        failAtFirst(1, 500, "InternalError");
+
+        storage().put(name, CONTENT);
+
+        assertThat(server.objects).containsOnlyKeys("/bucket/" + name);
+    }
+
+    @Test
+    void aCatalogPageIsNotRetriedBecauseALateAttemptCouldReplaceALongerPage() {
+        failAtFirst(1, 500, "InternalError");
+
+        assertThatThrownBy(() -> storage().put("catalog/1-1", CONTENT)).hasMessageContaining("500, InternalError");
+        assertThat(server.requests).hasSize(1);
+    }
+
+    @Test
+    void aFailedCleanupDoesNotHideWhyACopyFailed() {
+        server.failures = request -> request.method().equals("PUT")
+                ? Failure.of(400, "QuotaExceeded", "The bucket is full.")
+                : Failure.of(403, "AccessDenied", "Deleting is not allowed.");
+
+        assertThatThrownBy(() -> copyOfThreeParts(archive())).hasMessageContaining("The bucket is full");
+    }
+
+    @Test
+    void aBucketWithObjectLockGetsContentMd5() throws IOException {
+        storage().put("increments/1-1", Bytes.utf8("the content").slice(4, 7));
+
+        assertThat(server.requests).singleElement().matches(Request::hasMd5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"catalog/2-2", "cluster/2-2"})
+    void oneObjectIsWrittenAtMostOnceASecond(String name) throws IOException {
+        S3Storage first = storage();
+        S3Storage second = storage();
+
+        first.put(name, CONTENT);
+        second.put(name, CONTENT);
+
+        assertThat(server.requests.getLast().nanos()
+                        - server.requests.getFirst().nanos())
+                .isGreaterThan(Duration.ofSeconds(1).toNanos());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "<Error><Code>Wrong</Code><Message>Expecting eu-west-1.</Message></Error> | (400, Wrong): Expecting"
+                        + " eu-west-1",
+                "<html><body><h1>Plain HTTP sent to an HTTPS port</h1></body></html> | (400): Plain HTTP sent to an"
+                        + " HTTPS port",
+                "Unknown bucket | (400): Unknown bucket",
+                "'' | (400)"
+            })
+    void anErrorHasTheServersExplanation(String body, String ending) {
+        server.failures = _ -> Optional.of(new Failure(400, body));
+
+        assertThatThrownBy(() -> storage().put("increments/1-1", CONTENT))
+                .hasMessage("s3://bucket refuses the request " + ending);
+    }
+
+    /** The mock is also the HTTP proxy, so that no name is resolved. */
+    @ParameterizedTest
+    @CsvSource({
+        "store.test:9000, '', store.test:9000, /bucket/increments/1-1",
+        "store.test:9000, addressing_style=virtual, bucket.store.test:9000, /increments/1-1",
+        "my_store.test:9000/base, '', my_store.test:9000, /base/bucket/increments/1-1"
+    })
+    void theBucketIsNamedInThePathOrInTheHost(String endpoint, String style, String host, String path)
+            throws IOException {
+        System.setProperty("http.proxyHost", "127.0.0.1");
+        System.setProperty("http.proxyPort", String.valueOf(server.port()));
+
+        storage("endpoint_url=http://" + endpoint + "\n" + style).put("increments/1-1", CONTENT);
+
+        assertThat(server.requests)
+                .singleElement()
+                .extracting(Request::host, Request::path)
+                .containsExactly(host, path);
+    }
+
+    @Test
+    void aPrivateCaIsTrustedOnceTheFileNamesIt() throws Exception {
+        Subject subject = new Subject(Subject.Kind.USER, "store");
+        Path own = new Certified(folder).folder(subject);
+        Path other = new Certified(folder).folder(subject);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(new KeyManager[] {PemFiles.keyManager(own.resolve("tls.crt"), own.resolve("tls.key"))}, null, null);
+
+        try (MockS3 secure = MockS3.withTls(tls)) {
+            String endpoint = "endpoint_url=https://127.0.0.1:" + secure.port();
+            for (String distrusting : new String[] {endpoint, endpoint + "\nca_bundle=" + other.resolve("ca.crt")}) {
+                assertThatThrownBy(() -> storage(distrusting).put("increments/1-1", CONTENT))
+                        .hasMessageContainingAll("is not trusted", "ca_bundle");
+            }
+            storage(endpoint + "\nAWS_CA_BUNDLE=" + own.getFileName() + "/ca.crt")
+                    .put("increments/1-1", CONTENT);
+
+            assertThat(secure.requests).hasSize(1);
+        }
     }
 }

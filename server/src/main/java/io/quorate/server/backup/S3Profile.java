@@ -1,0 +1,175 @@
+package io.quorate.server.backup;
+
+import io.quorate.api.pem.PemFile;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/**
+ * The settings in {@code BACKUP_S3_FILE}: one profile in the format of the AWS tools, or their environment variables.
+ *
+ * <p>The file alone chooses the server. Where it leaves a doubt it is refused, because the default is Amazon, and a
+ * backup must not go to a provider that nobody chose.
+ */
+final class S3Profile {
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern LINE = Pattern.compile("(?im)^(?<indent>\\h*)(?:export\\h+)?(?:aws_)?(?<name>\\w+)"
+            + "\\h*[=:]\\h*(?<value>\"[^\"\\r\\n]*\"|'[^'\\r\\n]*'|[^\"'\\s]*)");
+    private static final Pattern ENDPOINT = Pattern.compile("(https?)://([^/@?#]+)(/[^@?#]*)?");
+
+    /** What other tools call the endpoint, and misspellings of it. The endpoints of other services are not meant. */
+    private static final Pattern OTHER_ENDPOINT_NAME =
+            Pattern.compile("(?!endpoint_url_|endpoint_discovery)(s3_)?en\\w*point\\w*|host_base|s3_(url|host)");
+
+    private final Path file;
+
+    /** By lower-case name without {@code aws_}. A setting that is nested under a service has that as a suffix. */
+    private final Map<String, String> settings = new HashMap<>();
+
+    /**
+     * A server other than Amazon's.
+     *
+     * @param uri with a letter for each underscore in the host name, which {@link URI} does not take
+     * @param host the name as it was written
+     */
+    record Endpoint(URI uri, String host) {}
+
+    S3Profile(Path file) {
+        this.file = file;
+        String service = "";
+        int serviceIndent = 0;
+        for (Matcher line = LINE.matcher(BackupSecrets.text(file)); line.find(); ) {
+            String name = line.group("name").toLowerCase(Locale.ROOT);
+            String value = line.group("value").replaceAll("^[\"']|[\"']$", "").strip();
+            int indent = line.group("indent").length();
+            if (service.isEmpty() || indent <= serviceIndent) {
+                service = value.isEmpty() ? "_" + name : "";
+                serviceIndent = indent;
+            }
+            if (!value.isEmpty() && settings.put(name + service, value) != null) {
+                throw new BackupException(file + " sets " + name + " twice: it must hold one profile");
+            }
+        }
+    }
+
+    /** The file as it is now. */
+    S3Profile reread() {
+        return new S3Profile(file);
+    }
+
+    /** The value of the first of these settings that the file has. */
+    private Optional<String> first(String... names) {
+        return Stream.of(names).map(settings::get).filter(Objects::nonNull).findFirst();
+    }
+
+    Optional<String> region() {
+        return first("region", "region_s3", "default_region");
+    }
+
+    /** Empty for Amazon. */
+    Optional<Endpoint> endpoint(Map<String, String> environment) {
+        Optional<String> url = first("endpoint_url_s3", "endpoint_url");
+        if (url.isEmpty()) {
+            checkThatAmazonIsMeant(environment);
+        }
+        return url.map(this::parse);
+    }
+
+    private void checkThatAmazonIsMeant(Map<String, String> environment) {
+        for (String name : settings.keySet()) {
+            if (OTHER_ENDPOINT_NAME.matcher(name).matches()) {
+                throw new BackupException(file + " has the unknown setting " + name + ": call it endpoint_url");
+            }
+        }
+        if (region().isEmpty()) {
+            throw new BackupException(file + " needs a line region=… for AWS, or endpoint_url=… for another server");
+        }
+        // The SDK would obey these, and ignoring them would send to Amazon what was meant for another server.
+        for (String name : List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")) {
+            if (environment.containsKey(name)) {
+                throw new BackupException("the environment has " + name + ", but only " + file
+                        + " chooses the server: add endpoint_url=… to that file, or unset the variable to use AWS");
+            }
+        }
+    }
+
+    private Endpoint parse(String url) {
+        BackupException malformed = new BackupException("endpoint_url in " + file + " is not like https://host:9000");
+        Matcher parts = ENDPOINT.matcher(url);
+        if (!parts.matches()) {
+            throw malformed;
+        }
+        String authority = parts.group(2);
+        // Java accepts no certificate for such a name, and the SDK cannot put a bucket in front of it.
+        if (authority.contains("_")
+                && (parts.group(1).equals("https") || !pathStyle().orElse(true))) {
+            throw new BackupException("endpoint_url in " + file + " has an underscore in its host name, which works"
+                    + " only with http:// and addressing_style=path: use an alias without one");
+        }
+        try {
+            URI uri = new URI(url.replace("//" + authority, "//" + authority.replace('_', 'x'))).parseServerAuthority();
+            if (uri.getPort() > MAX_PORT) {
+                throw malformed;
+            }
+            return new Endpoint(uri, authority.substring(0, uri.getHost().length()));
+        } catch (URISyntaxException e) {
+            throw malformed;
+        }
+    }
+
+    /** Whether the bucket is named in the path rather than in the host name; empty if the file does not say. */
+    Optional<Boolean> pathStyle() {
+        return first("addressing_style_s3", "addressing_style", "s3_addressing_style")
+                .flatMap(style -> switch (style.toLowerCase(Locale.ROOT)) {
+                    case "path" -> Optional.of(true);
+                    case "virtual" -> Optional.of(false);
+                    case "auto" -> Optional.empty();
+                    default ->
+                        throw new BackupException("addressing_style in " + file + " must be path, virtual or auto");
+                });
+    }
+
+    /** Trust in the CAs of {@code ca_bundle} alone; empty for the default trust store. */
+    Optional<TrustManager[]> trust() {
+        return first("ca_bundle").map(bundle -> {
+            String what = "ca_bundle " + bundle + " in " + file;
+            try {
+                TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+                trust.init(PemFile.read(file.resolveSibling(bundle)).trustStore());
+                return trust.getTrustManagers();
+            } catch (IOException unreadable) {
+                throw BackupException.of("cannot read " + what, unreadable);
+            } catch (GeneralSecurityException malformed) {
+                throw new BackupException(what + " " + malformed.getMessage());
+            }
+        });
+    }
+
+    AwsCredentials credentials() {
+        String id = settings.get("access_key_id");
+        String secret = settings.get("secret_access_key");
+        String session = settings.get("session_token");
+        if (id == null || secret == null) {
+            throw new BackupException(file + " needs the lines aws_access_key_id=… and aws_secret_access_key=…");
+        }
+        return session == null
+                ? AwsBasicCredentials.create(id, secret)
+                : AwsSessionCredentials.create(id, secret, session);
+    }
+}
