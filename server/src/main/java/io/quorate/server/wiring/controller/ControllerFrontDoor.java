@@ -5,7 +5,6 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerInput;
-import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
@@ -23,7 +22,7 @@ import io.quorate.core.port.SalvagePlan;
 import io.quorate.server.access.Entrance;
 import io.quorate.server.access.Secrets;
 import io.quorate.server.peer.PeerIdentity;
-import java.net.URI;
+import io.quorate.server.text.Urls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -135,13 +134,7 @@ final class ControllerFrontDoor implements ControllerService {
 
     @Override
     public Upkeep upkeep() {
-        ClusterState state = loop.core().state();
-        List<String> draining = state.drained().stream().filter(state::needs).toList();
-        return new Upkeep(
-                draining,
-                state.drained().stream().filter(id -> !draining.contains(id)).toList(),
-                loop.core().hearing(),
-                state.salvages());
+        return loop.core().upkeep();
     }
 
     @Override
@@ -193,8 +186,7 @@ final class ControllerFrontDoor implements ControllerService {
                 && Stream.concat(
                                 Stream.of(options.host()),
                                 loop.core().map().workers().values().stream()
-                                        .map(worker -> String.valueOf(
-                                                URI.create(worker.http()).getHost())))
+                                        .map(worker -> String.valueOf(Urls.host(worker.http()))))
                         .anyMatch(Entrance::isReachable);
     }
 }
