@@ -4,6 +4,7 @@ import io.quorate.client.http.Authority;
 import io.quorate.client.http.Trust;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -79,15 +80,18 @@ public final class Http implements AutoCloseable {
 
     /** Sends a request. */
     public Reply send(String address, Asked asked, Duration limit) {
-        HttpRequest.Builder request = request(address, asked.target(), limit);
+        HttpRequest.Builder request;
+        try {
+            request = trust.request(trust.resolve(address), asked.target())
+                    .timeout(limit)
+                    .header("Accept", "application/json");
+        } catch (UnknownHostException e) {
+            return new Reply.NotSent("the host name cannot be resolved");
+        }
         asked.json().ifPresent(json -> request.header("Content-Type", "application/json"));
         return send(request.method(
                 asked.method(),
                 asked.json().map(HttpRequest.BodyPublishers::ofString).orElseGet(HttpRequest.BodyPublishers::noBody)));
-    }
-
-    private HttpRequest.Builder request(String address, String target, Duration limit) {
-        return trust.request(address, target).timeout(limit).header("Accept", "application/json");
     }
 
     private Reply send(HttpRequest.Builder builder) {

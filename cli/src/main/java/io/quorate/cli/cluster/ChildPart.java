@@ -4,6 +4,7 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.part.Part;
 import io.quorate.cli.part.PartListener;
 import io.quorate.server.config.Setting;
+import io.quorate.server.text.Urls;
 import io.quorate.server.wiring.StartRefusedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -94,7 +95,7 @@ final class ChildPart implements Part {
 
     private boolean accepts() {
         try (Socket socket = new Socket()) {
-            String host = java.net.URI.create(cluster.http(plan)).getHost();
+            String host = Urls.host(cluster.http(plan));
             socket.connect(new InetSocketAddress(host, plan.httpPort()), CONNECT_MILLIS);
             return true;
         } catch (IOException notYet) {

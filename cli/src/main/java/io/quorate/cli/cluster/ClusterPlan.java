@@ -5,7 +5,7 @@ import io.quorate.cli.part.PartOptions;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
-import java.net.URI;
+import io.quorate.server.text.Urls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -126,10 +126,7 @@ public record ClusterPlan(
     List<String> names() {
         String others = settings.getOrDefault(Setting.ALLOWED_HOSTS.variable(), "");
         return Stream.concat(
-                        Stream.of(
-                                "localhost",
-                                "127.0.0.1",
-                                URI.create(http(parts().getFirst())).getHost()),
+                        Stream.of("localhost", "127.0.0.1", Urls.host(http(parts().getFirst()))),
                         Stream.of(others.split(",")))
                 .map(name -> name.strip().replaceAll("[\\[\\]]", ""))
                 .filter(name -> !name.isEmpty())

@@ -7,12 +7,12 @@ import io.quorate.server.config.MemoryShare;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.config.SettingsRefusedException;
+import io.quorate.server.text.Urls;
 import io.quorate.server.tls.CertificateRefusedException;
 import io.quorate.server.tls.Encryption;
 import io.quorate.server.wiring.controller.ControllerOptions;
 import io.quorate.server.wiring.worker.StorageKind;
 import io.quorate.server.wiring.worker.WorkerOptions;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,8 +138,7 @@ public final class PartOptions {
         Optional<Path> all = settings.given(Setting.TLS_DIR).map(Path::of);
         Optional<Path> folder = all.map(
                 shared -> id.map(shared::resolve).filter(Files::isDirectory).orElse(shared));
-        Optional<String> host = settings.given(Setting.ADDRESS)
-                .map(address -> URI.create(address).getHost());
+        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host);
         try {
             return folder.isEmpty() ? Optional.empty() : Optional.of(Encryption.with(folder.get(), host));
         } catch (CertificateRefusedException unusable) {
@@ -157,14 +156,13 @@ public final class PartOptions {
         String host = reachable(settings.text(Setting.HOST));
         String http = advertisedHttp().orElse("http://" + host + ":" + port);
         boolean everywhere = EVERYWHERE.contains(settings.text(Setting.HOST));
-        return new ControllerOptions.Peer(
-                id, http, everywhere ? URI.create(http).getHost() : host, peerPort(port));
+        return new ControllerOptions.Peer(id, http, everywhere ? Urls.host(http) : host, peerPort(port));
     }
 
     private int port(int fallback) {
         return settings.givenNumber(Setting.PORT)
                 .or(() -> settings.given(Setting.ADDRESS)
-                        .map(address -> URI.create(address).getPort())
+                        .map(address -> Urls.components(address).getPort())
                         .filter(port -> port > 0))
                 .orElse(fallback);
     }
@@ -220,7 +218,7 @@ public final class PartOptions {
                 .orElseThrow(() -> new SettingsRefusedException("HOST is " + settings.text(Setting.HOST)
                         + ", which says nothing of where others reach this worker: set ADDRESS as well, for example"
                         + " ADDRESS=http://this-machine:8001."));
-        return Optional.of(URI.create(address).getHost() + ":" + peerPort);
+        return Optional.of(Urls.host(address) + ":" + peerPort);
     }
 
     private int expectedWorkers() {
@@ -239,9 +237,7 @@ public final class PartOptions {
     private Set<String> allowedHosts() {
         TreeSet<String> names = new TreeSet<>(settings.list(Setting.ALLOWED_HOSTS));
         names.add(settings.text(Setting.HOST));
-        settings.given(Setting.ADDRESS)
-                .map(address -> URI.create(address).getHost())
-                .ifPresent(names::add);
+        settings.given(Setting.ADDRESS).map(Urls::host).ifPresent(names::add);
         return names;
     }
 }

@@ -14,8 +14,10 @@ public record Address(URI uri) {
             return Optional.empty();
         }
         try {
-            URI uri = URI.create(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
-            return isUsable(uri) ? Optional.of(new Address(uri)) : Optional.empty();
+            String url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+            return isUsable(UnderscoredHosts.withHost(url, "placeholder"))
+                    ? Optional.of(new Address(URI.create(url)))
+                    : Optional.empty();
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -46,7 +47,7 @@ public final class HttpTransport implements Transport, StreamTransport {
     private final class Exchange<T> implements AutoCloseable {
         private final CompletableFuture<HttpResponse<T>> response;
 
-        Exchange(Address address, WireRequest request, BodyHandler<T> bodyHandler) {
+        Exchange(Address address, WireRequest request, BodyHandler<T> bodyHandler) throws UnknownHostException {
             response = http.sendAsync(request(address, request), bodyHandler);
             underWay.add(this);
             if (closed) {
@@ -77,7 +78,7 @@ public final class HttpTransport implements Transport, StreamTransport {
                 new Exchange<>(address, request, info -> new BoundedBody(maxBodyBytes))) {
             HttpResponse<Optional<Bytes>> response = exchange.response(limitMillis);
             return reply(response, response.body(), maxBodyBytes);
-        } catch (TimeoutException | ExecutionException | CancellationException failed) {
+        } catch (UnknownHostException | TimeoutException | ExecutionException | CancellationException failed) {
             return failure(address, limitMillis, failed);
         }
     }
@@ -88,7 +89,12 @@ public final class HttpTransport implements Transport, StreamTransport {
     @Override
     public Opening open(Address address, WireRequest request, long limitMillis, int maxBodyBytes, int maxLineBytes)
             throws InterruptedException {
-        Exchange<Body> exchange = new Exchange<>(address, request, info -> body(info.statusCode(), maxBodyBytes));
+        Exchange<Body> exchange;
+        try {
+            exchange = new Exchange<>(address, request, info -> body(info.statusCode(), maxBodyBytes));
+        } catch (UnknownHostException unknown) {
+            return new Opening.Not(failure(address, limitMillis, unknown));
+        }
         boolean answered = false;
         try {
             HttpResponse<Body> response = exchange.response(limitMillis);
@@ -119,12 +125,12 @@ public final class HttpTransport implements Transport, StreamTransport {
         exchange.late().flatMap(response -> response.body().flowing()).ifPresent(StreamedBody::close);
     }
 
-    private HttpRequest request(Address address, WireRequest request) {
+    private HttpRequest request(Address address, WireRequest request) throws UnknownHostException {
         BodyPublisher body = request.body()
                 .map(bytes -> BodyPublishers.ofByteArray(bytes.toArray()))
                 .orElseGet(BodyPublishers::noBody);
-        HttpRequest.Builder builder =
-                trust.request(address.toString(), request.target()).method(request.method(), body);
+        HttpRequest.Builder builder = trust.request(trust.resolve(address.toString()), request.target())
+                .method(request.method(), body);
         request.headers().forEach(builder::header);
         return builder.expectContinue(request.body()
                         .filter(bytes -> bytes.length() > ASK_BEFORE_BYTES)
@@ -141,6 +147,9 @@ public final class HttpTransport implements Transport, StreamTransport {
     private WireReply failure(Address address, long limitMillis, Exception failed) {
         if (failed instanceof TimeoutException) {
             return new WireReply.Lost(address + " did not answer within " + limitMillis + " ms");
+        }
+        if (failed instanceof UnknownHostException) {
+            return new WireReply.NotSent(address + ": the host name cannot be resolved");
         }
         Throwable cause = failed.getCause();
         if (cause instanceof SSLHandshakeException untrusted) {

@@ -1,9 +1,11 @@
 package io.quorate.client.http;
 
 import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
 import java.security.KeyManagementException;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -15,21 +17,27 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * The JVM's own TLS, set up at the first {@code https} address. {@link HttpClient} would do that when it is made, in a third of
- * the time that a short program takes.
+ * The TLS of a client. The JVM's own is set up at the first {@code https} address: {@link HttpClient} would do that when it
+ * is made, in a third of the time that a short program takes.
  */
 final class LateTls extends SSLContextSpi {
-    private LateTls() {}
+    private final Optional<SSLContext> authority;
+    private final UnderscoredHosts hosts;
 
-    static HttpClient.Builder client() {
+    private LateTls(Optional<SSLContext> authority, UnderscoredHosts hosts) {
+        this.authority = authority;
+        this.hosts = hosts;
+    }
+
+    static HttpClient.Builder client(Optional<SSLContext> authority, UnderscoredHosts hosts) {
         return HttpClient.newBuilder()
-                .sslContext(new SSLContext(new LateTls(), null, "Default") {})
+                .sslContext(new SSLContext(new LateTls(authority, hosts), null, "Default") {})
                 .sslParameters(new SSLParameters());
     }
 
-    private static SSLContext context() {
+    private SSLContext context() {
         try {
-            return SSLContext.getDefault();
+            return authority.isPresent() ? authority.get() : SSLContext.getDefault();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JVM has no TLS", e);
         }
@@ -37,7 +45,14 @@ final class LateTls extends SSLContextSpi {
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-        return context().createSSLEngine(host, port);
+        String name = hosts.nameOf(host, port);
+        try {
+            SSLContext context =
+                    name.equals(host) || authority.isPresent() ? context() : UnderscoredTrust.context(null);
+            return context.createSSLEngine(name, port);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM has no TLS", e);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.client.http;
 
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.util.Collection;
@@ -13,10 +14,12 @@ import javax.net.ssl.SSLContext;
  * @param authority whose certificates it trusts; empty for those that the JVM trusts
  * @param credentials what it shows of itself to everybody whom it asks
  * @param encrypts whether it asks everybody by TLS, whatever their address begins with
+ * @param hosts the host names that its requests have resolved for its clients
  */
-public record Trust(Optional<SSLContext> authority, Optional<Credentials> credentials, boolean encrypts) {
+public record Trust(
+        Optional<SSLContext> authority, Optional<Credentials> credentials, boolean encrypts, UnderscoredHosts hosts) {
     /** Goes by the addresses, and shows nothing. */
-    public static final Trust PLAIN = new Trust(Optional.empty(), Optional.empty(), false);
+    public static final Trust PLAIN = new Trust(Optional.empty(), Optional.empty(), false, new UnderscoredHosts());
 
     /**
      * As somebody asks for it. Credentials that are given with an {@code https} address never travel in plain, not even to
@@ -28,16 +31,19 @@ public record Trust(Optional<SSLContext> authority, Optional<Credentials> creden
     public static Trust of(
             Optional<SSLContext> authority, Optional<Credentials> credentials, Collection<Address> addresses) {
         boolean secret = credentials.isPresent() && addresses.stream().anyMatch(Address::isSecure);
-        return new Trust(authority, credentials, authority.isPresent() || secret);
+        return new Trust(authority, credentials, authority.isPresent() || secret, new UnderscoredHosts());
     }
 
     /** A client that trusts so. */
     public HttpClient.Builder client() {
-        return authority
-                .map(trusted -> HttpClient.newBuilder().sslContext(trusted))
-                .orElseGet(LateTls::client)
+        return LateTls.client(authority, hosts)
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER);
+    }
+
+    /** An address in the form that {@link #request} needs: with the IP address in place of a name with an underscore. */
+    public String resolve(String address) throws UnknownHostException {
+        return hosts.resolve(address);
     }
 
     /** A request to a process, which has TLS on the same port. */

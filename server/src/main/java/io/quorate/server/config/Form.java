@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.server.text.Urls;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.util.Arrays;
@@ -197,7 +198,7 @@ public sealed interface Form {
         @Override
         public boolean accepts(String text) {
             try {
-                URI address = URI.create(text);
+                URI address = Urls.components(text);
                 return ("http".equals(address.getScheme()) || (tls && "https".equals(address.getScheme())))
                         && address.getHost() != null
                         && address.getRawUserInfo() == null

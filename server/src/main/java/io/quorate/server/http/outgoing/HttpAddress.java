@@ -1,7 +1,7 @@
 package io.quorate.server.http.outgoing;
 
+import io.quorate.server.text.Urls;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public record HttpAddress(String host, int port) {
     /** Reads {@code http://host:port} or the same with https; empty when the text has another form. */
     public static Optional<HttpAddress> parse(String text) {
         try {
-            URI uri = new URI(text);
+            URI uri = Urls.components(text);
             String path = uri.getRawPath();
             boolean tls = isTls(text);
             boolean bare = (tls || "http".equalsIgnoreCase(uri.getScheme()))
@@ -29,9 +29,9 @@ public record HttpAddress(String host, int port) {
                     && (path.isEmpty() || path.equals("/"));
             int port = uri.getPort() < 0 ? (tls ? DEFAULT_TLS_PORT : DEFAULT_PORT) : uri.getPort();
             return bare && port >= 1 && port <= MAX_PORT
-                    ? Optional.of(new HttpAddress(withoutBrackets(uri.getHost()), port))
+                    ? Optional.of(new HttpAddress(withoutBrackets(Urls.host(text)), port))
                     : Optional.empty();
-        } catch (URISyntaxException malformed) {
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
