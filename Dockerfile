@@ -1,7 +1,7 @@
 # Quorate in a container, from a clone or from an unpacked archive.
 ARG BASE=maven:3-eclipse-temurin-25
 FROM ${BASE} AS build
-RUN apt-get update && apt-get install -y --no-install-recommends busybox zip
+RUN apt-get update && apt-get install -y --no-install-recommends busybox ca-certificates zip
 COPY . /quorate
 WORKDIR /quorate
 ARG QUORATE_COMMIT

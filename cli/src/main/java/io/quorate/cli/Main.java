@@ -40,6 +40,7 @@ public final class Main implements Runnable {
     }
 
     public static void main(String[] arguments) {
+        SystemTrustStore.select();
         System.exit(run(new FileOutputStream(FileDescriptor.out), arguments));
     }
 
