@@ -1,5 +1,7 @@
 package io.quorate.cli.verb.backup;
 
+import io.quorate.cli.Sentence;
+import java.util.Optional;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
@@ -84,10 +86,49 @@ public final class BackupVerbs extends VerbFamily {
     /** Shows it. */
     @Command(name = "status", description = "Shows how far the backup is, and what is in its way.")
     static final class Show extends ClientVerb {
+        private static final String DEFAULT_MAX_LAG = "60s";
+
+        @Option(
+                names = "--check",
+                description = "For monitoring: exits with 1 unless a backup runs, has a recent restore point,"
+                        + " and is not held up.")
+        private boolean check;
+
+        @Option(
+                names = "--max-lag",
+                paramLabel = "TIME",
+                description = "With --check: how old the newest restore point may be. Default: " + DEFAULT_MAX_LAG + ".")
+        private @Nullable String maxLag;
+
         @Override
-        protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
+        protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+            if (maxLag != null && !check) {
+                throw CommandRefusedException.usage("--max-lag needs --check.");
+            }
+            long maxLagMillis = millis("--max-lag", maxLag == null ? DEFAULT_MAX_LAG : maxLag);
             JsonNode standing = client.controller(BackupCalls.PATH);
             out.print(BackupText.of(standing), standing);
+            Optional<String> fault = fault(standing, maxLagMillis);
+            if (check && fault.isPresent()) {
+                throw new CommandRefusedException("The check failed: " + Sentence.ended(fault.get()));
+            }
+        }
+
+        /** Why the backup does not protect recent writes; empty if it does. */
+        static Optional<String> fault(JsonNode standing, long maxLagMillis) {
+            JsonNode backup = standing.path("backup");
+            if (backup.isMissingNode()) {
+                return Optional.of("no backup is running. Start one with 'quorate backup start TARGET'");
+            }
+            if (!standing.path("problems").isEmpty()) {
+                return Optional.of("the backup is held up by " + standing.at("/problems/0").asString(""));
+            }
+            if (!backup.has("newest")) {
+                return Optional.of("the backup has no restore point yet");
+            }
+            return backup.path("lagMillis").asLong(0) > maxLagMillis
+                    ? Optional.of("the newest restore point is more than " + maxLagMillis / 1_000 + " s old")
+                    : Optional.empty();
         }
     }
 

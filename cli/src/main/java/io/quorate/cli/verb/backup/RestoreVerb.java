@@ -1,5 +1,6 @@
 package io.quorate.cli.verb.backup;
 
+import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.ExitCode;
@@ -20,8 +21,7 @@ import io.quorate.server.backup.Moments;
 import io.quorate.server.backup.Replay;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,7 +48,7 @@ public final class RestoreVerb extends ClientVerb {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "The last moment before this time, such as 2026-12-20T10:15:00Z. Default: the newest.")
+            description = "The last restore point before this time, such as 2026-12-20T10:15:00Z or the output of date. Default: the newest.")
     private @Nullable String at;
 
     @Option(names = "--span", paramLabel = "N", description = "Looks only in this span of 'quorate backup list'.")
@@ -71,7 +71,7 @@ public final class RestoreVerb extends ClientVerb {
 
     @Option(
             names = "--users",
-            description = "Also brings back the newest roles, and the users that the cluster lacks; never tokens.")
+            description = "Also restores the users and roles that the cluster lacks; never tokens.")
     private boolean users;
 
     @Override
@@ -80,12 +80,14 @@ public final class RestoreVerb extends ClientVerb {
             throw CommandRefusedException.usage(
                     "--overwrite and --prefix-with need --prefix; --prefix '' takes all keys.");
         }
-        Optional<Instant> time = time();
+        Optional<Instant> time =
+                at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
+        BackupCalls calls = new BackupCalls(client, out::note);
+        time.ifPresent(calls::flushFor);
         Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
         Moments.Moment moment =
                 new Moments(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
         catalog.lost().stream().findFirst().ifPresent(lost -> out.note("Some moments may be lost: " + lost + "."));
-        BackupCalls calls = new BackupCalls(client, out::note);
         if (prefix == null) {
             calls.restore(SecretFlags.absolute(target), moment.place());
             out.print("restored to " + moment.time(), TargetVerbs.json(moment));
@@ -94,18 +96,7 @@ public final class RestoreVerb extends ClientVerb {
         }
         if (users) {
             calls.restoreUsers(SecretFlags.absolute(target));
-            out.note("Users and roles are back. Whether anybody has to sign in is as it was in this cluster.");
-        }
-    }
-
-    private Optional<Instant> time() throws CommandRefusedException {
-        try {
-            return Optional.ofNullable(at)
-                    .map(text ->
-                            OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant());
-        } catch (DateTimeParseException e) {
-            throw CommandRefusedException.usage("--at is '" + at
-                    + "': it needs a date, a time and a zone, as in 2026-12-20T10:15:00Z or 2026-12-20T11:15+01:00.");
+            out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
         }
     }
 
@@ -134,12 +125,28 @@ public final class RestoreVerb extends ClientVerb {
         Map<String, Object> json = ending.counts().json();
         json.putAll(TargetVerbs.json(moment));
         out.print("as of " + moment.time() + ": " + ending.counts(), json);
-        if (ending.exitCode() != ExitCode.DONE) {
+        if (ending.exitCode() == ExitCode.DONE) {
+            hint(ending.counts(), moment).ifPresent(out::note);
+        } else {
             throw new CommandRefusedException(
                     ending.exitCode(),
                     ending.stopped()
                             .map(why -> "The restore stopped at " + Sentence.ended(why) + " It can be run again.")
                             .orElse("The cluster refused the keys that are named above."));
         }
+    }
+
+    /** Why nothing was restored, where the counts alone look like success. */
+    private Optional<String> hint(ImportCounts counts, Moments.Moment moment) {
+        if (counts.total() == 0) {
+            return Optional.of("Nothing was restored: no key began with '" + prefix + "' at " + moment.time()
+                    + ". If the keys were deleted before then, choose an earlier time with --at;"
+                    + " 'quorate history KEY' shows when a key was deleted.");
+        }
+        if (counts.written() + counts.writtenOrExisting() == 0 && counts.existing() > 0) {
+            return Optional.of("Nothing was restored: the keys exist in the cluster. To replace their values, add"
+                    + " --overwrite" + (at == null ? " and choose a time before the change with --at." : "."));
+        }
+        return Optional.empty();
     }
 }
