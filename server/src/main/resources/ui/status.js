@@ -5,6 +5,8 @@ import { CONDITION_WORDS, SKEW_WARNING_MILLIS, transfersOf } from "./cluster.js"
 import { Card } from "./parts.js";
 
 const SHOWN_TRANSFERS = 4;
+const SHOWN_REASONS = 6;
+const NAMED_PARTITIONS = 8;
 
 /** The figures at the top of the page. */
 export function Figures({ cluster }) {
@@ -106,8 +108,29 @@ export function Healing({ cluster }) {
     <ul class="legend">
       ${parts.map(([name, count, words]) => html`<li key=${name}><i class="dot ${name}"></i>${count.toLocaleString()} ${words}</li>`)}
     </ul>
+    ${remaining > 0 && html`<${Reasons} cluster=${cluster} />`}
     ${transfers.length > 0 && html`<${Transfers} transfers=${transfers} />`}
   <//>`;
+}
+
+/** Why partitions are unhealthy and what to do, as the controller says it: one row for each reason, the worst first. */
+function Reasons({ cluster }) {
+  const byDetail = new Map();
+  for (const condition of ["unwritable", "under"]) {
+    cluster.partitions.forEach(({ number, detail }, at) => {
+      if (cluster.conditions[at] === condition && detail) {
+        (byDetail.get(detail) ?? byDetail.set(detail, []).get(detail)).push(number);
+      }
+    });
+  }
+  return html`<ul class="reasons" aria-label="Unhealthy partitions">
+    ${[...byDetail].slice(0, SHOWN_REASONS).map(
+      ([detail, numbers]) => html`<li key=${detail}>
+        <b>${numbers.length === 1 ? "Partition" : "Partitions"} ${numbers.slice(0, NAMED_PARTITIONS).join(", ")}${numbers.length > NAMED_PARTITIONS && ` and ${numbers.length - NAMED_PARTITIONS} more`}:</b> ${detail}
+      </li>`,
+    )}
+    ${byDetail.size > SHOWN_REASONS && html`<li class="muted">and ${byDetail.size - SHOWN_REASONS} more reasons, which the map shows</li>`}
+  </ul>`;
 }
 
 function Transfers({ transfers }) {

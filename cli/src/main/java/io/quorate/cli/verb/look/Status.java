@@ -64,17 +64,22 @@ public final class Status extends ClientVerb {
             JsonNode workers,
             JsonNode partitions,
             JsonNode backup,
-            Map<String, JsonNode> lostRegions) {}
+            Map<String, JsonNode> lostRegions,
+            List<UnhealthyPartitions> unhealthy,
+            String security) {}
 
     static Seen status(ClusterClient client) throws AnswerRefusedException {
         JsonNode health = client.controller("/health");
         JsonNode workers = client.controller("/workers").path("workers");
+        JsonNode partitions = client.controller("/partitions");
         return new Seen(
                 health,
                 workers,
-                client.controller("/partitions").path("summary"),
+                partitions.path("summary"),
                 backup(client),
-                LostRegions.plans(client, workers));
+                LostRegions.plans(client, workers),
+                UnhealthyPartitions.among(partitions.path("partitions")),
+                client.controller("/admin/settings").path("security").asString("off"));
     }
 
     /** Older releases know of no backups. */
@@ -105,9 +110,9 @@ public final class Status extends ClientVerb {
                         + health.path("id").asString("none"),
                 health.path("workers_count").asInt(0) + " of "
                         + health.path("workers_registered").asInt(0) + " workers up",
-                partitions(status.partitions()),
+                partitions(status.partitions()) + UnhealthyPartitions.text(status.unhealthy()),
                 releases(status)
-                        + open(health)
+                        + security(status) + open(health)
                         + upkeep(status.partitions(), status.backup())
                         + LostRegions.text(status.lostRegions()),
                 "",
@@ -118,11 +123,20 @@ public final class Status extends ClientVerb {
         List<String> lines = new ArrayList<>(Salvage.marks(summary));
         PlanText.texts(summary.path("draining"))
                 .forEach(id -> lines.add(id + " is being drained: 'quorate drain " + id + "' shows how far it is"));
-        PlanText.texts(summary.path("drained")).forEach(id -> lines.add(id + " is drained: stop it"));
+        PlanText.texts(summary.path("drained")).forEach(id -> lines.add(id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'"));
         if (!backup.isNull()) {
             lines.add(BackupText.of(backup));
         }
         return lines.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
+    }
+
+    private static String security(Seen status) {
+        boolean tls = status.health().path("certified").asBoolean(false);
+        return switch (status.security()) {
+            case "required" -> "%nsecurity is on: every client must authenticate%s".formatted(tls ? " and use TLS" : "");
+            case "optional" -> "%nsecurity is optional: a client that does not authenticate may do everything".formatted();
+            default -> "";
+        };
     }
 
     private static String open(JsonNode health) {
@@ -138,23 +152,35 @@ public final class Status extends ClientVerb {
         int level = status.health().path("clusterLevel").asInt(0);
         List<JsonNode> processes = new ArrayList<>();
         status.health().path("controllers").forEach(processes::add);
-        String controllers =
-                processes.stream().map(Status::named).collect(Collectors.joining(", ", "controllers: ", ""));
+        List<String> lines = new ArrayList<>();
+        lines.add(processes.stream().map(Status::named).collect(Collectors.joining(", ", "controllers: ", "")));
+        processes.stream()
+                .filter(Status::isSilent)
+                .map(controller -> controller.path("id").asString(""))
+                .forEach(id -> lines.add("controller " + id + " does not answer: start it, or if it is lost for good,"
+                        + " run 'quorate controller replace " + id + " URL'"));
         status.workers().forEach(processes::add);
-        String behind = processes.stream()
+        List<JsonNode> behind = processes.stream()
                 .filter(process -> process.path("level").asInt(0) <= level)
-                .map(Status::named)
-                .collect(Collectors.joining(", "));
-        boolean upgrading =
-                processes.stream().anyMatch(process -> process.path("level").asInt(0) > level);
-        return upgrading && !behind.isEmpty()
-                ? controllers + System.lineSeparator() + "an upgrade is under way: the cluster stays at level " + level
-                        + " until these are upgraded, or forgotten: " + behind
-                : controllers;
+                .toList();
+        if (!behind.isEmpty() && behind.size() < processes.size()) {
+            String names = behind.stream().map(Status::named).collect(Collectors.joining(", "));
+            lines.add(
+                    behind.stream().allMatch(Status::isSilent)
+                            ? "the cluster stays at feature level " + level + " until these nodes answer or are removed"
+                                    + " ('quorate controller remove ID', 'quorate forget ID'): " + names
+                            : "an upgrade is under way: the cluster stays at level " + level
+                                    + " until these are upgraded, or forgotten: " + names);
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    private static boolean isSilent(JsonNode process) {
+        return process.path("version").asString("").isEmpty();
     }
 
     private static String named(JsonNode process) {
-        return process.path("id").asString("") + " (" + release(process) + ")";
+        return process.path("id").asString("") + " (" + (isSilent(process) ? "no answer" : release(process)) + ")";
     }
 
     private static String release(JsonNode process) {

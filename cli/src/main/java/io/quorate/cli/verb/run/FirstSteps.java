@@ -32,6 +32,7 @@ final class FirstSteps {
         List<String> text = new ArrayList<>();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("event", "secured");
+        text.add("security       on: every client must authenticate and use TLS");
         newPassword.ifPresent(password -> {
             json.put("user", SecureFolder.ADMINISTRATOR);
             json.put("password", password);

@@ -12,8 +12,12 @@ class StatusTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     private static String text(String health, String workers, String summary) {
+        return text(health, workers, summary, "[]", "off");
+    }
+
+    private static String text(String health, String workers, String summary, String partitions, String security) {
         JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
-        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance(), Map.of()));
+        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance(), Map.of(), UnhealthyPartitions.among(JSON.readTree(partitions)), security));
     }
 
     @Test
@@ -42,5 +46,37 @@ class StatusTest {
                 "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}");
 
         assertThat(text).contains("all healthy").contains("upgraded, or forgotten: w1 (0.1.0, level 0)");
+    }
+
+    @Test
+    void aControllerThatNeverAnsweredIsNoUpgrade() {
+        String text = text("""
+                {"clusterLevel":0,"controllers":[{"id":"c1","version":"0.3.0","level":4},{"id":"c3","version":""}]}
+                """, "[]", "{}");
+
+        assertThat(text)
+                .contains("controller c3 does not answer", "'quorate controller remove ID'")
+                .doesNotContain("upgrade");
+    }
+
+    @Test
+    void unhealthyPartitionsAreGroupedByReasonWithTheWorstFirst() {
+        String text = text("{}", "[]", "{\"partitions\":4,\"underReplicated\":3}", """
+                [{"partition":0,"state":"under-replicated","detail":"start w2"},
+                 {"partition":1,"state":"healthy","detail":""},
+                 {"partition":2,"state":"stuck","detail":"salvage"},
+                 {"partition":3,"state":"under-replicated","detail":"start w2"}]
+                """, "off");
+
+        assertThat(text.lines().filter(line -> line.startsWith("  ")))
+                .containsExactly("  partition 2 (stuck): salvage", "  partitions 0, 3 (under-replicated): start w2");
+    }
+
+    @Test
+    void securityIsReportedUnlessItIsOff() {
+        assertThat(text("{\"certified\":true}", "[]", "{}", "[]", "required")).contains("security is on", "use TLS");
+        assertThat(text("{}", "[]", "{}", "[]", "required")).contains("security is on").doesNotContain("TLS");
+        assertThat(text("{}", "[]", "{}", "[]", "optional")).contains("security is optional");
+        assertThat(text("{}", "[]", "{}", "[]", "off")).doesNotContain("security");
     }
 }
