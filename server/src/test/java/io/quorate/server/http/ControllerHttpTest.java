@@ -133,7 +133,7 @@ class ControllerHttpTest {
                 .isEqualTo("{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
                         + "\"moving\":1,\"mapVersion\":9,"
                         + "\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":1}],\"behind\":0,\"waitsFor\":\"\","
-                        + "\"draining\":[],\"drained\":[],\"awaitsSalvage\":false,\"salvages\":[]}");
+                        + "\"draining\":[],\"drained\":[],\"warnings\":[],\"awaitsSalvage\":false,\"salvages\":[]}");
         assertThat(partitions
                         .json()
                         .path("partitions")

@@ -1,13 +1,17 @@
 package io.quorate.server.http;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import io.quorate.api.Problem;
 import io.quorate.server.http.controller.GroupService;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A group of one that takes no change. */
+/** A group that takes no change. */
 final class FakeGroupService implements GroupService {
+    final List<Controller> others = new CopyOnWriteArrayList<>();
+
     @Override
     public Controller self() {
         return new Controller("c1", "http://127.0.0.1:8000", "127.0.0.1:9000");
@@ -15,7 +19,7 @@ final class FakeGroupService implements GroupService {
 
     @Override
     public List<Controller> members() {
-        return List.of(self());
+        return Stream.concat(Stream.of(self()), others.stream()).toList();
     }
 
     @Override

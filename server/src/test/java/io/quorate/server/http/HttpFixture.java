@@ -28,6 +28,7 @@ final class HttpFixture implements AutoCloseable {
     private static final int BOUND_SECONDS = 20;
 
     final Vertx vertx = Vertx.vertx();
+    final FakeGroupService group = new FakeGroupService();
     final List<String> metered = java.util.Collections.synchronizedList(new ArrayList<>());
     private final RequestMeter meter =
             (route, method, status, nanos) -> metered.add(method + " " + route + " " + status);
@@ -75,7 +76,7 @@ final class HttpFixture implements AutoCloseable {
                 vertx,
                 context,
                 fake,
-                new FakeGroupService(),
+                group,
                 new FakeBackupService(),
                 Dialling.PLAIN,
                 (_, worker) -> !worker.equals(STRANGER),

@@ -26,8 +26,17 @@ final class ActiveForward {
     private final ControllerService service;
     private final Upstream upstream;
     private final HttpSettings settings;
+    private final Consumer<Consumer<Optional<String>>> missing;
 
     ActiveForward(ControllerService service, Upstream upstream, HttpSettings settings) {
+        this.missing = why -> why.accept(Optional.empty());
+        this.service = service;
+        this.upstream = upstream;
+        this.settings = settings;
+    }
+
+    ActiveForward(ControllerService service, GroupService group, Upstream upstream, HttpSettings settings) {
+        this.missing = new MissingControllers(group, upstream)::explain;
         this.service = service;
         this.upstream = upstream;
         this.settings = settings;
@@ -51,15 +60,23 @@ final class ActiveForward {
                 refusing);
     }
 
-    private static void refuse(Exchange exchange, Failure failure) {
+    private void refuse(Exchange exchange, Failure failure) {
+        if (failure.problem() == Problem.NOT_READY) {
+            missing.accept(exchange.guarded(why -> refuse(exchange, failure, why.orElse(failure.detail()))));
+        } else {
+            refuse(exchange, failure, failure.detail());
+        }
+    }
+
+    private static void refuse(Exchange exchange, Failure failure, String detail) {
         exchange.refuse(
-                failure.refusal(),
+                ProblemException.of(failure.problem(), detail),
                 failure.outcome(),
                 json -> AnswerJson.orNull(json, "activeController", failure.active()));
     }
 
     /** Why a request could not be passed on, and what that means for a change. */
-    record Failure(ProblemException refusal, String outcome, Optional<String> active) {}
+    record Failure(Problem problem, String detail, String outcome, Optional<String> active) {}
 
     /** Answers here when this controller is active; otherwise passes the request on, or tells why that failed. */
     void activeOr(Exchange exchange, Consumer<Exchange> here, Consumer<Failure> otherwise) {
@@ -74,10 +91,10 @@ final class ActiveForward {
             here.accept(exchange);
         } else if (active.isEmpty()) {
             otherwise.accept(new Failure(
-                    ProblemException.of(Problem.NOT_READY, notActive(active)), Problems.NOT_APPLIED, active));
+                    Problem.NOT_READY, notActive(active), Problems.NOT_APPLIED, active));
         } else if (exchange.header(Upstream.FORWARDED) != null) {
             otherwise.accept(new Failure(
-                    ProblemException.of(Problem.MISDIRECTED, notActive(active)), Problems.NOT_APPLIED, active));
+                    Problem.MISDIRECTED, notActive(active), Problems.NOT_APPLIED, active));
         } else {
             pass.accept(active.get());
         }
@@ -110,12 +127,12 @@ final class ActiveForward {
             case Upstream.Answer.Answered answered -> PassedOn.answer(exchange, answered);
             case Upstream.Answer.Unreached(String detail) ->
                 otherwise.accept(new Failure(
-                        ProblemException.of(Problem.NOT_READY, unreachable(active, detail)),
+                        Problem.NOT_READY, unreachable(active, detail),
                         Problems.NOT_APPLIED,
                         Optional.of(active)));
             case Upstream.Answer.Lost(String detail) ->
                 otherwise.accept(new Failure(
-                        ProblemException.of(Problem.DEADLINE, unreachable(active, detail)),
+                        Problem.DEADLINE, unreachable(active, detail),
                         Problems.UNKNOWN,
                         Optional.of(active)));
         }

@@ -1,5 +1,8 @@
 package io.quorate.server.http.controller;
 
+import io.quorate.server.http.exchange.ClientAddresses;
+import io.quorate.core.port.AccessService;
+import java.util.function.UnaryOperator;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
@@ -17,8 +20,14 @@ import tools.jackson.core.JsonGenerator;
 final class ClusterHandlers {
     private final ControllerService service;
     private final GroupService group;
+    private final ClientAddresses addresses;
 
     ClusterHandlers(ControllerService service, GroupService group) {
+        this(service, group, AccessService.OPEN);
+    }
+
+    ClusterHandlers(ControllerService service, GroupService group, AccessService access) {
+        this.addresses = new ClientAddresses(access);
         this.service = service;
         this.group = group;
     }
@@ -39,6 +48,7 @@ final class ClusterHandlers {
             json.writeBooleanProperty("ready", status.ready());
             AnswerJson.software(json, status.software());
             json.writeNumberProperty("clusterLevel", status.clusterLevel());
+            AnswerJson.strings(json, "rollbacks", service.upkeep().rollbacks());
             json.writeBooleanProperty("open", status.open());
             AnswerJson.objects(json, "controllers", status.controllers().entrySet(), controller -> {
                 json.writeStringProperty("id", controller.getKey());
@@ -48,12 +58,13 @@ final class ClusterHandlers {
     }
 
     void workers(Exchange exchange) {
-        exchange.json(200, json -> AnswerJson.objects(json, "workers", service.workers(), w -> worker(json, w)));
+        UnaryOperator<String> usable = addresses.of(exchange);
+        exchange.json(200, json -> AnswerJson.objects(json, "workers", service.workers(), w -> worker(json, w, usable)));
     }
 
-    private static void worker(JsonGenerator json, WorkerView worker) {
+    private static void worker(JsonGenerator json, WorkerView worker, UnaryOperator<String> usable) {
         json.writeStringProperty("id", worker.worker());
-        json.writeStringProperty("address", worker.address().http());
+        json.writeStringProperty("address", usable.apply(worker.address().http()));
         json.writeStringProperty("status", statusName(worker));
         json.writeNumberProperty("lastHeartbeatMillisAgo", worker.lastHeartbeatMillisAgo());
         json.writeStringProperty("peer", worker.address().peer());

@@ -1,5 +1,7 @@
 package io.quorate.server.http.controller;
 
+import io.quorate.server.http.exchange.ClientAddresses;
+import io.quorate.core.port.AccessService;
 import io.quorate.api.Problem;
 import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
@@ -18,8 +20,14 @@ final class GroupHandler {
             "The body is {\"add\": \"http://10.0.0.4:8000\"}, with the address of a controller, or {\"remove\": \"c1\"}.";
 
     private final GroupService group;
+    private final ClientAddresses addresses;
 
     GroupHandler(GroupService group) {
+        this(group, AccessService.OPEN);
+    }
+
+    GroupHandler(GroupService group, AccessService access) {
+        this.addresses = new ClientAddresses(access);
         this.group = group;
     }
 
@@ -60,7 +68,7 @@ final class GroupHandler {
                 200,
                 json -> AnswerJson.objects(json, "controllers", group.members(), member -> {
                     json.writeStringProperty("id", member.id());
-                    json.writeStringProperty("address", member.address());
+                    json.writeStringProperty("address", addresses.of(exchange).apply(member.address()));
                     json.writeStringProperty("peer", member.peer());
                 }));
     }

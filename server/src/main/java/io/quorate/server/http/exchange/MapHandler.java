@@ -1,5 +1,9 @@
 package io.quorate.server.http.exchange;
 
+import io.quorate.core.port.AccessService;
+import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.HashMap;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -20,22 +24,43 @@ public final class MapHandler {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final Supplier<ClusterMap> maps;
+    private final ClientAddresses addresses;
     private @Nullable Partitioning partitioning;
     private int partitions;
 
     public MapHandler(Supplier<ClusterMap> maps) {
+        this(maps, AccessService.OPEN);
+    }
+
+    public MapHandler(Supplier<ClusterMap> maps, AccessService access) {
         this.maps = maps;
+        this.addresses = new ClientAddresses(access);
     }
 
     public void handle(Exchange exchange) {
         ClusterMap map = maps.get();
+        UnaryOperator<String> usable = addresses.of(exchange);
         Optional<Bytes> key = exchange.query(PARAMETERS).bytes("key").map(RequestKeys::checked);
         if (key.isEmpty()) {
-            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(map)));
+            exchange.json(200, Bytes.wrap(MAPPER.writeValueAsBytes(withAddresses(map, usable))));
         } else {
             PartitionRoute route = route(map, key.get());
-            exchange.json(200, json -> write(json, map, key.get(), route));
+            exchange.json(200, json -> write(json, map, key.get(), route, usable));
         }
+    }
+
+    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> usable) {
+        Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
+        workers.replaceAll((_, at) -> new WorkerAddress(usable.apply(at.http()), at.peer()));
+        return new ClusterMap(
+                        map.version(),
+                        map.cluster(),
+                        map.partitions(),
+                        map.replicas(),
+                        map.writeQuorum(),
+                        map.routes(),
+                        workers,
+                        map.regions());
     }
 
     private PartitionRoute route(ClusterMap map, Bytes key) {
@@ -60,7 +85,7 @@ public final class MapHandler {
         return known;
     }
 
-    private static void write(JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route) {
+    private static void write(JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> usable) {
         Optional<String> leader = route.leader().map(Member::worker);
         List<String> others = route.configuration().members().stream()
                 .map(Member::worker)
@@ -68,11 +93,11 @@ public final class MapHandler {
                 .toList();
         AnswerJson.bytes(json, "key", key);
         json.writeNumberProperty("partition", route.partition());
-        AnswerJson.orNull(json, "primary", leader.flatMap(worker -> address(map, worker)));
+        AnswerJson.orNull(json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
         AnswerJson.strings(
                 json,
                 "replicas",
-                others.stream().flatMap(worker -> address(map, worker).stream()).toList());
+                others.stream().flatMap(worker -> address(map, worker).stream()).map(usable).toList());
         json.writeNumberProperty("term", route.term());
         AnswerJson.orNull(json, "primaryId", leader);
         AnswerJson.strings(json, "replicaIds", others);

@@ -64,7 +64,8 @@ public final class ControllerHealth {
      */
     public record Said(String id, Software software, String address, String peer, boolean member, String cluster) {}
 
-    private static Optional<Said> read(Upstream.Answer answer) {
+    /** Reads the answer to {@code GET /health}; empty unless a controller gave it. */
+    public static Optional<Said> read(Upstream.Answer answer) {
         if (!(answer instanceof Upstream.Answer.Answered answered)) {
             return Optional.empty();
         }
