@@ -1,12 +1,12 @@
 package io.quorate.server.http;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import io.quorate.api.Problem;
 import io.quorate.server.http.controller.GroupService;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A group that takes no change. */
 final class FakeGroupService implements GroupService {

@@ -1,8 +1,7 @@
 package io.quorate.cli.verb.backup;
 
-import io.quorate.cli.Sentence;
-import java.util.Optional;
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.verb.BackupText;
@@ -13,6 +12,7 @@ import io.quorate.server.config.Form;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,7 +97,8 @@ public final class BackupVerbs extends VerbFamily {
         @Option(
                 names = "--max-lag",
                 paramLabel = "TIME",
-                description = "With --check: how old the newest restore point may be. Default: " + DEFAULT_MAX_LAG + ".")
+                description =
+                        "With --check: how old the newest restore point may be. Default: " + DEFAULT_MAX_LAG + ".")
         private @Nullable String maxLag;
 
         @Override
@@ -121,7 +122,8 @@ public final class BackupVerbs extends VerbFamily {
                 return Optional.of("no backup is running. Start one with 'quorate backup start TARGET'");
             }
             if (!standing.path("problems").isEmpty()) {
-                return Optional.of("the backup is held up by " + standing.at("/problems/0").asString(""));
+                return Optional.of(
+                        "the backup is held up by " + standing.at("/problems/0").asString(""));
             }
             if (!backup.has("newest")) {
                 return Optional.of("the backup has no restore point yet");

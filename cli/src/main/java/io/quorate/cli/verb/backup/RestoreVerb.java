@@ -1,12 +1,12 @@
 package io.quorate.cli.verb.backup;
 
-import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.transfer.ImportCounts;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportPlan;
 import io.quorate.cli.transfer.ImportRun;
@@ -48,7 +48,8 @@ public final class RestoreVerb extends ClientVerb {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "The last restore point before this time, such as 2026-12-20T10:15:00Z or the output of date. Default: the newest.")
+            description = "The last restore point before this time, such as 2026-12-20T10:15:00Z or the output of date."
+                    + " Default: the newest.")
     private @Nullable String at;
 
     @Option(names = "--span", paramLabel = "N", description = "Looks only in this span of 'quorate backup list'.")
@@ -69,9 +70,7 @@ public final class RestoreVerb extends ClientVerb {
             description = "With --prefix: adds this in front of every key.")
     private String keyPrefix = "";
 
-    @Option(
-            names = "--users",
-            description = "Also restores the users and roles that the cluster lacks; never tokens.")
+    @Option(names = "--users", description = "Also restores the users and roles that the cluster lacks; never tokens.")
     private boolean users;
 
     @Override

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /** Reads a point in time in the forms that {@code date}, databases and logs print. */
 final class Timestamps {
     private static final String TIME =
-            "(?<time>\\d\\d?:\\d\\d(?::\\d\\d)?)(?:(?<=:\\d\\d:\\d\\d)[.,](?<fraction>\\d{0,9}))?(?: (?<half>[AP]M)\\b)?";
+            "(?<time>\\d\\d?:\\d\\d(?::\\d\\d)?)(?:(?<=:\\d\\d:\\d\\d)[.,](?<fraction>\\d{0,9}))?(?:"
+                    + " (?<half>[AP]M)\\b)?";
     private static final String WEEKDAY = "(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?";
     private static final String DAY = "(?<day>\\d\\d?)";
     private static final String MONTH = "(?<month>[A-Z]{3})";
@@ -78,8 +79,9 @@ final class Timestamps {
     }
 
     private static LocalDateTime dateTime(Matcher parts) {
-        String fields = String.join(" ", parts.group("year"), parts.group("month"), parts.group("day"), parts.group("time"))
-                + (parts.group("half") == null ? "" : " " + parts.group("half"));
+        String fields =
+                String.join(" ", parts.group("year"), parts.group("month"), parts.group("day"), parts.group("time"))
+                        + (parts.group("half") == null ? "" : " " + parts.group("half"));
         String fraction = Optional.ofNullable(parts.group("fraction")).orElse("");
         try {
             return LocalDateTime.parse(fields, FIELDS)
@@ -104,10 +106,12 @@ final class Timestamps {
         List<ZoneOffset> offsets = zone.contains("/")
                 ? ZoneId.of(zone).getRules().getValidOffsets(time)
                 : local.getRules().getValidOffsets(time).stream()
-                        .filter(each -> zone.equalsIgnoreCase(ABBREVIATION.format(ZonedDateTime.ofStrict(time, each, local))))
+                        .filter(each ->
+                                zone.equalsIgnoreCase(ABBREVIATION.format(ZonedDateTime.ofStrict(time, each, local))))
                         .toList();
         if (offsets.size() != 1) {
-            throw new DateTimeException("'" + zone + "' does not identify one offset from UTC, so give the offset instead");
+            throw new DateTimeException(
+                    "'" + zone + "' does not identify one offset from UTC, so give the offset instead");
         }
         return offsets.getFirst();
     }

@@ -112,7 +112,8 @@ public final class Status extends ClientVerb {
                         + health.path("workers_registered").asInt(0) + " workers up",
                 partitions(status.partitions()) + UnhealthyPartitions.text(status.unhealthy()),
                 releases(status)
-                        + security(status) + open(health)
+                        + security(status)
+                        + open(health)
                         + upkeep(status.partitions(), status.backup())
                         + LostRegions.text(status.lostRegions()),
                 "",
@@ -123,7 +124,9 @@ public final class Status extends ClientVerb {
         List<String> lines = new ArrayList<>(Salvage.marks(summary));
         PlanText.texts(summary.path("draining"))
                 .forEach(id -> lines.add(id + " is being drained: 'quorate drain " + id + "' shows how far it is"));
-        PlanText.texts(summary.path("drained")).forEach(id -> lines.add(id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'"));
+        PlanText.texts(summary.path("drained"))
+                .forEach(id -> lines.add(
+                        id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'"));
         if (!backup.isNull()) {
             lines.add(BackupText.of(backup));
         }
@@ -133,8 +136,10 @@ public final class Status extends ClientVerb {
     private static String security(Seen status) {
         boolean tls = status.health().path("certified").asBoolean(false);
         return switch (status.security()) {
-            case "required" -> "%nsecurity is on: every client must authenticate%s".formatted(tls ? " and use TLS" : "");
-            case "optional" -> "%nsecurity is optional: a client that does not authenticate may do everything".formatted();
+            case "required" ->
+                "%nsecurity is on: every client must authenticate%s".formatted(tls ? " and use TLS" : "");
+            case "optional" ->
+                "%nsecurity is optional: a client that does not authenticate may do everything".formatted();
             default -> "";
         };
     }

@@ -26,7 +26,7 @@ record UnhealthyPartitions(String state, String detail, List<Integer> partitions
             }
         }
         return groups.values().stream()
-                .sorted(Comparator.comparing(group -> WORST_FIRST.indexOf(group.state())))
+                .sorted(Comparator.comparingInt(group -> WORST_FIRST.indexOf(group.state())))
                 .toList();
     }
 

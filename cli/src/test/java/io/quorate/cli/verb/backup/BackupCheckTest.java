@@ -13,13 +13,17 @@ class BackupCheckTest {
 
     @Test
     void onlyARunningBackupWithARecentRestorePointAndNoProblemPasses() {
-        assertThat(fault("{'backup':{'newest':'t','lagMillis':60000},'problems':[]}")).isEmpty();
+        assertThat(fault("{'backup':{'newest':'t','lagMillis':60000},'problems':[]}"))
+                .isEmpty();
 
-        assertThat(fault("{'backup':{'newest':'t','lagMillis':60001},'problems':[]}").orElseThrow())
+        assertThat(fault("{'backup':{'newest':'t','lagMillis':60001},'problems':[]}")
+                        .orElseThrow())
                 .contains("more than 60 s old");
-        assertThat(fault("{'backup':{'newest':'t','lagMillis':0},'problems':['a full disk']}").orElseThrow())
+        assertThat(fault("{'backup':{'newest':'t','lagMillis':0},'problems':['a full disk']}")
+                        .orElseThrow())
                 .contains("a full disk");
-        assertThat(fault("{'backup':{'lagMillis':0},'problems':[]}").orElseThrow()).contains("no restore point");
+        assertThat(fault("{'backup':{'lagMillis':0},'problems':[]}").orElseThrow())
+                .contains("no restore point");
         assertThat(fault("{'problems':[]}").orElseThrow()).contains("no backup is running");
     }
 }

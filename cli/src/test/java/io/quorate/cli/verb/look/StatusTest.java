@@ -17,7 +17,14 @@ class StatusTest {
 
     private static String text(String health, String workers, String summary, String partitions, String security) {
         JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
-        return Status.text(new Status.Seen(read[0], read[1], read[2], NullNode.getInstance(), Map.of(), UnhealthyPartitions.among(JSON.readTree(partitions)), security));
+        return Status.text(new Status.Seen(
+                read[0],
+                read[1],
+                read[2],
+                NullNode.getInstance(),
+                Map.of(),
+                UnhealthyPartitions.among(JSON.readTree(partitions)),
+                security));
     }
 
     @Test
@@ -51,8 +58,8 @@ class StatusTest {
     @Test
     void aControllerThatNeverAnsweredIsNoUpgrade() {
         String text = text("""
-                {"clusterLevel":0,"controllers":[{"id":"c1","version":"0.3.0","level":4},{"id":"c3","version":""}]}
-                """, "[]", "{}");
+            {"clusterLevel":0,"controllers":[{"id":"c1","version":"0.3.0","level":4},{"id":"c3","version":""}]}
+            """, "[]", "{}");
 
         assertThat(text)
                 .contains("controller c3 does not answer", "'quorate controller remove ID'")
@@ -62,11 +69,11 @@ class StatusTest {
     @Test
     void unhealthyPartitionsAreGroupedByReasonWithTheWorstFirst() {
         String text = text("{}", "[]", "{\"partitions\":4,\"underReplicated\":3}", """
-                [{"partition":0,"state":"under-replicated","detail":"start w2"},
-                 {"partition":1,"state":"healthy","detail":""},
-                 {"partition":2,"state":"stuck","detail":"salvage"},
-                 {"partition":3,"state":"under-replicated","detail":"start w2"}]
-                """, "off");
+            [{"partition":0,"state":"under-replicated","detail":"start w2"},
+             {"partition":1,"state":"healthy","detail":""},
+             {"partition":2,"state":"stuck","detail":"salvage"},
+             {"partition":3,"state":"under-replicated","detail":"start w2"}]
+            """, "off");
 
         assertThat(text.lines().filter(line -> line.startsWith("  ")))
                 .containsExactly("  partition 2 (stuck): salvage", "  partitions 0, 3 (under-replicated): start w2");
@@ -75,7 +82,9 @@ class StatusTest {
     @Test
     void securityIsReportedUnlessItIsOff() {
         assertThat(text("{\"certified\":true}", "[]", "{}", "[]", "required")).contains("security is on", "use TLS");
-        assertThat(text("{}", "[]", "{}", "[]", "required")).contains("security is on").doesNotContain("TLS");
+        assertThat(text("{}", "[]", "{}", "[]", "required"))
+                .contains("security is on")
+                .doesNotContain("TLS");
         assertThat(text("{}", "[]", "{}", "[]", "optional")).contains("security is optional");
         assertThat(text("{}", "[]", "{}", "[]", "off")).doesNotContain("security");
     }

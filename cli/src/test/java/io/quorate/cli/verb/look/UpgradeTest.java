@@ -15,7 +15,13 @@ class UpgradeTest {
 
     private static List<String> obstacles(String health, String workers, String partitions) {
         return Upgrade.obstacles(new Status.Seen(
-                JSON.readTree(health), JSON.readTree(workers), JSON.readTree(partitions), JSON.nullNode(), Map.of(), List.of(), "off"));
+                JSON.readTree(health),
+                JSON.readTree(workers),
+                JSON.readTree(partitions),
+                JSON.nullNode(),
+                Map.of(),
+                List.of(),
+                "off"));
     }
 
     @Test

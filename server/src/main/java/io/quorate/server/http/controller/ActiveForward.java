@@ -90,11 +90,9 @@ final class ActiveForward {
         if (status.active()) {
             here.accept(exchange);
         } else if (active.isEmpty()) {
-            otherwise.accept(new Failure(
-                    Problem.NOT_READY, notActive(active), Problems.NOT_APPLIED, active));
+            otherwise.accept(new Failure(Problem.NOT_READY, notActive(active), Problems.NOT_APPLIED, active));
         } else if (exchange.header(Upstream.FORWARDED) != null) {
-            otherwise.accept(new Failure(
-                    Problem.MISDIRECTED, notActive(active), Problems.NOT_APPLIED, active));
+            otherwise.accept(new Failure(Problem.MISDIRECTED, notActive(active), Problems.NOT_APPLIED, active));
         } else {
             pass.accept(active.get());
         }
@@ -127,14 +125,10 @@ final class ActiveForward {
             case Upstream.Answer.Answered answered -> PassedOn.answer(exchange, answered);
             case Upstream.Answer.Unreached(String detail) ->
                 otherwise.accept(new Failure(
-                        Problem.NOT_READY, unreachable(active, detail),
-                        Problems.NOT_APPLIED,
-                        Optional.of(active)));
+                        Problem.NOT_READY, unreachable(active, detail), Problems.NOT_APPLIED, Optional.of(active)));
             case Upstream.Answer.Lost(String detail) ->
                 otherwise.accept(new Failure(
-                        Problem.DEADLINE, unreachable(active, detail),
-                        Problems.UNKNOWN,
-                        Optional.of(active)));
+                        Problem.DEADLINE, unreachable(active, detail), Problems.UNKNOWN, Optional.of(active)));
         }
     }
 

@@ -1,9 +1,7 @@
 package io.quorate.server.http.controller;
 
-import io.quorate.server.http.exchange.ClientAddresses;
-import io.quorate.core.port.AccessService;
-import java.util.function.UnaryOperator;
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
@@ -12,8 +10,10 @@ import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.server.http.exchange.AnswerJson;
+import io.quorate.server.http.exchange.ClientAddresses;
 import io.quorate.server.http.exchange.Exchange;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JsonGenerator;
 
 /** The controller's {@code /health}, {@code /workers} and {@code /partitions}. */
@@ -59,7 +59,8 @@ final class ClusterHandlers {
 
     void workers(Exchange exchange) {
         UnaryOperator<String> usable = addresses.of(exchange);
-        exchange.json(200, json -> AnswerJson.objects(json, "workers", service.workers(), w -> worker(json, w, usable)));
+        exchange.json(
+                200, json -> AnswerJson.objects(json, "workers", service.workers(), w -> worker(json, w, usable)));
     }
 
     private static void worker(JsonGenerator json, WorkerView worker, UnaryOperator<String> usable) {

@@ -1,9 +1,9 @@
 package io.quorate.server.http.controller;
 
-import io.quorate.server.http.exchange.ClientAddresses;
-import io.quorate.core.port.AccessService;
 import io.quorate.api.Problem;
+import io.quorate.core.port.AccessService;
 import io.quorate.server.http.exchange.AnswerJson;
+import io.quorate.server.http.exchange.ClientAddresses;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
@@ -17,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 final class GroupHandler {
     private static final int MAX_BODY_BYTES = 4_096;
     private static final String FORM =
-            "The body is {\"add\": \"http://10.0.0.4:8000\"}, with the address of a controller, or {\"remove\": \"c1\"}.";
+            "The body is {\"add\": \"http://10.0.0.4:8000\"}, with the address of a controller, or {\"remove\":"
+                    + " \"c1\"}.";
 
     private final GroupService group;
     private final ClientAddresses addresses;

@@ -54,7 +54,9 @@ final class MissingControllers {
         return Future.all(probes)
                 .map(_ -> Optional.of(text(
                         members,
-                        probes.stream().flatMap(probe -> probe.result().stream()).toList())));
+                        probes.stream()
+                                .flatMap(probe -> probe.result().stream())
+                                .toList())));
     }
 
     /** The member with the reason for which it is missing; empty if it answers. */

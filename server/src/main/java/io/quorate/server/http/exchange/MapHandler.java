@@ -1,9 +1,5 @@
 package io.quorate.server.http.exchange;
 
-import io.quorate.core.port.AccessService;
-import java.util.function.UnaryOperator;
-import java.util.Map;
-import java.util.HashMap;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -11,9 +7,13 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.port.AccessService;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,14 +53,14 @@ public final class MapHandler {
         Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
         workers.replaceAll((_, at) -> new WorkerAddress(usable.apply(at.http()), at.peer()));
         return new ClusterMap(
-                        map.version(),
-                        map.cluster(),
-                        map.partitions(),
-                        map.replicas(),
-                        map.writeQuorum(),
-                        map.routes(),
-                        workers,
-                        map.regions());
+                map.version(),
+                map.cluster(),
+                map.partitions(),
+                map.replicas(),
+                map.writeQuorum(),
+                map.routes(),
+                workers,
+                map.regions());
     }
 
     private PartitionRoute route(ClusterMap map, Bytes key) {
@@ -85,7 +85,8 @@ public final class MapHandler {
         return known;
     }
 
-    private static void write(JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> usable) {
+    private static void write(
+            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> usable) {
         Optional<String> leader = route.leader().map(Member::worker);
         List<String> others = route.configuration().members().stream()
                 .map(Member::worker)
@@ -93,11 +94,15 @@ public final class MapHandler {
                 .toList();
         AnswerJson.bytes(json, "key", key);
         json.writeNumberProperty("partition", route.partition());
-        AnswerJson.orNull(json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
+        AnswerJson.orNull(
+                json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
         AnswerJson.strings(
                 json,
                 "replicas",
-                others.stream().flatMap(worker -> address(map, worker).stream()).map(usable).toList());
+                others.stream()
+                        .flatMap(worker -> address(map, worker).stream())
+                        .map(usable)
+                        .toList());
         json.writeNumberProperty("term", route.term());
         AnswerJson.orNull(json, "primaryId", leader);
         AnswerJson.strings(json, "replicaIds", others);
