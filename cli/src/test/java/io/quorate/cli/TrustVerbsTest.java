@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +19,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the verbs about users, roles and tokens send and print. */
 class TrustVerbsTest {
     private static final String ACCESS = """
-            {"security":"required","roles":{"app":["write:app/","monitor"],"none":[]},
-             "users":{"alice":{"roles":["app","none"],"password":true},"bot":{"roles":[],"password":false}},
-             "tokens":{"k3d9x2":{"user":"bot","ends":"2027-01-01T00:00:00Z"}}}""";
+        {"security":"required","roles":{"app":["write:app/","monitor"],"none":[]},
+         "users":{"alice":{"roles":["app","none"],"password":true},"bot":{"roles":[],"password":false}},
+         "tokens":{"k3d9x2":{"user":"bot","ends":"2027-01-01T00:00:00Z"}}}\
+        """;
 
     @TempDir
     Path folder;
@@ -174,5 +178,28 @@ class TrustVerbsTest {
         assertThat(command.printed.toString()).contains("SECURITY=required");
         assertThat(run("config", "set", "security", "on")).isEqualTo(ExitCode.USAGE);
         assertThat(command.errors.toString()).contains("off, optional, required");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkIsNotPartOfThePassword(String encoding) throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), "\uFEFFpäss\r\n", Charset.forName(encoding));
+
+        assertThat(run("user", "set", "alice", "--password-file", file.toString()))
+                .isZero();
+
+        assertThat(asked.getLast()).isEqualTo("PUT /admin/users/alice {\"password\":\"päss\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-32LE"})
+    void aPasswordFileInAnotherEncodingIsRefused(String encoding) throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), "päss", Charset.forName(encoding));
+
+        assertThat(run("user", "set", "alice", "--password-file", file.toString()))
+                .isEqualTo(ExitCode.USAGE);
+
+        assertThat(command.errors.toString()).contains("UTF-8");
+        assertThat(asked).noneMatch(request -> request.startsWith("PUT"));
     }
 }

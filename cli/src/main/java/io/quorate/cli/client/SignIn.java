@@ -7,6 +7,7 @@ import io.quorate.client.http.Credentials;
 import io.quorate.server.config.SettingLines;
 import io.quorate.server.text.WrittenText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -47,6 +48,8 @@ public final class SignIn {
                 throw refused(file, "is no file of credentials: it has to have " + FORM + ".");
             }
             return new SignIn(values(file, WrittenText.of(Bytes.wrap(Files.readAllBytes(file)))));
+        } catch (CharacterCodingException malformed) {
+            throw refused(file, "is not valid UTF-8 or UTF-16. Save it as UTF-8.");
         } catch (IOException e) {
             throw refused(
                     file, "cannot be read (" + e.getClass().getSimpleName() + "): name a file with " + FORM + ".");
@@ -61,7 +64,8 @@ public final class SignIn {
                 if (!Set.of(USER, PASSWORD, TOKEN).contains(line.name())) {
                     throw refused(file, "has something else in line " + line.number() + " than " + FORM + ".");
                 }
-                values.put(line.name(), line.value());
+                // A token that was pasted in from a file brings that file's byte-order mark along.
+                values.put(line.name(), line.name().equals(TOKEN) ? line.value().replace("\uFEFF", "") : line.value());
             }
         } catch (SettingLines.AmbiguousLineException ambiguous) {
             throw refused(file, "cannot be read: " + ambiguous.getMessage() + ".");

@@ -7,6 +7,7 @@ import io.quorate.cli.CommandRefusedException;
 import io.quorate.client.http.Trust;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -73,5 +74,17 @@ class SignInTest {
         assertThatThrownBy(() -> SignIn.in(folder.resolve("none")))
                 .isInstanceOf(CommandRefusedException.class)
                 .hasMessageContaining("cannot be read (NoSuchFileException): name a file with");
+    }
+
+    @Test
+    void aByteOrderMarkIsNotPartOfAToken() throws IOException, CommandRefusedException {
+        assertThat(header("\uFEFFtoken=\uFEFFt0ken")).isEqualTo("Bearer t0ken");
+    }
+
+    @Test
+    void aFileInLatin1IsRefusedForItsEncoding() throws IOException {
+        Path file = Files.writeString(file("", "rw-------"), "user=ann\npassword=päss", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> SignIn.in(file)).hasMessageContaining("not valid UTF-8");
     }
 }

@@ -1,11 +1,14 @@
 package io.quorate.cli.verb.trust;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.verb.Terminal;
+import io.quorate.server.access.Secrets;
+import io.quorate.server.text.WrittenText;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,15 +35,24 @@ final class NewPassword {
 
     /** From the file, or else from the person at the terminal. */
     String get(String user) throws CommandRefusedException {
-        return file == null ? asked(user) : read(file);
+        String password = file == null ? asked(user) : read(file);
+        Optional<String> problem = Secrets.problem(password);
+        if (problem.isPresent()) {
+            throw CommandRefusedException.usage(problem.get());
+        }
+        return password;
     }
 
     private static String read(String file) throws CommandRefusedException {
         try (InputStream in = file.equals(STANDARD) ? System.in : Files.newInputStream(Path.of(file))) {
-            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+            String text = WrittenText.of(Bytes.wrap(in.readNBytes(MAX_BYTES)));
             if (text.lines().count() == 1) {
                 return text.lines().findFirst().orElseThrow();
             }
+        } catch (CharacterCodingException malformed) {
+            throw CommandRefusedException.usage(
+                    "The password in " + (file.equals(STANDARD) ? "the standard input" : file)
+                            + " is not valid UTF-8 or UTF-16. Convert it to UTF-8.");
         } catch (IOException e) {
             throw CommandRefusedException.usage("The password cannot be read from " + file + " ("
                     + e.getClass().getSimpleName() + "): name a file that is yours.");

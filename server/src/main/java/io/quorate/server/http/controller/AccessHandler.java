@@ -7,11 +7,11 @@ import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
+import io.quorate.server.access.Secrets;
 import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Routes;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +27,6 @@ final class AccessHandler {
     static final String ROLE_PREFIX = "/admin/roles/";
     static final String TOKEN_PREFIX = "/admin/tokens/";
     private static final int MAX_BYTES = 1 << 16;
-    private static final int MAX_PASSWORD_BYTES = 72;
     private static final int DEFAULT_DAYS = 90;
     private static final int MAX_DAYS = 3_650;
 
@@ -97,10 +96,9 @@ final class AccessHandler {
             change(exchange, rules -> with(rules, name, Optional.empty(), roles));
             return;
         }
-        int bytes = password.get().getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > MAX_PASSWORD_BYTES) {
-            throw ProblemException.badRequest("A password has 1 to " + MAX_PASSWORD_BYTES + " bytes.");
-        }
+        Secrets.problem(password.get()).ifPresent(problem -> {
+            throw ProblemException.badRequest(problem);
+        });
         service.hash(
                 password.get(),
                 exchange.guarded(hash -> change(exchange, rules -> with(rules, name, Optional.of(hash), roles))));

@@ -1,12 +1,14 @@
 package io.quorate.server.wiring.controller;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.access.Secrets;
+import io.quorate.server.text.WrittenText;
 import io.quorate.server.wiring.StartRefusedException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,18 +32,21 @@ final class AdminPassword {
     }
 
     static AdminPassword in(Path file) throws StartRefusedException {
+        String password;
         try {
-            String password = Files.readString(file, StandardCharsets.UTF_8).strip();
-            int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-            if (bytes > 0 && bytes <= Secrets.MAX_PASSWORD_BYTES) {
-                return new AdminPassword(password);
-            }
+            password = WrittenText.of(Bytes.wrap(Files.readAllBytes(file))).strip();
+        } catch (CharacterCodingException malformed) {
+            throw new StartRefusedException(
+                    "ADMIN_PASSWORD_FILE, " + file + ", is not valid UTF-8 or UTF-16. Save it as UTF-8.", malformed);
         } catch (IOException unreadable) {
             throw new StartRefusedException(
                     "ADMIN_PASSWORD_FILE cannot be read (" + unreadable + "): put a password there.", unreadable);
         }
-        throw new StartRefusedException("ADMIN_PASSWORD_FILE, " + file + ", has to hold a password of 1 to "
-                + Secrets.MAX_PASSWORD_BYTES + " bytes.");
+        Optional<String> problem = Secrets.problem(password);
+        if (problem.isPresent()) {
+            throw new StartRefusedException("ADMIN_PASSWORD_FILE, " + file + ", cannot be used. " + problem.get());
+        }
+        return new AdminPassword(password);
     }
 
     /** Called now and then while this controller is active: does it once, as soon as it can be decided. */
