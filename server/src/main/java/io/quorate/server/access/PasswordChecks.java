@@ -2,15 +2,20 @@ package io.quorate.server.access;
 
 import io.quorate.core.access.Credentials;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares passwords with their hashes, which takes long on purpose: away from the event loop, a few at a time, and one
@@ -18,6 +23,8 @@ import java.util.function.LongSupplier;
  * ones are remembered, as a program may open many connections at once. Used on the event loop.
  */
 public final class PasswordChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(PasswordChecks.class);
+
     /** What came of a check. */
     enum Result {
         RIGHT,
@@ -49,7 +56,10 @@ public final class PasswordChecks {
     /** The passwords of an address. */
     private static final class Source {
         final Deque<Check> next = new ArrayDeque<>();
-        int waiting;
+
+        /** The user of each attempt that is queued, delayed or running. */
+        final List<String> pendingUsers = new ArrayList<>();
+
         boolean isBusy;
     }
 
@@ -102,26 +112,36 @@ public final class PasswordChecks {
         this.nanos = nanos;
     }
 
+    /**
+     * A remembered password skips the queue only when no delay applies and none of its user's attempts is pending.
+     * Otherwise an immediate answer would tell it from wrong guesses, which could then be sent at any rate.
+     */
     void check(Credentials shown, String hash, String address, Consumer<Result> whenDone) {
-        if (right.containsKey(digest(shown, hash))) {
-            whenDone.accept(Result.RIGHT);
-            return;
-        }
-        Source source = sources.computeIfAbsent(address, _ -> new Source());
-        if (source.waiting >= MAX_WAITING) {
+        Check check = new Check(shown, hash, whenDone);
+        Source source = Objects.requireNonNullElseGet(sources.get(address), Source::new);
+        if (source.pendingUsers.size() >= MAX_WAITING) {
             whenDone.accept(Result.BUSY);
-            return;
+        } else if (!source.pendingUsers.contains(shown.user())
+                && waitMillis(address, check) <= 0
+                && right.containsKey(digest(shown, hash))) {
+            whenDone.accept(Result.RIGHT);
+        } else {
+            sources.put(address, source);
+            source.pendingUsers.add(shown.user());
+            source.next.addLast(check);
+            begin(address, source);
         }
-        source.waiting++;
-        source.next.addLast(new Check(shown, hash, whenDone));
-        begin(address, source);
+    }
+
+    private long waitMillis(String address, Check check) {
+        Guesses guesses = guessed.get(guess(address, check));
+        return guesses == null ? 0 : guesses.waitMillis(nanos.getAsLong());
     }
 
     private void begin(String address, Source source) {
         while (!source.isBusy && !source.next.isEmpty()) {
             Check check = source.next.removeFirst();
-            long waitMillis =
-                    guessed.getOrDefault(guess(address, check), Guesses.NONE).waitMillis(nanos.getAsLong());
+            long waitMillis = waitMillis(address, check);
             if (waitMillis > 0) {
                 timer.after(waitMillis, () -> {
                     source.next.addLast(check);
@@ -161,7 +181,7 @@ public final class PasswordChecks {
 
     private void done(String address, Source source, Check check, boolean isRight) {
         if (isRight) {
-            right.put(digest(check.shown(), check.hash()), true);
+            remember(check);
             guessed.remove(guess(address, check));
         } else {
             guessed.compute(
@@ -169,11 +189,23 @@ public final class PasswordChecks {
                     (_, before) -> (before == null ? Guesses.NONE : before).another(nanos.getAsLong()));
         }
         source.isBusy = false;
-        source.waiting--;
-        if (source.waiting == 0) {
+        source.pendingUsers.remove(check.shown().user());
+        if (source.pendingUsers.isEmpty()) {
             sources.remove(address);
         }
         begin(address, source);
         check.whenDone().accept(isRight ? Result.RIGHT : Result.WRONG);
+    }
+
+    private void remember(Check check) {
+        boolean isNew = right.put(digest(check.shown(), check.hash()), true) == null;
+        if (isNew && Secrets.isGarbled(check.shown().secret())) {
+            String user = check.shown().user();
+            LOG.warn(
+                    "The password of user {} was set from input that was not UTF-8, so similar passwords are accepted"
+                            + " too. Set a new one with 'quorate user set {}'.",
+                    user,
+                    user);
+        }
     }
 }

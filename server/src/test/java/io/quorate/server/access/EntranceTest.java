@@ -2,6 +2,9 @@ package io.quorate.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
@@ -18,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 class EntranceTest {
     private static final String HASH = Secrets.hash("right");
@@ -185,5 +189,78 @@ class EntranceTest {
 
         entrance.confirm(1_000);
         assertThat(entrance.of(Caller.vouchedFor("ann", "w2")).any()).isTrue();
+    }
+
+    @Test
+    void aRememberedPasswordWaitsAfterAWrongOne() {
+        entrance.become(RULES);
+        signIn("ann", "right", "10.0.0.2");
+        signIn("ann", "wrong");
+
+        assertThat(signIn("ann", "right", "10.0.0.2")).isInstanceOf(SignIn.Known.class);
+        assertThat(pauses).as("from another address").isEmpty();
+        assertThat(signIn("ann", "right")).isInstanceOf(SignIn.Known.class);
+        assertThat(pauses).containsExactly(100L);
+    }
+
+    @Test
+    void aRememberedPasswordDoesNotOvertakeEarlierAttemptsOfItsUser() {
+        entrance.become(RULES);
+        signIn("ann", "right");
+        signIn("bob", "right");
+        List<SignIn> results = new ArrayList<>();
+
+        entrance.signIn(new Credentials("ann", "wrong"), "10.0.0.1", results::add);
+        entrance.signIn(new Credentials("ann", "right"), "10.0.0.1", results::add);
+        assertThat(results).isEmpty();
+
+        entrance.signIn(new Credentials("bob", "right"), "10.0.0.1", results::add);
+        assertThat(results).containsExactly(new SignIn.Known(new Caller("bob", HASH, "10.0.0.1")));
+    }
+
+    @Test
+    void aFullQueueAnswersRightAndWrongPasswordsAlike() {
+        entrance.become(RULES);
+        signIn("ann", "right");
+        for (int attempt = 0; attempt < PasswordChecks.MAX_WAITING; attempt++) {
+            entrance.signIn(new Credentials("bob", "wrong"), "10.0.0.1", _ -> {});
+        }
+
+        assertThat(List.of(signIn("ann", "wrong"), signIn("ann", "right"))).allMatch(SignIn.Busy.class::isInstance);
+    }
+
+    /** Release 0.2.0 hashed the byte-order mark of a password file, and {@code $(cat file)} keeps it. */
+    @Test
+    void aLeadingByteOrderMarkIsNotPartOfAPassword() {
+        entrance.become(RULES.withUser("bob", new User(Secrets.hash("\uFEFFright"), List.of())));
+
+        for (String user : List.of("ann", "bob")) {
+            assertThat(List.of(signIn(user, "right"), signIn(user, "\uFEFFright")))
+                    .allMatch(SignIn.Known.class::isInstance);
+            assertThat(signIn(user, "\uFEFF")).isInstanceOf(SignIn.Wrong.class);
+        }
+    }
+
+    /** Release 0.2.0 hashed U+FFFD in place of each byte that was not UTF-8. */
+    @Test
+    void aPasswordThatWasSetFromALatin1FileStillWorksAndIsReportedOnce() {
+        entrance.become(RULES.withUser("bob", new User(Secrets.hash("p\uFFFDss"), List.of())));
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        Logger log = (Logger) LoggerFactory.getLogger(PasswordChecks.class);
+        logged.start();
+        log.addAppender(logged);
+        try {
+            signIn("ann", "right");
+            assertThat(List.of(signIn("bob", "p\uFFFDss"), signIn("bob", "p\uFFFDss")))
+                    .allMatch(SignIn.Known.class::isInstance);
+        } finally {
+            log.detachAppender(logged);
+        }
+
+        assertThat(logged.list)
+                .singleElement()
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .asString()
+                .contains("quorate user set bob");
     }
 }
