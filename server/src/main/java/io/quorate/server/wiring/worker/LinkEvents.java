@@ -41,17 +41,29 @@ final class LinkEvents implements PeerEvents {
             LOG.warn("A message of {} cannot be read and is passed over: {}", from.id(), e.getMessage());
             return;
         }
+        if (!maySend(from.role(), message)) {
+            LOG.warn("Ignoring a message from worker {} that only controllers may send.", from.id());
+            return;
+        }
         switch (message) {
             case Message.Heard heard when heartbeats != null -> heartbeats.heard(from.id(), heard);
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
-            case Message.Backup backup
-            when from.role() == PeerRole.CONTROLLER -> loop.backup(from.id(), backup.content());
+            case Message.Backup backup -> loop.backup(from.id(), backup.content());
             case Message.Forward forward -> forwarded(from, Caller.nobody(from.id()), forward.request(), message);
             case Message.ForwardFor forward ->
                 forwarded(from, Caller.vouchedFor(forward.user(), from.id()), forward.request(), message);
             default -> take(from, message);
         }
+    }
+
+    /** Whether a peer in this role, which its certificate proves, may send the message to a worker. */
+    static boolean maySend(PeerRole role, Message message) {
+        return switch (message) {
+            case Message.Orders _, Message.MapChanged _, Message.Heard _, Message.Controllers _, Message.Backup _ ->
+                role == PeerRole.CONTROLLER;
+            default -> true;
+        };
     }
 
     private void take(PeerIdentity from, Message message) {
