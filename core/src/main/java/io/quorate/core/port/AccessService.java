@@ -45,6 +45,13 @@ public interface AccessService {
      */
     default void note(String event, Caller caller, String what, String outcome) {}
 
+    /** Authenticates a connection as the user of its certificate, and notes that. */
+    default Caller certified(String user, String source) {
+        Caller caller = Caller.vouchedFor(user, source);
+        note("sign-in", caller, "certificate", "right");
+        return caller;
+    }
+
     /** Notes that a caller may not do what they asked for, and says why. */
     default Refusal refuse(Caller caller, String what) {
         return caller.refusal();

@@ -66,7 +66,7 @@ public final class AuditLog implements AutoCloseable {
         return extent == Extent.ALL;
     }
 
-    private record Event(String kind, Caller caller, String what, String outcome) {}
+    private record Event(String kind, Caller caller, String what, String outcome, boolean isStranger) {}
 
     /**
      * Notes an event. One that comes again and again is counted: a listing asks each partition for the same.
@@ -74,7 +74,15 @@ public final class AuditLog implements AutoCloseable {
      * @param what it was about, such as a path or a key
      */
     public void note(String kind, Caller caller, String what, String outcome) {
-        Event event = new Event(kind, caller, what, outcome);
+        note(new Event(kind, caller, what, outcome, caller.isNobody()));
+    }
+
+    /** Notes an event under a name that the caller has not proved, or that has no rights; it is rate-limited. */
+    void noteStranger(String kind, Caller caller, String what, String outcome) {
+        note(new Event(kind, caller, what, outcome, true));
+    }
+
+    private void note(Event event) {
         if (extent == Extent.OFF) {
             return;
         }
@@ -83,32 +91,44 @@ public final class AuditLog implements AutoCloseable {
             return;
         }
         tellRepeated();
-        last = Optional.of(event);
-        write(event);
+        if (isOneStrangerTooMany(event) || !hasRoom()) {
+            leftOut++;
+            last = Optional.empty();
+        } else {
+            tellLeftOut();
+            append(event);
+            last = Optional.of(event);
+        }
     }
 
     private void tellRepeated() {
-        if (repeated > 0) {
-            write(new Event("repeated", Caller.NOBODY, "the event before, " + repeated + " times more", ""));
-            repeated = 0;
+        if (repeated > 0 && hasRoom()) {
+            append(new Event("repeated", Caller.NOBODY, "the event before, " + repeated + " times more", "", false));
+        } else {
+            leftOut += repeated;
         }
+        repeated = 0;
     }
 
-    private void write(Event event) {
-        AsyncAppenderBase<String> to = Optional.ofNullable(queue).orElseGet(this::open);
-        if (to.getRemainingCapacity() <= 1 || isOneStrangerTooMany(event)) {
-            leftOut++;
-            return;
-        }
+    private void tellLeftOut() {
         if (leftOut > 0) {
-            to.doAppend(line(new Event("left-out", Caller.NOBODY, leftOut + " events, as there were too many", "")));
+            append(new Event("left-out", Caller.NOBODY, leftOut + " events, as there were too many", "", false));
             leftOut = 0;
         }
-        to.doAppend(line(event));
     }
 
+    /** Whether the queue takes an event and the line about omitted events before it. */
+    private boolean hasRoom() {
+        return queue == null || queue.getRemainingCapacity() > 1;
+    }
+
+    private void append(Event event) {
+        Optional.ofNullable(queue).orElseGet(this::open).doAppend(line(event));
+    }
+
+    /** {@link Extent#ALL} keeps everything that was carried out, also for anonymous clients. */
     private boolean isOneStrangerTooMany(Event event) {
-        if (!event.caller().isNobody() || extent == Extent.ALL) {
+        if (!event.isStranger() || (extent == Extent.ALL && !isAttempt(event.kind()))) {
             return false;
         }
         long now = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
@@ -117,9 +137,14 @@ public final class AuditLog implements AutoCloseable {
         return strangers > STRANGERS_A_MINUTE;
     }
 
+    /** Whether a client without any rights can cause events of this kind. */
+    static boolean isAttempt(String kind) {
+        return kind.equals("sign-in") || kind.equals("refused");
+    }
+
     private static String line(Event event) {
         String what = event.what();
-        int most = event.caller().isNobody() ? MAX_CHARS_OF_STRANGERS : MAX_CHARS;
+        int most = event.isStranger() ? MAX_CHARS_OF_STRANGERS : MAX_CHARS;
         ObjectNode line = MAPPER.createObjectNode();
         line.put("time", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
         line.put("event", event.kind());
@@ -166,6 +191,7 @@ public final class AuditLog implements AutoCloseable {
     @Override
     public void close() {
         tellRepeated();
+        tellLeftOut();
         if (queue != null && disk != null) {
             queue.stop();
             disk.stop();

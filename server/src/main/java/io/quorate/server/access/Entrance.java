@@ -97,8 +97,8 @@ public final class Entrance implements AccessService {
     public void sayIfOpen() {
         if (isOpen() && SAID.compareAndSet(false, true)) {
             LOG.warn(
-                    "Bound to {}, and nobody has to sign in: whoever reaches these ports can read and change everything;"
-                            + " docs/security.md has what to do",
+                    "Bound to {}, and nobody has to sign in: whoever reaches these ports can read and change"
+                            + " everything; docs/security.md has what to do",
                     host);
         }
     }
@@ -127,7 +127,11 @@ public final class Entrance implements AccessService {
 
     @Override
     public void note(String event, Caller caller, String what, String outcome) {
-        audit.note(event, caller, what, outcome);
+        if (AuditLog.isAttempt(event) && !of(caller).any()) {
+            audit.noteStranger(event, caller, what, outcome);
+        } else {
+            audit.note(event, caller, what, outcome);
+        }
     }
 
     @Override
@@ -138,7 +142,7 @@ public final class Entrance implements AccessService {
         }
         isShut = !known;
         Refusal refusal = known ? caller.refusal() : Refusal.NO_RULES;
-        audit.note("refused", caller, what, refusal.problem().type());
+        note("refused", caller, what, refusal.problem().type());
         return refusal;
     }
 
@@ -166,18 +170,13 @@ public final class Entrance implements AccessService {
 
     /** A name that nobody has is left out: some people type their password there. */
     private void note(Credentials credentials, String source, SignIn result) {
-        Caller caller =
-                result instanceof SignIn.Known(Caller known) ? known : new Caller(credentials.user(), "", source);
-        boolean exists = access.rules().users().containsKey(caller.user());
-        audit.note(
-                "sign-in",
-                exists ? caller : Caller.nobody(source),
-                "",
-                switch (result) {
-                    case SignIn.Known _ -> "right";
-                    case SignIn.Wrong _ -> "wrong";
-                    case SignIn.Busy _, SignIn.NotReady _ -> "busy";
-                });
+        if (result instanceof SignIn.Known(Caller known)) {
+            note("sign-in", known, "", "right");
+            return;
+        }
+        String user = access.rules().users().containsKey(credentials.user()) ? credentials.user() : "";
+        audit.noteStranger(
+                "sign-in", new Caller(user, "", source), "", result instanceof SignIn.Wrong ? "wrong" : "busy");
     }
 
     private void signIn(Credentials credentials, String source, AccessRules rules, Consumer<SignIn> whenKnown) {

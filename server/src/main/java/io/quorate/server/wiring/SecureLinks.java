@@ -116,9 +116,9 @@ public final class SecureLinks implements Certificates {
     }
 
     @Override
-    public boolean showsProcess(ChannelPipeline pipeline) {
+    public boolean showsController(ChannelPipeline pipeline) {
         return Subject.at(pipeline)
-                .filter(subject -> subject.kind() != Kind.USER)
+                .filter(subject -> subject.kind() == Kind.CONTROLLER)
                 .isPresent();
     }
 

@@ -9,23 +9,33 @@ import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.Refusal;
 import io.quorate.core.access.Rights;
 import io.quorate.core.access.Security;
+import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.server.http.exchange.Certificates;
 import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.outgoing.HeartbeatJson;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Who gets which answer, for every path and method of the documents at {@code /openapi.json}. */
@@ -72,21 +82,20 @@ class AccessHttpTest {
             Map.entry("/heartbeat", "process"),
             Map.entry("/pull", "admin"));
 
-    /** No connection shows a user's certificate. */
     private final Certificates certificates = new Certificates() {
         @Override
         public Optional<String> userAt(ChannelPipeline pipeline) {
-            return Optional.empty();
+            return certifiedUser;
         }
 
         @Override
-        public boolean showsProcess(ChannelPipeline pipeline) {
-            return isProcess;
+        public boolean showsController(ChannelPipeline pipeline) {
+            return isController;
         }
 
         @Override
         public boolean isProcess(ChannelPipeline pipeline) {
-            return false;
+            return isProcess;
         }
 
         @Override
@@ -95,12 +104,17 @@ class AccessHttpTest {
         }
     };
 
-    private boolean isProcess;
+    private volatile Optional<String> certifiedUser = Optional.empty();
+    private volatile boolean isController;
+    private volatile boolean isProcess;
+    private volatile boolean notesEverything;
+    private final List<String> sources = new CopyOnWriteArrayList<>();
     private final List<String> noted = new CopyOnWriteArrayList<>();
     private final Access access = new Access();
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controllerService = new FakeControllerService();
-    private final int worker = fixture.worker(new FakeWorkerService("w1"), settings());
+    private final FakeWorkerService workerService = new FakeWorkerService("w1");
+    private final int worker = fixture.worker(workerService, settings());
     private final int controller = fixture.controller(controllerService, settings());
 
     /** Passwords are kept as they are here. */
@@ -121,7 +135,19 @@ class AccessHttpTest {
         }
 
         @Override
+        public Refusal refuse(Caller caller, String what) {
+            note("refused", caller, what, caller.refusal().problem().type());
+            return caller.refusal();
+        }
+
+        @Override
+        public boolean notesEverything() {
+            return notesEverything;
+        }
+
+        @Override
         public void signIn(Credentials credentials, String source, Consumer<SignIn> whenKnown) {
+            sources.add(source);
             User user = access.rules().users().get(credentials.user());
             whenKnown.accept(
                     user != null && user.password().equals(credentials.secret())
@@ -214,12 +240,12 @@ class AccessHttpTest {
     }
 
     @Test
-    void aProcessIsBelievedForWhomItAsks() throws IOException {
+    void aControllerIsBelievedForWhomItAsks() throws IOException {
         String sender = "Quorate-Sender: tls 10.0.0.7 root";
         access.become(RULES);
         assertThat(status(controller, "/admin/access get", sender)).isEqualTo(401);
 
-        isProcess = true;
+        isController = true;
         assertThat(status(controller, "/admin/access get", sender)).isEqualTo(200);
         assertThat(status(controller, "/admin/access get", "Quorate-Sender: tls 10.0.0.7 "))
                 .isEqualTo(401);
@@ -252,6 +278,7 @@ class AccessHttpTest {
 
         assertThat(status(controller, "/ui/api/keys get", basic("ann", "secret")))
                 .isEqualTo(403);
+        assertThat(noted).containsExactly("refused ann GET /ui/api/keys forbidden");
     }
 
     @Test
@@ -269,5 +296,140 @@ class AccessHttpTest {
         ReceivedAnswer ready = HttpFixture.send(controller, "GET", "/readyz?verbose");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.text()).contains("certificate lasts until 1970-01-01T00:00:00Z");
+    }
+
+    @Test
+    void aForwardedPasswordCountsForTheClientsAddress() throws IOException {
+        access.become(RULES);
+        isController = true;
+
+        status(worker, "/keys get", "Quorate-Sender: tls 10.0.0.7 ", basic("ann", "wrong"));
+
+        assertThat(sources).containsExactly("10.0.0.7");
+    }
+
+    @Test
+    void aChangeIsNotedWhenItsClientHasDisconnected() throws IOException {
+        access.become(RULES);
+        controllerService.rules = RULES;
+        CompletableFuture<Runnable> decision = new CompletableFuture<>();
+        controllerService.decisions = step -> {
+            Context loop = Objects.requireNonNull(Vertx.currentContext());
+            decision.complete(() -> loop.runOnContext(_ -> step.run()));
+        };
+        try (RawConnection connection = new RawConnection(controller)) {
+            connection.send(HttpFixture.head("DELETE", "/admin/users/ann", basic("root", "secret")) + "\r\n");
+            Waiting.until(decision::isDone);
+            assertThat(connection.endSending().isClosed()).isTrue();
+        }
+
+        decision.join().run();
+
+        Waiting.until(() -> !noted.isEmpty());
+        assertThat(noted).containsExactly("changed root DELETE /admin/users/ann 200");
+    }
+
+    @Test
+    void aHeadRequestIsNoChange() throws IOException {
+        access.become(RULES);
+
+        assertThat(status(controller, "/admin/access head", basic("root", "secret")))
+                .isEqualTo(200);
+        assertThat(status(controller, "/admin/access get", basic("root", "secret")))
+                .isEqualTo(200);
+        assertThat(noted).isEmpty();
+    }
+
+    @Test
+    void rightsAreCheckedAgainWhenTheBodyHasArrived() throws IOException {
+        access.become(RULES.with(Security.OPTIONAL));
+        controllerService.rules = RULES;
+        String body = "{\"user\":\"root\"}";
+        String head = HttpFixture.head(
+                "POST",
+                "/admin/tokens",
+                "Content-Type: application/json",
+                "Expect: 100-continue",
+                "Content-Length: " + body.length());
+        try (RawConnection connection = new RawConnection(controller)) {
+            assertThat(connection.send(head + "\r\n").answer().status()).isEqualTo(100);
+
+            access.become(RULES);
+
+            assertThat(connection.send(body).answer().status()).isEqualTo(401);
+        }
+        assertThat(controllerService.rules.tokens()).isEmpty();
+    }
+
+    @Test
+    void aHeartbeatForAnotherWorkerIsNoted() throws IOException {
+        isProcess = true;
+        String heartbeat = HeartbeatJson.write(ClusterSamples.heartbeat(HttpFixture.STRANGER))
+                .asUtf8()
+                .orElseThrow();
+
+        HttpFixture.sendBody(controller, "POST", "/heartbeat", heartbeat, "Content-Type: application/json");
+
+        assertThat(noted).containsExactly("refused  POST /heartbeat stranger forbidden");
+    }
+
+    @Test
+    void aSignInByCertificateIsNotedOncePerConnection() throws IOException {
+        access.become(RULES);
+        certifiedUser = Optional.of("ann");
+        try (RawConnection connection = new RawConnection(worker)) {
+            for (int request = 0; request < 2; request++) {
+                assertThat(connection
+                                .send(HttpFixture.head("GET", "/keys") + "\r\n")
+                                .answer()
+                                .status())
+                        .isEqualTo(200);
+            }
+        }
+        assertThat(noted).containsExactly("sign-in ann certificate right");
+    }
+
+    @Test
+    void theConsoleWatchesAsTheUserOfACertificateUntilTheRightEnds() throws IOException {
+        access.become(RULES);
+        certifiedUser = Optional.of("ann");
+        workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
+        Certificates ofController = new Certificates() {
+            @Override
+            public Optional<String> userAt(ChannelPipeline pipeline) {
+                return Optional.empty();
+            }
+
+            @Override
+            public boolean showsController(ChannelPipeline pipeline) {
+                return true;
+            }
+
+            @Override
+            public boolean isProcess(ChannelPipeline pipeline) {
+                return true;
+            }
+        };
+        int port = fixture.worker(workerService, HttpFixture.settings().withAccess(new Plain(), ofController));
+        controllerService.workers.add(ClusterSamples.worker("w1", "http://127.0.0.1:" + port, WorkerView.Status.UP));
+        try (RawConnection connection = new RawConnection(controller)) {
+            connection.send(HttpFixture.head("GET", "/ui/api/watch") + "\r\n");
+            Waiting.until(() -> !workerService.watches.isEmpty());
+
+            fixture.onWorkerLoop(() -> access.become(RULES.withoutUser("ann")));
+
+            Waiting.until(() -> noted.contains("refused ann GET /watch forbidden"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"p\\ufffdss", "p\\ud800ss", "p\\u0000ss"})
+    void aPasswordThatWasDecodedWronglyCannotBeSet(String password) throws IOException {
+        ReceivedAnswer refused =
+                HttpFixture.putJson(controller, "/admin/users/bob", "{\"password\":\"" + password + "\"}");
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("UTF-8");
+        assertThat(controllerService.rules.users()).isEmpty();
     }
 }

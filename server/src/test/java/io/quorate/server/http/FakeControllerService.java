@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -78,6 +79,9 @@ final class FakeControllerService implements ControllerService {
 
     AccessRules rules = AccessRules.NONE;
 
+    /** Reports the result of each change of the rules. */
+    volatile Executor decisions = Runnable::run;
+
     @Override
     public void drain(List<String> ids, boolean leave, Consumer<Optional<String>> whenDone) {
         whenDone.accept(refusalOfSettings);
@@ -95,7 +99,7 @@ final class FakeControllerService implements ControllerService {
         if (problem.isEmpty()) {
             rules = next;
         }
-        whenDone.accept(problem);
+        decisions.execute(() -> whenDone.accept(problem));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.ChannelPipeline;
 import io.quorate.api.Bytes;
 import io.quorate.server.http.outgoing.Dialling;
 import io.quorate.server.http.outgoing.Upstream;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,16 +59,19 @@ class SecureLinksTest {
 
     /** A process that tells who asks it. */
     private int process(SecureLinks links) {
+        return process(
+                links, pipeline -> Subject.at(pipeline).map(Subject::toString).orElse("nobody"));
+    }
+
+    private int process(SecureLinks links, Function<ChannelPipeline, String> answer) {
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
                 .connectionHandler(connection -> links.offerHttp(((HttpServerConnection) connection)
                         .channelHandlerContext()
                         .pipeline()))
                 .requestHandler(request -> request.response()
-                        .end(Subject.at(((HttpServerConnection) request.connection())
-                                        .channelHandlerContext()
-                                        .pipeline())
-                                .map(Subject::toString)
-                                .orElse("nobody")));
+                        .end(answer.apply(((HttpServerConnection) request.connection())
+                                .channelHandlerContext()
+                                .pipeline())));
         return server.listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -146,5 +151,14 @@ class SecureLinksTest {
         assertThatThrownBy(() -> links(Optional.empty(), W1, true))
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContaining("set TLS_DIR");
+    }
+
+    @Test
+    void onlyAControllerMayNameTheSenderOfARequest() throws Exception {
+        SecureLinks c1 = links(Optional.of(certified.encryption(C1)), C1, false);
+        String address = "http://127.0.0.1:" + process(c1, pipeline -> "" + c1.showsController(pipeline));
+
+        assertThat(ask(c1.controllers(), address)).isEqualTo("true");
+        assertThat(ask(w1(false).controllers(), address)).isEqualTo("false");
     }
 }

@@ -46,6 +46,8 @@ final class HeartbeatHandler {
 
     private void take(Exchange exchange, Heartbeat heartbeat) {
         if (!mayReport.test(exchange.pipeline(), heartbeat.worker())) {
+            exchange.about(heartbeat.worker());
+            exchange.noteForbidden();
             throw ProblemException.of(
                     Problem.FORBIDDEN,
                     "Only worker " + heartbeat.worker()

@@ -44,6 +44,7 @@ final class UiKeys {
         Query query = exchange.query(PARAMETERS);
         KeyQuery keys = KeyPages.query(query);
         if (!exchange.rights().read(keys.prefix())) {
+            exchange.noteForbidden();
             throw ProblemException.of(exchange.caller().refusal());
         }
         List<WorkerView> workers = UiApi.candidates(service, query.text("worker"));

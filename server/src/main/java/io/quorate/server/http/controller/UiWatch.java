@@ -12,6 +12,7 @@ import io.quorate.server.http.watch.WatchHandler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,7 +22,7 @@ import java.util.Optional;
  * one again.
  */
 final class UiWatch {
-    private static final List<String> HEADERS = List.of("Accept", "Last-Event-ID", "Authorization", "Cookie");
+    private static final List<String> HEADERS = List.of("Accept", "Last-Event-ID");
 
     private final ControllerService service;
     private final ActiveForward active;
@@ -59,11 +60,13 @@ final class UiWatch {
     }
 
     private Upstream.Request request(Exchange exchange, WorkerView worker) {
+        Map<String, String> headers = exchange.onBehalf();
+        headers.putAll(exchange.headers(HEADERS));
         return new Upstream.Request(
                 "GET",
                 worker.address().http(),
                 exchange.withQuery("/watch"),
-                exchange.headers(HEADERS),
+                headers,
                 Bytes.EMPTY,
                 UiApi.timeoutMillis(settings));
     }

@@ -14,7 +14,7 @@ public interface Certificates {
         }
 
         @Override
-        public boolean showsProcess(ChannelPipeline pipeline) {
+        public boolean showsController(ChannelPipeline pipeline) {
             return false;
         }
 
@@ -27,8 +27,8 @@ public interface Certificates {
     /** The user, if it was one's. */
     Optional<String> userAt(ChannelPipeline pipeline);
 
-    /** Whether the certificate is that of a process of the cluster. */
-    boolean showsProcess(ChannelPipeline pipeline);
+    /** Whether the certificate is a controller's. Only controllers forward requests on behalf of users. */
+    boolean showsController(ChannelPipeline pipeline);
 
     /** Whether it is a process of the cluster, or may say so without a certificate. */
     boolean isProcess(ChannelPipeline pipeline);

@@ -50,11 +50,9 @@ final class ClientConnection {
     }
 
     /** Who its client is by the certificate that was shown when it was opened. */
-    Caller certified(Supplier<Optional<String>> user) {
+    Caller certified(Supplier<Optional<Caller>> user) {
         if (certified == null) {
-            certified = user.get()
-                    .map(name -> Caller.vouchedFor(name, nobody.source()))
-                    .orElse(nobody);
+            certified = user.get().orElse(nobody);
         }
         return certified;
     }

@@ -11,10 +11,13 @@ import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Finds out who sends a request, and lets it through if they may ask for its path. */
 final class Doorkeeper {
+    private static final Set<String> READS = Set.of("GET", "HEAD");
+
     private final AccessService access;
     private final Certificates certificates;
     private final Function<Exchange, Need> needs;
@@ -63,31 +66,39 @@ final class Doorkeeper {
         });
     }
 
-    /** Who sends it by a certificate: their own, or that of a process which asks for them. */
+    /** Who sends it by a certificate: their own, or that of a controller which asks for them. */
     private Caller sender(Exchange exchange, ClientConnection connection) {
         String named = exchange.header(Sender.HEADER);
-        if (named != null && certificates.showsProcess(exchange.pipeline())) {
+        if (named != null && certificates.showsController(exchange.pipeline())) {
             Optional<Sender> sender = Sender.parse(named);
             if (sender.isPresent()) {
                 exchange.passedOnFor(sender.get());
                 return sender.get().caller();
             }
         }
-        return connection.certified(() -> certificates.userAt(exchange.pipeline()));
+        return connection.certified(() -> certificates
+                .userAt(exchange.pipeline())
+                .map(user -> access.certified(user, connection.nobody().source())));
     }
 
     private void admit(Exchange exchange, Need need, Caller caller, Runnable next) {
+        require(exchange, need, caller);
+        if (need == Need.ADMIN && !READS.contains(exchange.method())) {
+            // The client decides when the body arrives, and may have lost the right by then.
+            exchange.whenBodyArrives(() -> require(exchange, need, caller));
+            exchange.whenAnswered(
+                    status -> access.note("changed", caller, exchange.inWords(), Integer.toString(status)));
+        }
+        exchange.sentBy(caller, access);
+        next.run();
+    }
+
+    private void require(Exchange exchange, Need need, Caller caller) {
         boolean allowed =
                 need == Need.PROCESS ? certificates.isProcess(exchange.pipeline()) : need.isMetBy(access.of(caller));
         if (!allowed) {
             throw ProblemException.of(access.refuse(caller, exchange.inWords()));
         }
-        if (need == Need.ADMIN && !exchange.method().equals("GET")) {
-            exchange.whenAnswered(
-                    status -> access.note("changed", caller, exchange.inWords(), Integer.toString(status)));
-        }
-        exchange.sentBy(caller, () -> access.of(caller));
-        next.run();
     }
 
     private static Optional<Credentials> credentials(HttpServerRequest request) {

@@ -8,6 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Rights;
+import io.quorate.core.port.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -17,6 +18,7 @@ import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -56,7 +58,8 @@ public final class Exchange {
     private Optional<Sender> passedOnFor = Optional.empty();
     private String about = "";
     private IntConsumer answered = _ -> {};
-    private Supplier<Rights> rights = () -> Rights.NONE;
+    private Runnable bodyArrived = () -> {};
+    private @Nullable AccessService access;
 
     Exchange(
             HttpServerRequest request,
@@ -80,9 +83,9 @@ public final class Exchange {
         return request.method().name();
     }
 
-    void sentBy(Caller sender, Supplier<Rights> now) {
+    void sentBy(Caller sender, AccessService service) {
         caller = sender;
-        rights = now;
+        access = service;
     }
 
     /** Another process passes the request on. */
@@ -104,7 +107,12 @@ public final class Exchange {
 
     /** What the sender may do at this moment. */
     public Rights rights() {
-        return rights.get();
+        return access == null ? Rights.NONE : access.of(caller);
+    }
+
+    /** Notes in the audit log that the endpoint refuses the request for lack of a right. */
+    public void noteForbidden() {
+        Objects.requireNonNull(access).note("refused", caller, inWords(), Problem.FORBIDDEN.type());
     }
 
     /** Whether it came from the client by TLS. */
@@ -126,7 +134,8 @@ public final class Exchange {
         return Query.parse(target.query(), known);
     }
 
-    @Nullable public String header(CharSequence name) {
+    @Nullable
+    public String header(CharSequence name) {
         return request.getHeader(name);
     }
 
@@ -173,7 +182,11 @@ public final class Exchange {
 
     /** Reads the whole body and hands it on, or refuses the request when the body is longer than the limit. */
     public void readBody(int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> whenRead) {
-        new BodyReader(this, limitBytes, tooLarge, whenRead).start();
+        new BodyReader(this, limitBytes, tooLarge, body -> {
+                    bodyArrived.run();
+                    whenRead.accept(body);
+                })
+                .start();
     }
 
     /** Reads the whole body in the same way; the refusal names the limit. */
@@ -248,7 +261,7 @@ public final class Exchange {
 
     /** Answers without a body. */
     public void empty(int status) {
-        if (open()) {
+        if (decide(status)) {
             response.setStatusCode(status);
             finish(response.end(), 0);
         }
@@ -259,7 +272,7 @@ public final class Exchange {
     }
 
     public void refuse(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
-        if (!open()) {
+        if (!decide(refusal.status())) {
             return;
         }
         if (refusal.status() == Problem.OVERLOADED.httpStatus()) {
@@ -273,7 +286,7 @@ public final class Exchange {
     }
 
     public void end(int status, CharSequence contentType, Bytes body) {
-        if (!open()) {
+        if (!decide(status)) {
             return;
         }
         response.setStatusCode(status)
@@ -313,13 +326,24 @@ public final class Exchange {
         return method() + " " + path() + about;
     }
 
-    /** Has somebody told the status of the answer. */
+    /** Runs a check between the arrival of the body and its use. */
+    void whenBodyArrives(Runnable check) {
+        bodyArrived = check;
+    }
+
+    /** Reports the status of the answer once, even if the client has disconnected. */
     void whenAnswered(IntConsumer listener) {
         answered = listener;
     }
 
+    /** Reports the status to the listener, and returns whether the answer can still be sent. */
+    private boolean decide(int status) {
+        answered.accept(status);
+        answered = _ -> {};
+        return open();
+    }
+
     private void finish(Future<Void> written, int bodyBytes) {
-        answered.accept(response.getStatusCode());
         meter.answered(route, meteredMethod(), response.getStatusCode(), System.nanoTime() - startedNanos);
         connection.awaitAcceptance(written, bodyBytes);
     }

@@ -4,7 +4,7 @@ import io.quorate.core.access.Caller;
 import java.util.Optional;
 
 /**
- * Who sent a request that one process of the cluster passes on to another, as a header says it.
+ * Who sent a request that a controller forwards to another node, as a header says it.
  *
  * @param caller a user only if a certificate showed who it is; other credentials are passed on and looked at again
  * @param encrypted whether it came by TLS
@@ -20,10 +20,12 @@ record Sender(Caller caller, boolean encrypted) {
         return (encrypted ? TLS : "plain") + ' ' + caller.source() + ' ' + user;
     }
 
+    /** Without a user the value ends in a space, which HTTP strips. */
     static Optional<Sender> parse(String text) {
         String[] parts = text.split(" ", PARTS);
-        return parts.length == PARTS
-                ? Optional.of(new Sender(Caller.vouchedFor(parts[2], parts[1]), parts[0].equals(TLS)))
+        String user = parts.length == PARTS ? parts[2] : "";
+        return parts.length >= PARTS - 1
+                ? Optional.of(new Sender(Caller.vouchedFor(user, parts[1]), parts[0].equals(TLS)))
                 : Optional.empty();
     }
 }

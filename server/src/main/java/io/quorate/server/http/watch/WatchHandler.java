@@ -55,9 +55,17 @@ public final class WatchHandler {
         WatchScope scope = scope(prefix);
         ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
         WatchFormat format = WatchFormat.wanted(exchange.header(HttpHeaders.ACCEPT));
-        OpenWatch.Terms terms = new OpenWatch.Terms(
-                format, withValues, durationMillis, () -> exchange.rights().read(prefix));
+        OpenWatch.Terms terms =
+                new OpenWatch.Terms(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
         all.begin(new OpenWatch(service, exchange, watch, terms, settings.requestTimeoutMillis(), all));
+    }
+
+    private static boolean mayContinue(Exchange exchange, Bytes prefix) {
+        boolean allowed = exchange.rights().read(prefix);
+        if (!allowed) {
+            exchange.noteForbidden();
+        }
+        return allowed;
     }
 
     /** How long the watch lasts; {@link Record#NEVER} when it has no end. */

@@ -75,6 +75,7 @@ final class ClientCommands {
     /** Lists the clients of this worker only. */
     private static Prepared list(Arguments arguments, ClientState client) throws RefusedException {
         if (!client.rights().monitor()) {
+            client.noteRefusal("CLIENT LIST");
             throw Errors.notAllowed("client|list");
         }
         Predicate<ClientState> wanted = listed(arguments);

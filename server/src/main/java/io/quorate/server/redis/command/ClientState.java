@@ -126,7 +126,14 @@ public final class ClientState {
 
     /** Takes the client for the user whose certificate it has shown. */
     public void certified(String user) {
-        caller = Caller.vouchedFor(user, address());
+        if (caller.isNobody()) {
+            caller = settings.access().certified(user, address());
+        }
+    }
+
+    /** Notes in the audit log that the client may not run the command. */
+    void noteRefusal(String command) {
+        settings.access().refuse(caller, command);
     }
 
     void caller(Caller now) {

@@ -87,6 +87,7 @@ final class ConnectionCommands {
         Bytes wanted = name;
         Supplier<Reply> reply = () -> {
             if (!client.rights().any()) {
+                client.noteRefusal("HELLO");
                 return NOT_SIGNED_IN;
             }
             client.protocol(chosen);

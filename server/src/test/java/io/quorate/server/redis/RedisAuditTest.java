@@ -1,0 +1,75 @@
+package io.quorate.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.access.Access;
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Grant;
+import io.quorate.core.access.Refusal;
+import io.quorate.core.access.Rights;
+import io.quorate.core.access.Security;
+import io.quorate.core.port.AccessService;
+import io.quorate.server.redis.command.ClientRegistry;
+import io.quorate.server.redis.execution.RedisSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Which Redis commands reach the audit log as refusals. */
+class RedisAuditTest {
+    private final List<String> refused = new ArrayList<>();
+
+    /** Accepts any password; ann may read every key. */
+    private final class Audited implements AccessService {
+        private final Access access = new Access();
+
+        Audited() {
+            access.become(AccessRules.NONE
+                    .withRole("reader", List.of(new Grant(Grant.Kind.READ, "")))
+                    .withUser("ann", new AccessRules.User("", List.of("reader")))
+                    .with(Security.REQUIRED));
+        }
+
+        @Override
+        public Rights of(Caller caller) {
+            return access.of(caller, 0);
+        }
+
+        @Override
+        public void signIn(Credentials credentials, String source, Consumer<SignIn> whenKnown) {
+            whenKnown.accept(new SignIn.Known(Caller.vouchedFor(credentials.user(), source)));
+        }
+
+        @Override
+        public Refusal refuse(Caller caller, String what) {
+            refused.add(caller + " " + what);
+            return caller.refusal();
+        }
+    }
+
+    @Test
+    void refusalsByTheCommandsThemselvesAreNoted() {
+        RedisSettings settings = new RedisSettings(
+                "127.0.0.1",
+                7_001,
+                2_000,
+                1 << 20,
+                false,
+                false,
+                1 << 26,
+                _ -> {},
+                new Audited(),
+                _ -> Optional.empty());
+        Talk talk = new Talk(new FakeKeyspace(), settings, new ClientRegistry());
+
+        assertThat(talk.say("HELLO 3")).startsWith("-NOAUTH");
+        assertThat(talk.say("AUTH ann x")).isEqualTo("+OK");
+        assertThat(talk.say("CLIENT LIST")).startsWith("-NOPERM");
+
+        assertThat(refused).containsExactly("nobody HELLO", "ann CLIENT LIST");
+    }
+}
