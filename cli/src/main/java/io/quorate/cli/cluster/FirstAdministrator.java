@@ -1,8 +1,12 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.api.Problem;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.Http;
+import io.quorate.client.http.Authority;
+import io.quorate.client.http.Trust;
 import io.quorate.server.access.Secrets;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +24,7 @@ final class FirstAdministrator {
     private final ClusterPlan plan;
     private final SecureFolder folder;
     private volatile @Nullable String password;
+    private boolean isRequired;
 
     FirstAdministrator(ClusterPlan plan, SecureFolder folder) {
         this.plan = plan;
@@ -44,11 +49,32 @@ final class FirstAdministrator {
             if (password == null) {
                 password = make(cluster);
             }
-            cluster.post("/admin/settings", Map.of("security", "required"));
+            if (!isRequired) {
+                cluster.post("/admin/settings", Map.of("security", "required"));
+                isRequired = true;
+            }
+            List<String> open = openWorkers();
+            if (!open.isEmpty()) {
+                return List.of("authentication is not required yet on " + String.join(", ", open));
+            }
             folder.keepShut();
             return List.of();
         } catch (AnswerRefusedException | CommandRefusedException | IOException notYet) {
             return List.of("nobody has to sign in yet (" + notYet.getMessage() + ")");
+        }
+    }
+
+    /** The workers that have not received the setting yet, which comes with the answer to a heartbeat. */
+    private List<String> openWorkers() {
+        Trust anonymous = Trust.of(Optional.of(Authority.trusted(folder.authority())), Optional.empty(), List.of());
+        try (Http http = new Http(anonymous)) {
+            return plan.parts().stream()
+                    .filter(PartPlan::isWorker)
+                    .filter(worker ->
+                            !(http.get(plan.http(worker), "/keys?limit=1", LIMIT) instanceof Http.Reply.Answered answer
+                                    && answer.status() == Problem.UNAUTHENTICATED.httpStatus()))
+                    .map(PartPlan::id)
+                    .toList();
         }
     }
 

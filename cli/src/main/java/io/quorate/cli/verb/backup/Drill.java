@@ -7,14 +7,20 @@ import io.quorate.api.Value;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.SignIn;
 import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.cluster.ClusterRequest;
 import io.quorate.cli.cluster.RunningCluster;
+import io.quorate.cli.cluster.SecureFolder;
 import io.quorate.cli.verb.OrderlyEnd;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.http.Authority;
 import io.quorate.client.http.Trust;
+import io.quorate.server.access.Secrets;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
 import io.quorate.server.backup.Moments;
@@ -32,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,8 +48,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** A controller and a worker in this process, restored to a moment. Their folder is deleted when they are closed. */
+/**
+ * A controller and a worker in this process, restored to a moment. They hold the decrypted backup, so they require TLS
+ * and a token that exists only in their private folder. That folder is deleted when they are closed.
+ */
 public final class Drill implements AutoCloseable, RunningCluster.Events {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int LEAST_PORT = 10_000;
@@ -105,11 +116,37 @@ public final class Drill implements AutoCloseable, RunningCluster.Events {
         RunningCluster started = onFreePorts(Settings.of(Role.CLUSTER, flags, Map.of(), PropertiesFile.NONE));
         cluster = started;
         started.start();
-        started.awaitReady(LIMIT);
-        try (ClusterClient client = new ClusterClient(started.plan().controllerAddresses(), LIMIT, Trust.PLAIN)) {
+        List<String> missing = started.awaitReady(LIMIT);
+        if (!missing.isEmpty()) {
+            throw new CommandRefusedException(
+                    "The drill's cluster did not start: " + started.failure().orElse(String.join("; ", missing)) + ".");
+        }
+        try (ClusterClient client = administrator()) {
+            requireExclusive(client);
             new BackupCalls(client, _ -> {}).restore(target, moment.place());
         } catch (AnswerRefusedException refused) {
             throw new CommandRefusedException("The drill failed: " + refused.getMessage());
+        }
+    }
+
+    ClusterClient administrator() throws CommandRefusedException {
+        Trust trust = Trust.of(
+                Optional.of(Authority.trusted(secrets().authority())),
+                Optional.of(SignIn.in(secrets().credentials()).credentials()),
+                List.of());
+        return new ClusterClient(plan().controllerAddresses(), LIMIT, trust);
+    }
+
+    /** A new cluster is open until it has an administrator. Makes sure that nobody kept a way in from that time. */
+    static void requireExclusive(ClusterClient client) throws AnswerRefusedException, CommandRefusedException {
+        JsonNode access = client.change(
+                "PUT", "/admin/users/" + SecureFolder.ADMINISTRATOR, Map.of("password", Secrets.newToken()));
+        if (access.path("users").size() != 1
+                || access.path("tokens").size() != 1
+                || !access.path("security").asString("").equals("required")
+                || client.controller(BackupCalls.PATH).has("backup")) {
+            throw new CommandRefusedException(
+                    "Another process changed the drill's cluster while it started. Nothing was restored.");
         }
     }
 
@@ -119,7 +156,7 @@ public final class Drill implements AutoCloseable, RunningCluster.Events {
             try {
                 return RunningCluster.prepare(
                         new ClusterFolder(folder),
-                        new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(port), settings),
+                        new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(port), settings, true),
                         false,
                         this);
             } catch (CommandRefusedException taken) {
@@ -130,15 +167,25 @@ public final class Drill implements AutoCloseable, RunningCluster.Events {
         }
     }
 
+    /** The nodes of the restored cluster and their ports. */
+    ClusterPlan plan() {
+        return Objects.requireNonNull(cluster).plan();
+    }
+
+    /** The cluster's CA certificate and its administrator's token. */
+    SecureFolder secrets() {
+        return new SecureFolder(folder);
+    }
+
     /** Hands over every key as the restored cluster serves it. */
-    public void list(Consumer<ListedKey> each) {
-        String controller =
-                Objects.requireNonNull(cluster).plan().controllerAddresses().getFirst();
-        try (QuorateClient client = QuorateClient.builder()
-                .address(controller)
+    public void list(Consumer<ListedKey> each) throws CommandRefusedException {
+        QuorateClientBuilder builder = QuorateClient.builder()
+                .address(plan().controllerAddresses().getFirst())
+                .certificateAuthority(secrets().authority())
                 .deadline(LIMIT)
-                .attemptLimit(LIMIT)
-                .build()) {
+                .attemptLimit(LIMIT);
+        SignIn.in(secrets().credentials()).addTo(builder);
+        try (QuorateClient client = builder.build()) {
             client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(each);
         }
     }
