@@ -43,8 +43,7 @@ public final class SecureLinks implements Certificates {
         this.encryption = encryption;
     }
 
-    private static final Bytes HTTP_REFUSAL = Problems.lastAnswer(
-            ProblemException.badRequest("This port takes TLS alone: ask it with https instead of http."));
+    private static final String HTTP_REFUSAL = "This port takes TLS alone: ask it with https instead of http.";
 
     private static final Bytes REDIS_REFUSAL =
             Bytes.utf8("-ERR this port takes TLS alone: use rediss:// or redis-cli --tls\r\n");
@@ -76,7 +75,8 @@ public final class SecureLinks implements Certificates {
 
     /** Lets who opens a connection for HTTP begin with TLS. */
     public void offerHttp(ChannelPipeline pipeline) {
-        encryption.ifPresent(tls -> tls.offer(pipeline, HTTP_REFUSAL));
+        encryption.ifPresent(
+                tls -> tls.offer(pipeline, Problems.lastAnswer(ProblemException.badRequest(HTTP_REFUSAL))));
     }
 
     /** Lets a Redis client begin with TLS. */
