@@ -432,4 +432,15 @@ class AccessHttpTest {
         assertThat(refused.text()).contains("UTF-8");
         assertThat(controllerService.rules.users()).isEmpty();
     }
+
+    @Test
+    void aListOfAWorkersKeysIsNotedLikeOtherReads() throws IOException {
+        access.become(RULES);
+        notesEverything = true;
+
+        assertThat(status(worker, "/keys?prefix=app/ get", basic("ann", "secret")))
+                .isEqualTo(200);
+
+        assertThat(noted).containsExactly("asked ann list app/ served");
+    }
 }
