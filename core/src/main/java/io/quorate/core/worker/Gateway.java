@@ -182,7 +182,14 @@ final class Gateway {
     }
 
     void take(long ticket, ClientRequest asked, long deadlineNanos) {
-        admit(ticket, asked, deadlineNanos).ifPresent(this::dispatch);
+        take(ticket, "", asked, deadlineNanos);
+    }
+
+    void take(long ticket, String user, ClientRequest asked, long deadlineNanos) {
+        admit(ticket, asked, deadlineNanos).ifPresent(request -> {
+            request.user = user;
+            dispatch(request);
+        });
     }
 
     /** Asks a neighbour. The read waits here meanwhile, and goes to the leader unless a good answer comes first. */
@@ -250,7 +257,7 @@ final class Gateway {
         }
         waiting.remove(request.ticket);
         request.whereabouts = new Whereabouts.Local();
-        leader.get().take(new Origin.Local(request.ticket), request.request, request.deadlineNanos);
+        leader.get().take(new Origin.Local(request.ticket, request.user), request.request, request.deadlineNanos);
     }
 
     private void forward(GatewayRequest request, String worker, PartitionRoute route) {

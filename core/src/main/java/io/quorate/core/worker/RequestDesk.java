@@ -31,9 +31,9 @@ final class RequestDesk implements Answers {
     }
 
     /** Takes a request from another worker, which believes that the leader is here, or asks its neighbour. */
-    void forwarded(String from, ForwardedRequest request) {
+    void forwarded(String from, String user, ForwardedRequest request) {
         context.noteRequest();
-        Origin origin = new Origin.Remote(from, request.ticket());
+        Origin origin = new Origin.Remote(from, request.ticket(), user);
         if (request.request() instanceof ClientRequest.Read(ReadRequest read)
                 && read.consistency() == Consistency.LOCAL) {
             ownReads.read(read, outcome -> answer(origin, new ClientAnswer.Read(outcome)), () -> notLeader(origin, 0));
@@ -52,8 +52,8 @@ final class RequestDesk implements Answers {
     @Override
     public void answer(Origin origin, ClientAnswer answer) {
         switch (origin) {
-            case Origin.Local(long ticket) -> gateway.answered(ticket, answer);
-            case Origin.Remote(String worker, long ticket) ->
+            case Origin.Local(long ticket, String _) -> gateway.answered(ticket, answer);
+            case Origin.Remote(String worker, long ticket, String _) ->
                 context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.Answered(ticket, answer)));
         }
     }
@@ -61,8 +61,8 @@ final class RequestDesk implements Answers {
     @Override
     public void notLeader(Origin origin, long term) {
         switch (origin) {
-            case Origin.Local(long ticket) -> gateway.bounced(ticket);
-            case Origin.Remote(String worker, long ticket) ->
+            case Origin.Local(long ticket, String _) -> gateway.bounced(ticket);
+            case Origin.Remote(String worker, long ticket, String _) ->
                 context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.NotLeader(ticket, term)));
         }
     }

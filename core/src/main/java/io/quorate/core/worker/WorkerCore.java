@@ -117,8 +117,8 @@ public final class WorkerCore {
             case Message.ReplicationRequests batch ->
                 batch.requests().forEach(request -> replication.request(from, request));
             case Message.ReplicationReplies batch -> batch.replies().forEach(replication::reply);
-            case Message.Forward forward -> requests.forwarded(from, forward.request());
-            case Message.ForwardFor forward -> requests.forwarded(from, forward.request());
+            case Message.Forward forward -> requests.forwarded(from, "", forward.request());
+            case Message.ForwardFor forward -> requests.forwarded(from, forward.user(), forward.request());
             case Message.ForwardReply reply -> gateway.answered(reply.reply());
             case Message.OrderAnswers _, Message.Resting _, Message.Heard _, Message.Controllers _ -> {}
             case Message.Backup _ -> {}
@@ -147,13 +147,18 @@ public final class WorkerCore {
         checkpoint.logSynced();
     }
 
-    /** Takes a client's request; {@link Effect.Answer} answers it with the same ticket. */
+    /** Takes an anonymous client's request; {@link Effect.Answer} answers it with the same ticket. */
     public void request(long ticket, ClientRequest request, long deadlineNanos, Now now) {
+        request(ticket, "", request, deadlineNanos, now);
+    }
+
+    /** Takes the request of an authenticated user, who owns the sessions that it opens. */
+    public void request(long ticket, String user, ClientRequest request, long deadlineNanos, Now now) {
         context.at(now);
         if (request instanceof ClientRequest.Read read) {
             ownReads.read(ticket, read, deadlineNanos);
         } else {
-            gateway.take(ticket, request, deadlineNanos);
+            gateway.take(ticket, user, request, deadlineNanos);
         }
     }
 

@@ -19,6 +19,9 @@ import java.util.Optional;
 /**
  * Decides about the numbered writes of a session. One record in the state has all that is remembered of the session,
  * and is written again with each write. An unknown session has ended or never existed, so its writes are refused.
+ *
+ * <p>The record's {@linkplain Record#origin() origin} is the user who owns the session. It is empty when an anonymous
+ * client or a leader of release 0.2.0 wrote the record; the next authenticated writer then becomes the owner.
  */
 public final class Sessions {
     /**
@@ -49,8 +52,13 @@ public final class Sessions {
 
     /** The change that opens a session. */
     public Change open(Revision revision, long logTimeMillis) {
+        return open("", revision, logTimeMillis);
+    }
+
+    /** The change that opens a session for this user. */
+    public Change open(String user, Revision revision, long logTimeMillis) {
         return new Change.Remember(
-                RememberedIds.ofSession(revision), record(SessionState.NEW, revision, logTimeMillis));
+                RememberedIds.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
     }
 
     /** Whether the session has ended by that log time, so that its writes are refused. */
@@ -66,8 +74,17 @@ public final class Sessions {
                         .formatted(write.session(), settings.sessionIdleMillis() / 1_000));
     }
 
-    /** Decides what to do with a write of a session that has not ended. */
-    public Verdict judge(SessionSequence write, Record session, Repeats repeats) {
+    /**
+     * Decides what to do with a write of a session that has not ended.
+     *
+     * @param user empty for an anonymous client, which gets this far only while it may do everything
+     */
+    public Verdict judge(String user, SessionSequence write, Record session, Repeats repeats) {
+        if (!user.isEmpty() && !session.origin().isEmpty() && !user.equals(session.origin())) {
+            return new Verdict.Refused(new Outcome.NotApplied(
+                    Problem.FORBIDDEN,
+                    "session %s belongs to another user: open a session as %s".formatted(write.session(), user)));
+        }
         SessionState state = state(session, write);
         Optional<Remembered> outcome = state.outcome(write.sequence());
         if (write.sequence() < state.lowest()) {
@@ -91,10 +108,16 @@ public final class Sessions {
 
     /** The change that remembers a write's outcome in its session. It is logged with the write's effect. */
     public Change renew(
-            SessionSequence write, Record session, Remembered outcome, Revision revision, long logTimeMillis) {
+            String user,
+            SessionSequence write,
+            Record session,
+            Remembered outcome,
+            Revision revision,
+            long logTimeMillis) {
+        String owner = user.isEmpty() ? session.origin() : user;
         return new Change.Renew(
                 RememberedIds.of(write),
-                record(state(session, write).with(write.sequence(), outcome), revision, logTimeMillis));
+                record(state(session, write).with(write.sequence(), outcome), owner, revision, logTimeMillis));
     }
 
     private SessionState state(Record session, SessionSequence write) {
@@ -102,9 +125,9 @@ public final class Sessions {
         return kept.from(rules.lowest(kept.lowest(), write.lowest()));
     }
 
-    private Record record(SessionState state, Revision revision, long logTimeMillis) {
+    private Record record(SessionState state, String owner, Revision revision, long logTimeMillis) {
         Bytes encoded = SessionStateCodecV1.encode(state);
         return new Record(
-                Value.raw(encoded, ""), revision, logTimeMillis, logTimeMillis + settings.sessionIdleMillis(), "");
+                Value.raw(encoded, ""), revision, logTimeMillis, logTimeMillis + settings.sessionIdleMillis(), owner);
     }
 }

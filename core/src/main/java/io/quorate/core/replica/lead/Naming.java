@@ -122,7 +122,7 @@ final class Naming {
             batch.reach(session.get().expiresMillis());
             decided(attempt, sessions.ended(write));
         } else {
-            switch (sessions.judge(write, session.get(), repeats)) {
+            switch (sessions.judge(attempt.origin.user(), write, session.get(), repeats)) {
                 case Sessions.Verdict.Take() -> writes.take(attempt);
                 case Sessions.Verdict.Decided(Outcome outcome) -> decided(attempt, outcome);
                 case Sessions.Verdict.Refused(Outcome outcome) -> wide.answer(attempt.origin, outcome);
@@ -150,7 +150,12 @@ final class Naming {
             case IdempotencyKey key -> repeats.remember(key, outcome, write.revision, logTimeMillis);
             case SessionSequence sequence ->
                 sessions.renew(
-                        sequence, remembered(attempt, name).orElseThrow(), outcome, write.revision, logTimeMillis);
+                        attempt.origin.user(),
+                        sequence,
+                        remembered(attempt, name).orElseThrow(),
+                        outcome,
+                        write.revision,
+                        logTimeMillis);
         };
     }
 }

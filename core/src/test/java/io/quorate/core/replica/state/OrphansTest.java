@@ -31,12 +31,12 @@ class OrphansTest {
         orphans.applied(Entries.entry(2, 3, 1));
 
         assertThat(answered).isEmpty();
-        assertThat(notTaken).containsExactly(new Origin.Local(7));
+        assertThat(notTaken).containsExactly(new Origin.Local(7, ""));
     }
 
     @Test
     void aWriteWhoseKeyWasNotLookedUpInTimeIsNotSaidToBeNew() {
-        PendingWrite write = new PendingWrite(new Origin.Local(7), new Revision(1, 3));
+        PendingWrite write = new PendingWrite(new Origin.Local(7, ""), new Revision(1, 3));
         orphans.add(write, Entries.configuration(3, 2));
 
         orphans.applied(Entries.entry(1, 3, 1));
@@ -45,7 +45,7 @@ class OrphansTest {
     }
 
     private void addAtIndex3(boolean existed) {
-        PendingWrite write = new PendingWrite(new Origin.Local(7), new Revision(1, 3));
+        PendingWrite write = new PendingWrite(new Origin.Local(7, ""), new Revision(1, 3));
         write.existed = existed;
         orphans.add(write, Entries.configuration(3, 2));
     }

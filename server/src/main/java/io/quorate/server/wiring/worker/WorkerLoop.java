@@ -148,7 +148,7 @@ final class WorkerLoop implements StoreDesk.Core {
         requests.put(ticket, new Asked(user, whenDone));
         Now now = now();
         long deadlineNanos = now.monotonicNanos() + timeoutMillis * Now.NANOS_PER_MILLI;
-        input(running -> running.request(ticket, request, deadlineNanos, now));
+        input(running -> running.request(ticket, user, request, deadlineNanos, now));
     }
 
     long pull(Consumer<WorkerService.PullReport> whenDone) {
