@@ -12,6 +12,8 @@ import io.quorate.core.access.Rights;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientRegistry;
+import io.quorate.server.redis.command.ClientState;
+import io.quorate.server.redis.command.ScanPositions;
 import io.quorate.server.redis.execution.RedisSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +21,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Which Redis commands reach the audit log as refusals. */
+/** What Redis connections write to the audit log. */
 class RedisAuditTest {
-    private final List<String> refused = new ArrayList<>();
+    private final List<String> noted = new ArrayList<>();
+    private final RedisSettings settings = new RedisSettings(
+            "127.0.0.1", 7_001, 2_000, 1 << 20, false, false, 1 << 26, _ -> {}, new Audited(), _ -> Optional.empty());
 
     /** Accepts any password; ann may read every key. */
     private final class Audited implements AccessService {
@@ -46,30 +50,40 @@ class RedisAuditTest {
 
         @Override
         public Refusal refuse(Caller caller, String what) {
-            refused.add(caller + " " + what);
+            note("refused", caller, what, "");
             return caller.refusal();
+        }
+
+        @Override
+        public void note(String event, Caller caller, String what, String outcome) {
+            noted.add(event + " " + caller + " " + what);
         }
     }
 
     @Test
     void refusalsByTheCommandsThemselvesAreNoted() {
-        RedisSettings settings = new RedisSettings(
-                "127.0.0.1",
-                7_001,
-                2_000,
-                1 << 20,
-                false,
-                false,
-                1 << 26,
-                _ -> {},
-                new Audited(),
-                _ -> Optional.empty());
         Talk talk = new Talk(new FakeKeyspace(), settings, new ClientRegistry());
 
         assertThat(talk.say("HELLO 3")).startsWith("-NOAUTH");
         assertThat(talk.say("AUTH ann x")).isEqualTo("+OK");
         assertThat(talk.say("CLIENT LIST")).startsWith("-NOPERM");
 
-        assertThat(refused).containsExactly("nobody HELLO", "ann CLIENT LIST");
+        assertThat(noted).containsExactly("refused nobody HELLO", "refused ann CLIENT LIST");
+    }
+
+    @Test
+    void aSignInByCertificateIsNotedOnce() {
+        ClientState client = new ClientState(
+                1,
+                "127.0.0.1:50000",
+                "127.0.0.1:7001",
+                new ClientRegistry(),
+                settings,
+                new ScanPositions(System::nanoTime, (_, _, _) -> {}));
+
+        client.certified("ann");
+        client.certified("ann");
+
+        assertThat(noted).containsExactly("sign-in ann certificate");
     }
 }
