@@ -16,7 +16,7 @@ import java.util.Optional;
  * Pages have their writer's token in their names, so a controller that was deposed overwrites nothing. Not thread-safe.
  */
 public final class CatalogWriter {
-    private static final int PAGE_MARKS = 60;
+    private static final int PAGE_ADDITIONS = 60;
     private static final int PAGE_BYTES = 256 << 10;
 
     /** How many of the last marks are tried, to find the one from which the backup goes on. */
@@ -29,6 +29,7 @@ public final class CatalogWriter {
     private CatalogPage page = CatalogPage.EMPTY;
     private long number;
     private int attempt;
+    private int additions;
 
     /** Reads the catalog from its end, back to the full copies that its last marks stand on. */
     public CatalogWriter(Archive archive, Archive.Label label) {
@@ -88,7 +89,7 @@ public final class CatalogWriter {
             throw unknown;
         }
         page = longer;
-        if (page.marks().size() >= PAGE_MARKS || content.length() >= PAGE_BYTES) {
+        if (++additions >= PAGE_ADDITIONS || content.length() >= PAGE_BYTES) {
             turn();
         }
     }
@@ -97,6 +98,7 @@ public final class CatalogWriter {
     private void turn() {
         number += page.equals(CatalogPage.EMPTY) ? 0 : 1;
         page = CatalogPage.EMPTY;
+        additions = 0;
         labelled = Optional.empty();
     }
 

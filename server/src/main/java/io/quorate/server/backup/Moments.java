@@ -60,7 +60,10 @@ public final class Moments {
         long stepMillis = broken
                 ? -1
                 : moment.mark().endedMillis() - spans.getLast().last().mark().endedMillis();
-        if (stepMillis < 0 || stepMillis > GAP_MILLIS) {
+        // Between two marks with the same ends nothing was committed, so the first stands for all that time.
+        if (stepMillis < 0
+                || (stepMillis > GAP_MILLIS
+                        && !moment.mark().ends().equals(spans.getLast().last().mark().ends()))) {
             spans.add(new Span(moment, moment, 1));
         } else {
             Span last = spans.removeLast();
@@ -142,6 +145,7 @@ public final class Moments {
             return "before the backup's first moment, " + after.orElseThrow();
         }
         return after.map(next -> "in a gap of the backup: the nearest moments are " + before.get() + " and " + next)
-                .orElse("after the backup's last moment, " + before.get());
+                .orElse("after the backup's last moment, " + before.get()
+ + " (an idle cluster adds restore points every 30 s); omit --at to restore that one");
     }
 }

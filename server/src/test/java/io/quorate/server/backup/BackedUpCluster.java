@@ -100,8 +100,16 @@ final class BackedUpCluster {
     }
 
     BackedUpCluster run(long seconds) {
+        return run(seconds, 8);
+    }
+
+    BackedUpCluster idle(long seconds) {
+        return run(seconds, 0);
+    }
+
+    private BackedUpCluster run(long seconds, int writesPerSecond) {
         for (int second = 0; second < seconds; second++) {
-            IntStream.range(0, 8).forEach(_ -> write());
+            IntStream.range(0, writesPerSecond).forEach(_ -> write());
             wallMillis += 1_000;
             nanos += 1_000 * Now.NANOS_PER_MILLI;
             round(new Now(nanos, wallMillis));
@@ -212,6 +220,7 @@ final class BackedUpCluster {
         final NavigableMap<String, Bytes> files = new ConcurrentSkipListMap<>();
         boolean away;
         boolean losesAnswers;
+        int puts;
 
         private NavigableMap<String, Bytes> unless(boolean fails) {
             if (fails) {
@@ -223,6 +232,7 @@ final class BackedUpCluster {
         @Override
         public void put(String name, Bytes content) {
             unless(away).put(name, content);
+            puts++;
             unless(losesAnswers);
         }
 

@@ -1,0 +1,109 @@
+package io.quorate.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.backup.Mark;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An idle cluster makes few requests, and loses no restore point by that. */
+class IdleBackupTest {
+    private final BackedUpCluster cluster;
+
+    IdleBackupTest(@TempDir Path folder) {
+        cluster = new BackedUpCluster(folder, 1, Long.MAX_VALUE).run(5);
+    }
+
+    private Moments moments() {
+        return new Moments(new Catalog(cluster.archive, Catalog.Check.READS_BACK));
+    }
+
+    private Mark at(long wallMillis) {
+        return moments()
+                .at(Optional.of(Instant.ofEpochMilli(wallMillis)), OptionalInt.empty())
+                .mark();
+    }
+
+    private long ageSeconds(Optional<Mark> mark) {
+        return (cluster.wallMillis - mark.orElseThrow().beganMillis()) / 1_000;
+    }
+
+    @Test
+    void anIdleHourCostsAboutTwoCatalogWritesAMinute() {
+        cluster.idle(3_600);
+
+        // The test's plan has a full copy every 100 s, each of which is added to the catalog at once.
+        long copyRounds = 3_600 / BackedUpCluster.EVERY_SECONDS;
+        assertThat(cluster.storage.puts - cluster.copies).isBetween(120, (int) (150 + copyRounds));
+        assertThat(cluster.storage.list(Archive.CATALOG)).hasSizeLessThan(5);
+        assertThat(moments().spans()).singleElement().matches(span -> span.marks() > 3_570);
+    }
+
+    @Test
+    void aChangeWritesEveryDeferredRestorePoint() {
+        long beforeMillis = cluster.idle(55).wallMillis + 1;
+        Mark idle = cluster.rounds.newest().orElseThrow();
+
+        cluster.run(2);
+
+        assertThat(at(beforeMillis).endedMillis()).isEqualTo(beforeMillis);
+        assertThat(at(beforeMillis + 999).ends()).isEqualTo(idle.ends());
+        assertThat(at(beforeMillis + 1_000).ends()).isNotEqualTo(idle.ends());
+    }
+
+    @Test
+    void theFirstSecondsAfterAChangeAreNotDeferred() {
+        assertThat(ageSeconds(cluster.idle(9).rounds.newest())).isZero();
+    }
+
+    @Test
+    void aDeferredTimeIsRefusedUntilAFlush() {
+        long deferredMillis = cluster.idle(55).wallMillis;
+        assertThatThrownBy(() -> at(deferredMillis)).hasMessageContaining("an idle cluster");
+
+        assertThat(cluster.rounds.flush()).isTrue();
+        assertThat(cluster.rounds.current()).isEqualTo(cluster.rounds.newest());
+        cluster.idle(1);
+
+        assertThat(at(deferredMillis).endedMillis()).isGreaterThan(deferredMillis - 1_000);
+        assertThat(ageSeconds(cluster.idle(3).rounds.newest())).isEqualTo(3);
+        assertThat(ageSeconds(cluster.rounds.current())).isZero();
+    }
+
+    @Test
+    void deferredRestorePointsAreNoLagUnlessTheTargetFails() {
+        assertThat(ageSeconds(cluster.idle(55).rounds.newest())).isEqualTo(25);
+        assertThat(ageSeconds(cluster.rounds.current())).isZero();
+
+        cluster.storage.away = true;
+
+        assertThat(ageSeconds(cluster.idle(10).rounds.current())).isEqualTo(35);
+    }
+
+    @Test
+    void restorePointsThatAControllerTookWithItLeaveNoGapIfNothingChanged() {
+        long lostMillis = cluster.idle(55).wallMillis;
+        Mark idle = cluster.rounds.newest().orElseThrow();
+
+        cluster.failOver();
+        cluster.idle(3);
+
+        assertThat(moments().spans()).hasSize(1);
+        assertThat(at(lostMillis)).isEqualTo(idle);
+    }
+
+    @Test
+    void theyLeaveAGapIfSomethingChanged() {
+        long lostMillis = cluster.idle(55).wallMillis;
+
+        cluster.failOver();
+        cluster.run(3);
+
+        assertThatThrownBy(() -> at(lostMillis)).hasMessageContaining("in a gap");
+    }
+}
