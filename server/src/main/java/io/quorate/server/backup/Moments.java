@@ -63,7 +63,9 @@ public final class Moments {
         // Between two marks with the same ends nothing was committed, so the first stands for all that time.
         if (stepMillis < 0
                 || (stepMillis > GAP_MILLIS
-                        && !moment.mark().ends().equals(spans.getLast().last().mark().ends()))) {
+                        && !moment.mark()
+                                .ends()
+                                .equals(spans.getLast().last().mark().ends()))) {
             spans.add(new Span(moment, moment, 1));
         } else {
             Span last = spans.removeLast();
@@ -146,6 +148,6 @@ public final class Moments {
         }
         return after.map(next -> "in a gap of the backup: the nearest moments are " + before.get() + " and " + next)
                 .orElse("after the backup's last moment, " + before.get()
- + " (an idle cluster adds restore points every 30 s); omit --at to restore that one");
+                        + " (an idle cluster adds restore points every 30 s); omit --at to restore that one");
     }
 }

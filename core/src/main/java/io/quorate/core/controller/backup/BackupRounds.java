@@ -174,10 +174,10 @@ public final class BackupRounds {
     /** What to add to the catalog next. Say {@link #written} or {@link #notWritten} before asking again. */
     public CatalogPage unwritten() {
         List<BackupFile> files = stored().flatMap(each -> each.files().stream())
-                        .filter(file -> !catalogued.contains(file.name()))
-                        .limit(MAX_WRITTEN_FILES)
-                        .toList();
-return files.isEmpty() && !marks.areDue() ? CatalogPage.EMPTY : new CatalogPage(files, marks.unwritten());
+                .filter(file -> !catalogued.contains(file.name()))
+                .limit(MAX_WRITTEN_FILES)
+                .toList();
+        return files.isEmpty() && !marks.areDue() ? CatalogPage.EMPTY : new CatalogPage(files, marks.unwritten());
     }
 
     public void written(CatalogPage added, Now now) {
