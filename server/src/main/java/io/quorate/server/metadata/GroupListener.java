@@ -55,6 +55,7 @@ final class GroupListener {
 
     private final RaftServer server;
     private final GroupTls tls;
+    private final VoteGuard guard;
     private final Consumer<RaftRpcRequestProto> whenHeard;
     private final InetSocketAddress address;
     private final EventLoopGroup accepting = new NioEventLoopGroup(1);
@@ -65,9 +66,15 @@ final class GroupListener {
     private Optional<Channel> channel = Optional.empty();
 
     /** @param whenHeard told of each request that is taken */
-    GroupListener(RaftServer server, GroupTls tls, InetSocketAddress address, Consumer<RaftRpcRequestProto> whenHeard) {
+    GroupListener(
+            RaftServer server,
+            GroupTls tls,
+            VoteGuard guard,
+            InetSocketAddress address,
+            Consumer<RaftRpcRequestProto> whenHeard) {
         this.server = server;
         this.tls = tls;
+        this.guard = guard;
         this.address = address;
         this.whenHeard = whenHeard;
     }
@@ -212,11 +219,18 @@ final class GroupListener {
             RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
             Era.check(epoch(request), own.getInfo().getCurrentTerm());
             whenHeard.accept(head);
+            if (request.hasRequestVoteRequest()) {
+                guard.beforeVoting(request.getRequestVoteRequest());
+            } else {
+                guard.beforeFollowing(head.getRequestorId().toStringUtf8(), epoch(request));
+            }
             switch (request.getRaftNettyServerRequestCase()) {
                 case REQUESTVOTEREQUEST ->
                     reply.setRequestVoteReply(server.requestVote(request.getRequestVoteRequest()));
-                case APPENDENTRIESREQUEST ->
+                case APPENDENTRIESREQUEST -> {
                     reply.setAppendEntriesReply(server.appendEntries(request.getAppendEntriesRequest()));
+                    guard.appended(request.getAppendEntriesRequest(), reply.getAppendEntriesReply());
+                }
                 case INSTALLSNAPSHOTREQUEST ->
                     reply.setInstallSnapshotReply(server.installSnapshot(request.getInstallSnapshotRequest()));
                 default ->

@@ -114,7 +114,7 @@ final class GroupMember {
                 })
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(GroupTransport.parameters(whereabouts, tls))
+                .setParameters(GroupTransport.parameters(whereabouts, tls, new VoteGuard(settings, folder)))
                 .build();
         GroupMember member =
                 new GroupMember(settings.controllerId(), group.getGroupId(), clientId, server, whereabouts);

@@ -55,21 +55,25 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private static final String PORT = "quorate.port";
     private static final String WHEREABOUTS = "quorate.whereabouts";
     private static final String TLS = "quorate.tls";
+    private static final String GUARD = "quorate.guard";
 
     private final RaftServer server;
     private final GroupListener listener;
     private final Whereabouts whereabouts;
     private final GroupCalls calls;
+    private final VoteGuard guard;
 
     /** Why a controller does not answer, for those that do not. */
     private final Map<RaftPeerId, String> away = new ConcurrentHashMap<>();
 
-    private GroupTransport(RaftServer server, Whereabouts whereabouts, GroupTls tls, GroupCalls calls) {
+    private GroupTransport(
+            RaftServer server, Whereabouts whereabouts, GroupTls tls, VoteGuard guard, GroupCalls calls) {
         super(server::getId, id -> new PeerProxyMap<>(id.toString(), calls::open));
         RaftProperties properties = server.getProperties();
         InetSocketAddress address =
                 new InetSocketAddress(NettyConfigKeys.Server.host(properties), NettyConfigKeys.Server.port(properties));
-        this.listener = new GroupListener(server, tls, address, this::hear);
+        this.listener = new GroupListener(server, tls, guard, address, this::hear);
+        this.guard = guard;
         this.whereabouts = whereabouts;
         this.calls = calls;
         this.server = server;
@@ -87,11 +91,13 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
             return new Factory(
                     this,
                     parameters.getNonNull(WHEREABOUTS, Whereabouts.class),
-                    parameters.getNonNull(TLS, GroupTls.class));
+                    parameters.getNonNull(TLS, GroupTls.class),
+                    parameters.getNonNull(GUARD, VoteGuard.class));
         }
     }
 
-    private record Factory(RpcType type, Whereabouts whereabouts, GroupTls tls) implements ServerFactory {
+    private record Factory(RpcType type, Whereabouts whereabouts, GroupTls tls, VoteGuard guard)
+            implements ServerFactory {
         @Override
         public RpcType getRpcType() {
             return type;
@@ -100,13 +106,14 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new GroupTransport(
-                    server, whereabouts, tls, new GroupCalls(server.getProperties(), whereabouts, tls));
+                    server, whereabouts, tls, guard, new GroupCalls(server.getProperties(), whereabouts, tls));
         }
     }
 
     /** What a server with this transport is made with. */
-    static Parameters parameters(Whereabouts whereabouts, GroupTls tls) {
+    static Parameters parameters(Whereabouts whereabouts, GroupTls tls, VoteGuard guard) {
         Parameters parameters = new Parameters();
+        parameters.put(GUARD, guard, VoteGuard.class);
         parameters.put(TLS, tls, GroupTls.class);
         parameters.put(WHEREABOUTS, whereabouts, Whereabouts.class);
         return parameters;
@@ -172,12 +179,16 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto head = withAddress(request.getServerRequest());
-        return ask(
-                        head,
-                        message -> message.setRequestVoteRequest(
-                                request.toBuilder().setServerRequest(head)),
-                        reply -> reply.getRequestVoteReply().getServerReply())
-                .getRequestVoteReply();
+        try {
+            RaftNettyServerReplyProto answer = ask(
+                    head,
+                    message -> message.setRequestVoteRequest(request.toBuilder().setServerRequest(head)),
+                    reply -> reply.getRequestVoteReply().getServerReply());
+            return guard.counted(request, answer.getRequestVoteReply());
+        } catch (IOException | RuntimeException failed) {
+            guard.unanswered(request);
+            throw failed;
+        }
     }
 
     @Override

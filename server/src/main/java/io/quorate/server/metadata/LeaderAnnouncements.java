@@ -68,8 +68,9 @@ final class LeaderAnnouncements {
                 .map(leader -> leader.equals(controllerId)
                         ? "Controller " + controllerId + " is elected and takes over"
                         : "Controller " + controllerId + " stands by; " + leader + " is elected")
-                .orElse(
-                        "No controller is active: workers serve on, and nobody replaces a lost one, until one is elected");
+                .orElse("No controller is active: workers serve on, and nobody replaces a lost one, until one is"
+                        + " elected. If this persists, 'quorate status' names the missing controllers and what to"
+                        + " do");
     }
 
     /** The present state; active only if the listener has been told so. */

@@ -23,14 +23,19 @@ final class MetadataFolder implements AutoCloseable {
     /** A file that is there once the controller has heard that it is no member. */
     static final String REMOVED = "removed";
 
+    /** A file that is there from the start on an empty folder until {@link VoteGuard} lets the controller vote. */
+    static final String NO_VOTE = "no-vote";
+
     private final Path folder;
     private final FileChannel lockFile;
     private Membership membership;
+    private volatile boolean mayVote;
 
     private MetadataFolder(Path folder, FileChannel lockFile, Membership membership) {
         this.membership = membership;
         this.folder = folder;
         this.lockFile = lockFile;
+        this.mayVote = !Files.exists(folder.resolve(NO_VOTE));
     }
 
     static MetadataFolder open(MetadataLogSettings settings) throws IOException, MetadataLogRefused {
@@ -85,6 +90,10 @@ final class MetadataFolder implements AutoCloseable {
                     + PeersFile.in(folder).getFileName() + "' is missing; nothing was changed: restore the folder");
         }
         Membership kept = found.map(Membership::hasChanged).orElse(joins) ? wanted.changed() : wanted;
+        if (!Files.exists(folder.resolve(STORAGE)) && kept.peers().size() != 1) {
+            Files.write(folder.resolve(NO_VOTE), new byte[0]);
+            Folders.sync(folder);
+        }
         if (!found.equals(Optional.of(kept))) {
             PeersFile.write(folder, kept);
         }
@@ -107,6 +116,16 @@ final class MetadataFolder implements AutoCloseable {
             membership = membership.changed();
             PeersFile.write(folder, membership);
         }
+    }
+
+    boolean mayVote() {
+        return mayVote;
+    }
+
+    void allowVoting() throws IOException {
+        Files.deleteIfExists(folder.resolve(NO_VOTE));
+        Folders.sync(folder);
+        mayVote = true;
     }
 
     /** Keeps the controller from starting on this folder again; answers the line that it ends with. */

@@ -37,7 +37,7 @@ public final class MetadataLogRefused extends Exception {
         String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         return new MetadataLogRefused(
                 "The metadata log in " + settings.folder() + " cannot be opened: " + reason + "; nothing was changed:"
-                        + " restore the folder from a copy, or remove it if other controllers have the log",
+                        + " restore the folder from a copy, or remove it if a majority of the controllers have the log",
                 failure);
     }
 

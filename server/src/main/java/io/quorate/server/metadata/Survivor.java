@@ -159,6 +159,7 @@ public final class Survivor {
             PeersFile.write(aside, membership);
         }
         SnapshotFiles.syncFolder(aside.resolve(".."));
+        Files.deleteIfExists(folder.resolve(MetadataFolder.NO_VOTE));
         PeersFile.write(folder, membership.changed());
         Files.move(folder.resolve(MetadataFolder.STORAGE), aside.resolve(MetadataFolder.STORAGE));
         SnapshotFiles.syncFolder(aside);

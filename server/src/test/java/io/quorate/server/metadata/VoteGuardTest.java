@@ -1,0 +1,150 @@
+package io.quorate.server.metadata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** A controller on an empty folder does not help to undo what it once acknowledged. */
+class VoteGuardTest {
+    private static final long RARELY = 1_000_000;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aControllerThatLostItsFolderDoesNotElectOneThatMissedADecision() throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger(VoteGuard.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        try (GroupUnderTest group = RatisGroups.start(folder, 3, RARELY)) {
+            group.commit("first");
+            group.awaitCommands(List.of("first"));
+            String behind = group.passive();
+            group.stop(behind);
+            group.commit("second");
+            String whole = group.active();
+            String emptied = group.passive();
+            group.running().forEach(group::stop);
+            Files.move(folder.resolve(emptied), folder.resolve("lost"));
+
+            logger.addAppender(logged);
+            List.of(behind, emptied).forEach(group::start);
+            Eventually.holds(
+                    "a vote is given or refused",
+                    () -> group.log(behind).activity().active() || !logged.list.isEmpty());
+            assertThat(group.log(behind).activity().active()).isFalse();
+
+            group.start(whole);
+            group.awaitCommands(List.of("first", "second"));
+            group.stop(group.active());
+            group.commit("third");
+            group.awaitCommands(List.of("first", "second", "third"));
+        } finally {
+            logger.detachAppender(logged);
+        }
+    }
+
+    private MetadataLogSettings settings() {
+        return RatisGroups.settings(folder, "c1", RatisGroups.peers(3), RARELY);
+    }
+
+    private static RequestVoteRequestProto vote(String candidate, String voter, long lastTerm, boolean preVote) {
+        return RequestVoteRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(ByteString.copyFromUtf8(candidate))
+                        .setReplyId(ByteString.copyFromUtf8(voter)))
+                .setCandidateLastEntry(TermIndexProto.newBuilder().setTerm(lastTerm))
+                .setPreVote(preVote)
+                .build();
+    }
+
+    /** Whether the pre-vote of a controller whose log ends in that term counts for c1. */
+    private static boolean counts(VoteGuard guard, String voter, long term) throws IOException {
+        RequestVoteReplyProto granted = RequestVoteReplyProto.newBuilder()
+                .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
+                .setTerm(term)
+                .setLastEntry(TermIndexProto.newBuilder().setTerm(term))
+                .build();
+        return guard.counted(vote("c1", voter, 0, true), granted)
+                .getServerReply()
+                .getSuccess();
+    }
+
+    private static void append(VoteGuard guard, long lastTerm, long lastIndex) throws IOException {
+        guard.appended(
+                AppendEntriesRequestProto.newBuilder()
+                        .setLeaderTerm(5)
+                        .setLeaderCommit(9)
+                        .setPreviousLog(
+                                TermIndexProto.newBuilder().setTerm(lastTerm).setIndex(lastIndex))
+                        .build(),
+                AppendEntriesReplyProto.newBuilder()
+                        .setResult(AppendEntriesReplyProto.AppendResult.SUCCESS)
+                        .build());
+    }
+
+    @Test
+    void twoEmptyControllersDoNotFoundAGroupBesideOneThatHasALog() throws Exception {
+        try (MetadataFolder own = MetadataFolder.open(settings())) {
+            VoteGuard guard = new VoteGuard(settings(), own);
+
+            assertThat(counts(guard, "c2", 0)).as("before c3 was asked").isFalse();
+            counts(guard, "c3", 4);
+            assertThat(counts(guard, "c2", 0)).isFalse();
+            assertThatIOException().isThrownBy(() -> guard.beforeVoting(vote("c2", "c1", 0, false)));
+        }
+    }
+
+    @Test
+    void aGroupIsFoundedWithoutAnAbsentController() throws Exception {
+        try (MetadataFolder own = MetadataFolder.open(settings())) {
+            VoteGuard guard = new VoteGuard(settings(), own);
+
+            guard.unanswered(vote("c1", "c3", 0, true));
+            assertThat(counts(guard, "c2", 0)).isTrue();
+            guard.beforeVoting(vote("c2", "c1", 0, true));
+            assertThat(own.mayVote()).isFalse();
+            guard.beforeVoting(vote("c2", "c1", 0, false));
+            assertThat(own.mayVote()).isTrue();
+        }
+    }
+
+    @Test
+    void onlyTheWholeLogOfACurrentLeaderBringsTheVoteBackAlsoAfterARestart() throws Exception {
+        MetadataFolder.open(settings()).close();
+        Files.createDirectory(folder.resolve("c1").resolve(MetadataFolder.STORAGE));
+        try (MetadataFolder own = MetadataFolder.open(settings())) {
+            VoteGuard guard = new VoteGuard(settings(), own);
+
+            assertThatIOException().as("c3 was not heard").isThrownBy(() -> guard.beforeFollowing("c2", 4));
+            counts(guard, "c3", 5);
+            assertThatIOException().as("c2 was deposed").isThrownBy(() -> guard.beforeFollowing("c2", 4));
+            guard.beforeFollowing("c3", 5);
+            append(guard, 5, 8);
+            append(guard, 4, 9);
+            assertThat(own.mayVote()).isFalse();
+            append(guard, 5, 9);
+        }
+        try (MetadataFolder own = MetadataFolder.open(settings())) {
+            assertThat(own.mayVote()).isTrue();
+        }
+    }
+}
