@@ -27,22 +27,33 @@ import tools.jackson.databind.node.ObjectNode;
 public record ClusterSite(String id, ClusterClient http, QuorateClient client) implements Site {
     /** Asks who the cluster is, and whether it can be mirrored. */
     public static ClusterSite of(ClusterClient http, QuorateClient client) throws AnswerRefusedException {
+        return new ClusterSite(health(http).path("cluster").asString(""), http, client);
+    }
+
+    /** A controller that is not active may not have applied a salvage yet. */
+    private static JsonNode health(ClusterClient http) throws AnswerRefusedException {
         JsonNode health = http.controller("/health");
-        if (health.path("clusterLevel").asInt(0) < ClusterMap.LEVEL_OF_REGIONS) {
+        if (!health.path("active").asBoolean(false)
+                || health.path("clusterLevel").asInt(0) < ClusterMap.LEVEL_OF_REGIONS) {
             throw AnswerRefusedException.notApplied(
-                    Problem.NOT_READY, "A cluster is still starting, or has processes of an older release.");
+                    Problem.NOT_READY,
+                    "The cluster of " + health.path("address").asString("a controller")
+                            + " is still starting, or has nodes that do not answer or run an older release:"
+                            + " 'quorate status' names them.");
         }
-        return new ClusterSite(health.path("cluster").asString(""), http, client);
+        return health;
     }
 
     @Override
-    public void confirm() throws AnswerRefusedException {
-        if (!of(http, client).id().equals(id)) {
-            throw AnswerRefusedException.notApplied(
-                    Problem.INTERNAL,
-                    "Another cluster answers in place of " + id
-                            + ": to fill it, start the mirror with another --state.");
+    public List<String> rollbacks() throws AnswerRefusedException {
+        JsonNode health = health(http);
+        if (!health.path("cluster").asString("").equals(id)) {
+            throw Reconciler.stopped("Another cluster answers in place of " + id);
         }
+        return health.path("rollbacks")
+                .valueStream()
+                .map(each -> each.asString(""))
+                .toList();
     }
 
     @Override

@@ -11,21 +11,31 @@ import io.quorate.server.store.StoreRefusedException;
 import io.quorate.server.store.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * The agreement on each key, in a RocksDB of its own, which has the checksums. The empty key holds the version and what is
- * mirrored. Thread-safe.
+ * The agreement on each key, in a RocksDB of its own, which has the checksums. The empty key holds the version, what is
+ * mirrored, and the rollbacks that the clusters had before. Thread-safe.
  */
 public final class LedgerV1 implements AutoCloseable {
-    private static final String VERSION = "1 ";
+    /** What a mirror does with a new ledger, for whoever has to choose. */
+    static final String STARTING_OVER = "With a new --state folder the mirror deletes nothing that it finds: with"
+            + " --both-ways it copies such writes back, and without, the source's versions replace the others.";
+
+    private static final Pattern HEADER = Pattern.compile("(?s)(?:1 |2\n(.+?\n)\n)(.*)");
     private static final int TEXT_LOGS = 2;
 
     private final org.rocksdb.Options options = new org.rocksdb.Options()
@@ -34,31 +44,62 @@ public final class LedgerV1 implements AutoCloseable {
             .setAllowFAllocate(false);
     private final org.rocksdb.WriteOptions synced = new org.rocksdb.WriteOptions().setSync(true);
     private final RocksDB db;
+    private final Set<String> rollbacks = new HashSet<>();
 
     private LedgerV1(Path folder) throws RocksDBException {
         this.db = RocksDB.open(options, folder.toString());
     }
 
-    /** @param purpose what is mirrored; the ledger of anything else is refused, since it would have keys deleted */
-    public static LedgerV1 open(Path folder, String purpose) throws CommandRefusedException {
+    /**
+     * @param purpose what is mirrored; the ledger of anything else is refused, since it would have keys deleted
+     * @param fromRollbacks those of the source so far; only a new ledger records them, as it has no key that they affect
+     * @param toRollbacks the same of the other cluster
+     */
+    public static LedgerV1 open(Path folder, String purpose, List<String> fromRollbacks, List<String> toRollbacks)
+            throws CommandRefusedException {
         try {
             RocksLibrary.load();
             LedgerV1 ledger = new LedgerV1(
                     Folders.ensurePrivate(Folders.createPrivate(folder).resolve("ledger")));
-            Bytes wanted = Bytes.utf8(VERSION + purpose);
             byte[] kept = ledger.db.get(new byte[0]);
-            if (kept != null && !wanted.equals(Bytes.wrap(kept))) {
+            String header = kept == null
+                    ? header(purpose, fromRollbacks, toRollbacks)
+                    : new String(kept, StandardCharsets.UTF_8);
+            Matcher parts = HEADER.matcher(header);
+            if (!parts.matches() || !parts.group(2).equals(purpose)) {
                 ledger.close();
                 throw CommandRefusedException.usage(folder
-                        + " is for other clusters, another prefix, or a newer release: name another folder"
-                        + " with --state.");
+                        + " is for other clusters, another prefix, or a newer release: name another folder with"
+                        + " --state. If a cluster was replaced, the other may have the only copy of some writes. "
+                        + STARTING_OVER);
             }
-            ledger.db.put(ledger.synced, new byte[0], wanted.toArray());
+            ledger.rollbacks.addAll(
+                    Objects.requireNonNullElse(parts.group(1), "").lines().toList());
+            ledger.db.put(ledger.synced, new byte[0], header.getBytes(StandardCharsets.UTF_8));
             return ledger;
         } catch (RocksDBException | IOException | StoreRefusedException e) {
             throw new CommandRefusedException(
                     folder + " cannot be opened, or another mirror uses it: " + e.getMessage());
         }
+    }
+
+    /** Version 1 has only the purpose. Version 2 puts a line for each rollback and an empty line before it. */
+    static String header(String purpose, List<String> fromRollbacks, List<String> toRollbacks) {
+        StringBuilder lines = new StringBuilder();
+        for (Side side : Side.values()) {
+            side.pick(fromRollbacks, toRollbacks)
+                    .forEach(rollback -> lines.append(line(side, rollback)).append('\n'));
+        }
+        return (lines.isEmpty() ? "1 " : "2\n" + lines + "\n") + purpose;
+    }
+
+    private static String line(Side side, String rollback) {
+        return side.pick("from ", "to ") + rollback;
+    }
+
+    /** Whether that side's rollback came before this ledger. */
+    boolean knows(Side side, String rollback) {
+        return rollbacks.contains(line(side, rollback));
     }
 
     Agreement of(Bytes key) {

@@ -107,7 +107,7 @@ public final class Mirror {
             List<Bytes> differing = new ArrayList<>();
             try {
                 ClusterSite site = side.pick(from, to);
-                site.confirm();
+                reconciler.confirm(side);
                 ledger.compare(
                         side, site.client().list(ListOptions.of(prefix).pageSize(ScanRequest.MAX_LIMIT)), key -> {
                             differing.add(key);

@@ -1,6 +1,7 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.client.AnswerRefusedException;
@@ -41,6 +42,8 @@ final class Reconciler {
             Optional<Record> atFrom = allFrom.get(i);
             Optional<Record> atTo = allTo.get(i);
             Agreement before = ledger.of(key);
+            expectNoOlder(Side.FROM, before, atFrom);
+            expectNoOlder(Side.TO, before, atTo);
             if (Agreement.areEqual(atFrom, atTo)) {
                 noted.put(key, Agreement.of(Agreement.revisionOf(atFrom), Agreement.revisionOf(atTo)));
                 noted.remove(key, before);
@@ -62,12 +65,47 @@ final class Reconciler {
         return again;
     }
 
+    /**
+     * Refuses if a side that is copied from has lost writes since the ledger began, which would look like deletions. Asked
+     * after that side was read, it covers everything that the read can have seen.
+     */
+    void confirm(Side side) throws AnswerRefusedException {
+        for (String rollback : side.pick(from, to).rollbacks()) {
+            if (isSource(side) && !ledger.knows(side, rollback)) {
+                throw stopped(name(side) + " was " + rollback);
+            }
+        }
+    }
+
+    /** A cluster that was started from old copies of its folders reports no rollback, but its revisions go back. */
+    private void expectNoOlder(Side side, Agreement agreed, Optional<Record> now) throws AnswerRefusedException {
+        Revision copied = side.pick(agreed.from(), agreed.to()).revision();
+        if (isSource(side) && now.isPresent() && now.get().revision().compareTo(copied) < 0) {
+            confirm(side);
+            throw stopped(name(side) + " has a key at revision " + now.get().revision() + " that was at " + copied);
+        }
+    }
+
+    private boolean isSource(Side side) {
+        return bothWays || side == Side.FROM;
+    }
+
+    private static String name(Side side) {
+        return side.pick("The source cluster", "The cluster of --to");
+    }
+
+    static AnswerRefusedException stopped(String cause) {
+        return AnswerRefusedException.notApplied(
+                Problem.INTERNAL,
+                cause + ". The mirror has stopped, because the other cluster may have the only copy of some writes. "
+                        + LedgerV1.STARTING_OVER);
+    }
+
     private List<Bytes> write(Side target, List<Step> steps) throws AnswerRefusedException {
         if (steps.isEmpty()) {
             return List.of();
         }
-        // To a mirror, a new cluster at the old address looks like one whose keys were all deleted.
-        target.pick(to, from).confirm();
+        confirm(target.other());
         Iterator<Optional<Revision>> written = target.pick(from, to)
                 .write(steps.stream().map(Step::copy).toList())
                 .iterator();

@@ -20,6 +20,9 @@ interface Site {
      */
     List<Optional<Revision>> write(List<Copy> copies) throws AnswerRefusedException;
 
-    /** Refuses if another cluster has taken this one's address. */
-    void confirm() throws AnswerRefusedException;
+    /**
+     * The salvages and restores after which keys may be missing or older, as the active controller names them. Refuses if
+     * another cluster has taken this one's address.
+     */
+    List<String> rollbacks() throws AnswerRefusedException;
 }

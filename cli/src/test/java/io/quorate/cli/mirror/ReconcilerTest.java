@@ -47,6 +47,7 @@ class ReconcilerTest {
     private final class Memory implements Site {
         final SortedMap<Bytes, Record> records = new TreeMap<>();
         Runnable beforeWrite = () -> {};
+        List<String> rollbacks = List.of();
         boolean losesRequests;
         boolean losesAnswers;
 
@@ -91,12 +92,14 @@ class ReconcilerTest {
         }
 
         @Override
-        public void confirm() {}
+        public List<String> rollbacks() {
+            return rollbacks;
+        }
     }
 
     @BeforeEach
     void open() throws CommandRefusedException {
-        ledger = LedgerV1.open(folder, "a b");
+        ledger = LedgerV1.open(folder, "a b", List.of(), List.of());
     }
 
     @AfterEach
@@ -194,7 +197,8 @@ class ReconcilerTest {
     @Test
     void theLedgerOfOtherClustersIsRefused() {
         ledger.close();
-        assertThatThrownBy(() -> LedgerV1.open(folder, "a c")).hasMessageContaining("--state");
+        assertThatThrownBy(() -> LedgerV1.open(folder, "a c", List.of(), List.of()))
+                .hasMessageContaining("--state");
     }
 
     @Test
@@ -211,8 +215,67 @@ class ReconcilerTest {
     void aLedgerOfAnEarlierReleaseBecomesPrivate(@TempDir Path state) throws Exception {
         Path files = Files.createDirectory(state.resolve("ledger"));
         Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("rwxr-xr-x"));
-        LedgerV1.open(state, "purpose").close();
+        LedgerV1.open(state, "purpose", List.of(), List.of()).close();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files)))
                 .isEqualTo("rwx------");
+    }
+
+    private void reconcile(boolean bothWays) throws AnswerRefusedException {
+        new Reconciler(from, to, ledger, bothWays).reconcile(List.of(KEY));
+    }
+
+    private void reopen(Path state) throws CommandRefusedException {
+        ledger.close();
+        ledger = LedgerV1.open(state, "a b", from.rollbacks, to.rollbacks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, FROM", "true, FROM", "true, TO"})
+    void whatASalvageLostIsNotDeletedButCopiedBackWithANewLedger(boolean bothWays, Side side, @TempDir Path newState)
+            throws Exception {
+        from.set(KEY, "a");
+        reconcile(bothWays);
+        side.pick(from, to).records.clear();
+        side.pick(from, to).rollbacks = List.of("salvaged at noon");
+        reopen(folder);
+
+        assertThatThrownBy(() -> reconcile(bothWays)).hasMessageContainingAll("was salvaged at noon", "--state");
+        assertThat(side.pick(to, from).text(KEY)).isEqualTo("a");
+
+        reopen(newState);
+        reopen(newState);
+        reconcile(true);
+        assertThat(List.of(from.text(KEY), to.text(KEY))).containsOnly("a");
+    }
+
+    @Test
+    void oneWayASalvagedTargetIsFilledAgain() throws AnswerRefusedException {
+        from.set(KEY, "a");
+        reconcile(false);
+        to.records.clear();
+        to.rollbacks = List.of("salvaged at noon");
+
+        new Reconciler(from, to, ledger, false).confirm(Side.TO);
+        reconcile(false);
+        assertThat(to.text(KEY)).isEqualTo("a");
+    }
+
+    @Test
+    void aSourceOnOldFoldersDoesNotOverwriteWhatCameLater() throws AnswerRefusedException {
+        from.set(KEY, "earlier");
+        Map<Bytes, Record> oldFolders = Map.copyOf(from.records);
+        from.set(KEY, "later");
+        reconcile(false);
+        from.records.putAll(oldFolders);
+
+        assertThatThrownBy(() -> reconcile(false)).hasMessageContaining("at revision 1-1 that was at 1-2");
+        assertThat(to.text(KEY)).isEqualTo("later");
+    }
+
+    @Test
+    void theHeaderKeepsItsForms() {
+        assertThat(LedgerV1.header("a b p", List.of(), List.of())).isEqualTo("1 a b p");
+        assertThat(LedgerV1.header("a b p", List.of("x", "y"), List.of("z")))
+                .isEqualTo("2\nfrom x\nfrom y\nto z\n\na b p");
     }
 }

@@ -89,7 +89,7 @@ public final class MirrorVerb extends AskingVerb {
                 there,
                 Bytes.utf8(prefix),
                 bothWays,
-                LedgerV1.open(state, here.id() + " " + there.id() + " " + prefix));
+                LedgerV1.open(state, here.id() + " " + there.id() + " " + prefix, here.rollbacks(), there.rollbacks()));
         if (metrics != null) {
             serve(metrics, mirror);
         }
