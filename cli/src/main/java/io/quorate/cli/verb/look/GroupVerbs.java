@@ -8,6 +8,7 @@ import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.verb.ClientVerb;
 import io.quorate.cli.verb.Output;
 import io.quorate.cli.verb.Table;
+import io.quorate.core.controller.state.GroupChange;
 import io.quorate.server.http.outgoing.HttpAddress;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class GroupVerbs {
         }
     }
 
-    /** Adds before it removes, so that there are never fewer copies of the log. */
+    /** Adds before it removes, so that there are never fewer copies of the log, unless the one that leaves is in the way. */
     @Command(name = "replace", description = "Adds a controller to the group, then removes another.")
     public static final class Replace extends ClientVerb {
         @Parameters(index = "0", paramLabel = "ID", description = "The controller that leaves.")
@@ -73,6 +74,17 @@ public final class GroupVerbs {
         @Override
         protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
             int before = sizeWith(client, id);
+            expectAddress(address);
+            if (holdsLevelBack(client.controller("/health"))) {
+                change(client, Map.of("remove", id));
+                try {
+                    print(add(client, address), out);
+                    return;
+                } catch (AnswerRefusedException refused) {
+                    throw refused.advising("Controller " + id + " was removed: 'quorate controller add " + address
+                            + "' does the rest.");
+                }
+            }
             String rest = "'quorate controller remove " + id + "' does the rest.";
             JsonNode grown = add(client, address);
             client.fallBackOn(grown.findValuesAsString("address"));
@@ -85,6 +97,15 @@ public final class GroupVerbs {
             } catch (AnswerRefusedException refused) {
                 throw refused.advising("The new controller was added: " + rest);
             }
+        }
+
+        /** No controller can be added beside one that has never reported its release. */
+        private boolean holdsLevelBack(JsonNode health) {
+            return health.path("clusterLevel").asInt(0) < GroupChange.LEVEL
+                    && health.path("controllers")
+                            .valueStream()
+                            .anyMatch(member -> member.path("id").asString("").equals(id)
+                                    && member.path("version").asString("").isEmpty());
         }
     }
 
@@ -103,11 +124,15 @@ public final class GroupVerbs {
 
     private static JsonNode add(ClusterClient client, String address)
             throws AnswerRefusedException, CommandRefusedException {
+        expectAddress(address);
+        return change(client, Map.of("add", address));
+    }
+
+    private static void expectAddress(String address) throws CommandRefusedException {
         if (HttpAddress.parse(address).isEmpty()) {
             throw CommandRefusedException.usage(
                     "'" + address + "' is not the address of a controller, such as http://10.0.0.4:8000.");
         }
-        return change(client, Map.of("add", address));
     }
 
     /** Repeats a change, which does no harm, while another controller takes over or the change is under way. */
