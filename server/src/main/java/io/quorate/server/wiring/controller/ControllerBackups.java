@@ -5,6 +5,7 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.Mark;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.backup.BackupRounds;
 import io.quorate.core.controller.backup.RestoreRounds;
@@ -223,7 +224,10 @@ final class ControllerBackups implements BackupService {
                 restore.map(RestoreRounds::replicasLeft).orElse(0),
                 restore.map(running -> running.problems(now))
                         .or(() -> backup.map(RunningBackup::problems))
-                        .orElse(List.of()));
+                        .orElse(
+                                loop.core().hearing() && state.backup().plan().isPresent()
+                                        ? List.of(ControllerCore.HEARING)
+                                        : List.of()));
     }
 
     void close() {

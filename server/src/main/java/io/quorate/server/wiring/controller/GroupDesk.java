@@ -65,6 +65,11 @@ final class GroupDesk implements GroupService {
         return peers().stream().map(GroupDesk::shown).toList();
     }
 
+    @Override
+    public boolean hasCaughtUp() {
+        return loop.core().caughtUp();
+    }
+
     private static Controller shown(ControllerPeer peer) {
         return new Controller(peer.id(), peer.http(), peer.address());
     }
