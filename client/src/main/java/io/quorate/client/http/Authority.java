@@ -7,7 +7,6 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Trust in the certificates of an authority that the JVM does not know. */
 public final class Authority {
@@ -20,11 +19,7 @@ public final class Authority {
      */
     public static SSLContext trusted(Path file) {
         try {
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(PemFile.read(file).trustStore());
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return UnderscoredTrust.context(PemFile.read(file).trustStore());
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
                     "The authority's certificate " + file + " cannot be read: name a file that is there", unreadable);
