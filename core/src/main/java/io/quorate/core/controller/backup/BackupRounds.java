@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,15 @@ public final class BackupRounds {
 
     private static final int MAX_WRITTEN_FILES = 1_024;
 
+    /** A partition that has not answered for so many rounds is reported. An election takes fewer. */
+    private static final int PATIENT_ROUNDS = 5;
+
+    private static final int MAX_NAMED_PARTITIONS = 8;
+
     private static final class Partition {
+        /** The rounds since a leader last reported the end of its log. */
+        int unansweredRounds;
+
         /** The last end that a leader told. */
         LogPosition end = LogPosition.START;
         /** An earlier end that the files should reach next, and since when they should. */
@@ -91,6 +100,7 @@ public final class BackupRounds {
 
     /** The next round, by worker. */
     public Map<String, Round> ask(ClusterMap map, Now now) {
+        partitions.forEach(partition -> partition.unansweredRounds++);
         reports.values().removeIf(report -> now.isPast(report.heardNanos(), GAP_MILLIS));
         boolean heldUp = !writable
                 || stored().anyMatch(each -> each.catchingUp() && each.problem().isEmpty());
@@ -160,6 +170,7 @@ public final class BackupRounds {
         told.ends().forEach((partition, end) -> {
             if (told.token() == token && partition < partitions.size()) {
                 partitions.get(partition).end = end;
+                partitions.get(partition).unansweredRounds = 0;
                 marks.heard(partition, told.askedNanos(), end, now);
             }
         });
@@ -241,13 +252,29 @@ public final class BackupRounds {
         return stored().mapToLong(Stored::spooledBytes).sum();
     }
 
-    /** What keeps workers from storing, a line each. */
+    /** What keeps workers from storing or marks from being taken, a line each. */
     public List<String> problems() {
-        return reports.entrySet().stream()
+        List<String> ofWorkers = reports.entrySet().stream()
                 .filter(each -> !stores(each.getKey()))
                 .map(each -> "worker " + each.getKey() + ": "
                         + each.getValue().stored().problem())
                 .toList();
+        return ofWorkers.isEmpty() ? silentPartitions().stream().toList() : ofWorkers;
+    }
+
+    /** A restore point needs an answer from the leader of every partition. */
+    private Optional<String> silentPartitions() {
+        List<String> silent = IntStream.range(0, partitions.size())
+                .filter(number -> partitions.get(number).unansweredRounds > PATIENT_ROUNDS)
+                .mapToObj(String::valueOf)
+                .toList();
+        int named = Math.min(MAX_NAMED_PARTITIONS, silent.size());
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of((named == 1 ? "partition " : "partitions ") + String.join(", ", silent.subList(0, named))
+                        + (named < silent.size() ? " and " + (silent.size() - named) + " more" : "")
+                        + ": no restore point can be taken until every partition has a leader with a quorum;"
+                        + " 'quorate status' shows the cause and what to do");
     }
 
     private Stream<Stored> stored() {
