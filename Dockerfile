@@ -20,10 +20,11 @@ ENV PATH=/opt/quorate/bin:/bin \
     DATA_DIR=/app/data \
     QUORATE_JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50"
 
+# BusyBox's TLS does not work with Quorate's. A node that requires TLS answers plaintext with 400, and is alive too.
 HEALTHCHECK --interval=5s --timeout=2s --start-period=20s --retries=3 \
     CMD for port in "$PORT" "${CONTROLLERS#*"${ID:-c1}"@*:}" "${ADDRESS##*:}" 8000; do \
             port=${port%%[!0-9]*}; [ -z "$port" ] || break; \
-        done; wget -qO- "http://127.0.0.1:$port/livez" || exit 1
+        done; wget -Y off -S -qO /dev/null "http://127.0.0.1:$port/livez" 2>&1 | grep -E '^ +HTTP/1.1 (200|400) ' || exit 1
 
 ENTRYPOINT ["/opt/quorate/bin/quorate"]
 CMD ["controller"]

@@ -15,6 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HealthCheckTest {
     private static final Pattern CHECK = Pattern.compile("(?s)HEALTHCHECK.*?\\n\\s+CMD (.*?[^\\\\])\\n");
 
+    /** Behaves as BusyBox's wget does, and prints its arguments. A proxy cannot reach the container's loopback address. */
+    private static final String WGET = """
+        exec 3>&1
+        wget() {
+            echo "$*" >&3
+            case "$*" in *'-Y off'*) ;; *) [ -z "$http_proxy" ] || return 1 ;; esac
+            [ -n "$status" ] || return 1
+            case "$*" in *-S*) echo "  HTTP/1.1 $status" >&2 ;; esac
+            [ "$status" = '200 OK' ]
+        }
+        """;
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -28,15 +40,34 @@ class HealthCheckTest {
                 "CONTROLLERS=c1@one:8300:9000,c2@two:8100:9100 | 8300",
             })
     void itAsksThePortThatIsTaken(String settings, String port) throws IOException, InterruptedException {
+        assertThat(check(settings, "200 OK").printed()).contains("http://127.0.0.1:" + port + "/livez");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 200 OK, 0",
+        "http_proxy=http://proxy:3128, 200 OK, 0",
+        "true, 400 Bad request, 0",
+        "true, 500 Internal Server Error, 1",
+        "true, '', 1"
+    })
+    void aNodeIsHealthyIfItAnswersOrAsksForTls(String settings, String status, int exitCode)
+            throws IOException, InterruptedException {
+        assertThat(check(settings, status).exitCode()).isEqualTo(exitCode);
+    }
+
+    private record Checked(int exitCode, String printed) {}
+
+    /** Runs the check against a node that answers with this status line, or not at all if it is empty. */
+    private static Checked check(String settings, String status) throws IOException, InterruptedException {
         Matcher check = CHECK.matcher(Files.readString(Path.of("../Dockerfile")));
         assertThat(check.find()).isTrue();
         String script =
-                settings + "\nwget() { echo \"$2\"; }\n" + check.group(1).replace("\\\n", "");
+                settings + "\nstatus='" + status + "'\n" + WGET + check.group(1).replace("\\\n", "");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true);
         builder.environment().clear();
         Process shell = builder.start();
-        String asked = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(shell.waitFor()).isZero();
-        assertThat(asked.strip()).isEqualTo("http://127.0.0.1:" + port + "/livez");
+        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Checked(shell.waitFor(), printed);
     }
 }

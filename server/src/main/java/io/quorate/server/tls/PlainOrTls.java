@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.api.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +70,12 @@ final class PlainOrTls extends OptionalSslHandler {
 
     /** Tells the other side why, and takes nothing from it. */
     private final class Refused extends ChannelInboundHandlerAdapter {
+        private static final String HEALTH_CHECK = "GET /livez ";
+
+        private boolean begun;
+
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            encryption.refused(context.channel().remoteAddress(), "it did not begin with TLS, which is required");
             ByteBuf text = Unpooled.wrappedBuffer(refusal.asBuffer());
             var _ = context.writeAndFlush(text).addListener(_ -> {
                 var _ = ((DuplexChannel) context.channel()).shutdownOutput();
@@ -87,7 +91,21 @@ final class PlainOrTls extends OptionalSslHandler {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
+            if (!begun && !isHealthCheck(message)) {
+                encryption.refused(context.channel().remoteAddress(), "it did not begin with TLS, which is required");
+            }
+            begun = true;
             ReferenceCountUtil.release(message);
+        }
+
+        /** The image's health check cannot use TLS. It takes the refusal as a sign of life, and must not fill the log. */
+        private static boolean isHealthCheck(Object message) {
+            return message instanceof ByteBuf bytes
+                    && bytes.toString(
+                                    bytes.readerIndex(),
+                                    Math.min(bytes.readableBytes(), HEALTH_CHECK.length()),
+                                    StandardCharsets.US_ASCII)
+                            .equals(HEALTH_CHECK);
         }
     }
 }
