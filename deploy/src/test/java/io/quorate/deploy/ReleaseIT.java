@@ -39,15 +39,15 @@ class ReleaseIT {
     @Test
     void theArchiveRunsASecureClusterWithoutAJdk() throws IOException {
         assertThat(shell("""
-        (cd "$RELEASE" && sha256sum --quiet -c SHA256SUMS)
-        mkdir 'with space' && cd 'with space'
-        tar -xf "$RELEASE/quorate-$VERSION-$PLATFORM.tar.gz" --strip-components=1
-        export JAVA_HOME=/nowhere QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1
-        ./quorate --version
-        ./quorate up --secure --workers 2 --partitions 2 --port 4600 --until-ready
-        . share/bash-completion/completions/quorate
-        cat licenses/README share/man/man1/quorate-backup-start.1
-        """))
+            (cd "$RELEASE" && sha256sum --quiet -c SHA256SUMS)
+            mkdir 'with space' && cd 'with space'
+            tar -xf "$RELEASE/quorate-$VERSION-$PLATFORM.tar.gz" --strip-components=1
+            export JAVA_HOME=/nowhere QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1
+            ./quorate --version
+            ./quorate up --secure --workers 2 --partitions 2 --port 4600 --until-ready
+            . share/bash-completion/completions/quorate
+            cat licenses/README share/man/man1/quorate-backup-start.1
+            """))
                 .contains(
                         "quorate " + System.getenv("VERSION") + " (commit ",
                         "\nready\n",
@@ -89,5 +89,20 @@ class ReleaseIT {
     private void write(String file, String text) throws IOException {
         Files.createDirectories(folder.resolve(file).resolveSibling(""));
         Files.writeString(folder.resolve(file), text);
+    }
+
+    @Test
+    void theRuntimeTrustsTheCasOfTheSystemAndNotThoseOfTheBuild() throws IOException {
+        assertThat(shell("""
+            tar -xf "$RELEASE/quorate-$VERSION-$PLATFORM.tar.gz" --strip-components=1
+            test ! -e runtime/lib/security/cacerts
+            export QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1
+            ./quorate up --secure --data secure --workers 1 --replicas 1 --write-quorum 1 --partitions 1 --port 4620 >up.txt 2>&1 &
+            trap "kill $!; wait" EXIT
+            for _ in $(seq 600); do grep -qsx ready up.txt && break; sleep 0.2; done
+            status='./quorate status --controller https://localhost:4620 --credentials secure/credentials'
+            $status || true
+            SSL_CERT_FILE=secure/ca.crt $status
+            """)).containsSubsequence("is not from an authority that is trusted", "1 of 1 workers up");
     }
 }
