@@ -85,7 +85,7 @@ public final class PartOptions {
                 settings.bytes(Setting.DISK_RESERVE),
                 Math.toIntExact(settings.bytes(Setting.MAX_VALUE_BYTES)),
                 allowedHosts(),
-                encryption(settings.given(Setting.ID)),
+                encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
                 audit(),
                 settings.millis(Setting.ACCESS_LIFETIME),
                 backupSecrets(),
@@ -116,7 +116,7 @@ public final class PartOptions {
                 settings.millis(Setting.CHECK_INTERVAL),
                 settings.millis(Setting.REQUEST_TIMEOUT),
                 allowedHosts(group),
-                encryption(Optional.of(id)),
+                encryption(Optional.of(id), Optional.empty()),
                 audit(),
                 settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of),
                 backupSecrets(),
@@ -133,12 +133,17 @@ public final class PartOptions {
         return AuditLog.Extent.valueOf(settings.word(Setting.AUDIT).toUpperCase(Locale.ROOT));
     }
 
-    /** Parts that share the setting have folders of their own in that folder, or one certificate for clients. */
-    private Optional<Encryption> encryption(Optional<String> id) throws SettingsRefusedException {
+    /**
+     * Parts that share the setting have folders of their own in that folder, or one certificate for clients.
+     *
+     * @param announcedHost the host that the node announces without ADDRESS
+     */
+    private Optional<Encryption> encryption(Optional<String> id, Optional<String> announcedHost)
+            throws SettingsRefusedException {
         Optional<Path> all = settings.given(Setting.TLS_DIR).map(Path::of);
         Optional<Path> folder = all.map(
                 shared -> id.map(shared::resolve).filter(Files::isDirectory).orElse(shared));
-        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host);
+        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host).or(() -> announcedHost);
         try {
             return folder.isEmpty() ? Optional.empty() : Optional.of(Encryption.with(folder.get(), host));
         } catch (CertificateRefusedException unusable) {

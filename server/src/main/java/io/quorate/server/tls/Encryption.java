@@ -59,13 +59,15 @@ public final class Encryption {
     /**
      * Reads the certificate and its key from the folder.
      *
-     * @param host the name or IP address that clients are told; empty if that is the bound one
+     * @param host the name or IP address that clients are told; empty if it is not known
      */
     public static Encryption with(Path folder, Optional<String> host) throws CertificateRefusedException {
         Encryption encryption = new Encryption(folder);
         encryption.certificate.objection(Instant.now()).ifPresent(encryption::warn);
         host.filter(name -> !encryption.certificate.isFor(name))
-                .ifPresent(name -> encryption.warn("is not for " + name + ", the name in ADDRESS"));
+                .ifPresent(name -> encryption.warn("is not for " + name
+                        + ", which this node announces to clients. Add it with 'quorate cert ..."
+                        + " --name', or set ADDRESS to a name that the certificate has"));
         encryption.remind();
         return encryption;
     }

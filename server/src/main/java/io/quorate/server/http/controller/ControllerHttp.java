@@ -32,7 +32,9 @@ import java.util.function.Supplier;
 public final class ControllerHttp {
     private static final String PATHS =
             "/, /health, /map, /workers, /partitions, /heartbeat, /admin/settings, /admin/drain, /admin/forget,"
-                    + " /admin/controllers, /admin/plan, /admin/salvage, /admin/backup, /admin/restore, /admin/access, /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami, /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
+                    + " /admin/controllers, /admin/plan, /admin/salvage, /admin/backup, /admin/restore, /admin/access,"
+                    + " /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami,"
+                    + " /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
     private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
 
@@ -74,11 +76,11 @@ public final class ControllerHttp {
             HttpSettings settings,
             Supplier<String> scrape,
             RequestMeter meter) {
-        this.cluster = new ClusterHandlers(service, controllers);
-        this.group = new GroupHandler(controllers);
+        this.cluster = new ClusterHandlers(service, controllers, settings.access());
+        this.group = new GroupHandler(controllers, settings.access());
         this.backup = new BackupHandler(backups);
         this.upkeep = new UpkeepHandler(service);
-        this.map = new MapHandler(service::map);
+        this.map = new MapHandler(service::map, settings.access());
         this.heartbeat = new HeartbeatHandler(service, mayReport);
         this.admin = new AdminHandler(service);
         this.access = new AccessHandler(service);
@@ -87,7 +89,7 @@ public final class ControllerHttp {
         this.upstream = new Upstream(vertx, dialling, settings.requestTimeoutMillis(), MAX_UPSTREAM_ANSWER_BYTES);
         this.uiApi = new UiApi(service, upstream, settings);
         this.uiKeys = new UiKeys(service, upstream, settings);
-        this.active = new ActiveForward(service, upstream, settings);
+        this.active = new ActiveForward(service, controllers, upstream, settings);
         this.relay = new StreamRelay(vertx, context, dialling, settings.requestTimeoutMillis());
         this.uiWatch = new UiWatch(service, active, relay, settings);
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);

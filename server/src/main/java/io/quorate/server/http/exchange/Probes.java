@@ -51,7 +51,7 @@ public final class Probes {
             });
         } else {
             exchange.refuse(
-                    ProblemException.of(Problem.NOT_READY, "Not ready: " + failed + "."),
+                    ProblemException.of(Problem.NOT_READY, "Not ready. These checks failed: " + failed + "."),
                     Problems.NOT_APPLIED,
                     json -> write(json, results, verbose));
         }

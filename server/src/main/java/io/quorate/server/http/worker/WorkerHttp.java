@@ -85,7 +85,7 @@ public final class WorkerHttp {
         this.watch = new WatchHandler(service, settings, new WatchTurns(vertx, context, watchFigures));
         this.replicate = new ReplicateHandler(service, settings);
         this.scanPositions = scanPositions;
-        this.map = new MapHandler(service::map);
+        this.map = new MapHandler(service::map, settings.access());
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
         this.front = new HttpFront(vertx, context, settings, WorkerHttp::need, this::route, meter);
     }

@@ -70,7 +70,7 @@ final class WorkerFrontDoor implements WorkerService {
                     caller.user(),
                     request,
                     timeoutMillis,
-                    access.notesEverything() ? noted(request, whenDone) : whenDone);
+                    access.asks() || access.notesEverything() ? noted(request, whenDone) : whenDone);
         } else {
             Refusal refusal = access.refuse(caller, request.inWords());
             loop.act(_ -> whenDone.accept(request.refused(refusal.problem(), refusal.detail())));
@@ -79,7 +79,12 @@ final class WorkerFrontDoor implements WorkerService {
 
     private Consumer<ClientAnswer> noted(ClientRequest request, Consumer<ClientAnswer> whenDone) {
         return answer -> {
-            access.note("asked", caller, request.inWords(), outcome(answer));
+            String outcome = outcome(answer);
+            if (outcome.equals(Problem.FORBIDDEN.type())) {
+                access.note("refused", caller, request.inWords(), outcome);
+            } else if (access.notesEverything()) {
+                access.note("asked", caller, request.inWords(), outcome);
+            }
             whenDone.accept(answer);
         };
     }
