@@ -1,6 +1,7 @@
 package io.quorate.server.access;
 
 import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Passwords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -199,7 +200,7 @@ public final class PasswordChecks {
 
     private void remember(Check check) {
         boolean isNew = right.put(digest(check.shown(), check.hash()), true) == null;
-        if (isNew && Secrets.isGarbled(check.shown().secret())) {
+        if (isNew && Passwords.isGarbled(check.shown().secret())) {
             String user = check.shown().user();
             LOG.warn(
                     "The password of user {} was set from input that was not UTF-8, so similar passwords are accepted"

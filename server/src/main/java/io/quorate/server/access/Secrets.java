@@ -1,24 +1,20 @@
 package io.quorate.server.access;
 
+import io.quorate.core.access.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Optional;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /** Hashes of passwords and tokens. */
 public final class Secrets {
-    /** The longest password: bcrypt looks at no more. */
-    private static final int MAX_PASSWORD_BYTES = 72;
-
     /** Doubles the time for each step; a check takes some dozens of milliseconds. */
     private static final int COST = 10;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
-    private static final int REPLACEMENT = 0xFFFD;
     private static final int SALT_BYTES = 16;
     private static final int TOKEN_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -28,29 +24,11 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Why this password cannot be set, as a sentence; empty if it can. */
-    public static Optional<String> problem(String password) {
-        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-        if (isGarbled(password)) {
-            return Optional.of("The password contains U+FFFD, NUL or an unpaired surrogate, so it was probably decoded"
-                    + " with the wrong encoding. Provide it in UTF-8.");
-        }
-        return bytes == 0 || bytes > MAX_PASSWORD_BYTES
-                ? Optional.of("A password has 1 to " + MAX_PASSWORD_BYTES + " bytes.")
-                : Optional.empty();
-    }
-
-    /** Whether the password shows signs of a wrong decoding. Every byte that is not UTF-8 matches a U+FFFD in it. */
-    static boolean isGarbled(String password) {
-        return password.codePoints()
-                .anyMatch(code -> code == REPLACEMENT || code == 0 || Character.getType(code) == Character.SURROGATE);
-    }
-
     /** The hash under which a password is kept; takes dozens of milliseconds. */
     public static String hash(String password) {
         byte[] utf8 = password.getBytes(StandardCharsets.UTF_8);
-        if (utf8.length == 0 || utf8.length > MAX_PASSWORD_BYTES) {
-            throw new IllegalArgumentException("A password has 1 to " + MAX_PASSWORD_BYTES + " bytes");
+        if (utf8.length == 0 || utf8.length > Passwords.MAX_BYTES) {
+            throw new IllegalArgumentException("A password has 1 to " + Passwords.MAX_BYTES + " bytes");
         }
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
@@ -70,7 +48,7 @@ public final class Secrets {
 
     private static boolean fitsExactly(String password, String hash) {
         byte[] utf8 = password.getBytes(StandardCharsets.UTF_8);
-        boolean canBeOne = utf8.length > 0 && utf8.length <= MAX_PASSWORD_BYTES && !hash.isEmpty();
+        boolean canBeOne = utf8.length > 0 && utf8.length <= Passwords.MAX_BYTES && !hash.isEmpty();
         boolean equal = OpenBSDBCrypt.checkPassword(canBeOne ? hash : NOBODYS, canBeOne ? utf8 : new byte[1]);
         return canBeOne && equal;
     }

@@ -3,7 +3,7 @@ package io.quorate.cli.verb.trust;
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.verb.Terminal;
-import io.quorate.server.access.Secrets;
+import io.quorate.core.access.Passwords;
 import io.quorate.server.text.WrittenText;
 import java.io.Console;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class NewPassword {
     /** From the file, or else from the person at the terminal. */
     String get(String user) throws CommandRefusedException {
         String password = file == null ? asked(user) : read(file);
-        Optional<String> problem = Secrets.problem(password);
+        Optional<String> problem = Passwords.problem(password);
         if (problem.isPresent()) {
             throw CommandRefusedException.usage(problem.get());
         }

@@ -4,10 +4,10 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.Passwords;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
-import io.quorate.server.access.Secrets;
 import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
@@ -96,7 +96,7 @@ final class AccessHandler {
             change(exchange, rules -> with(rules, name, Optional.empty(), roles));
             return;
         }
-        Secrets.problem(password.get()).ifPresent(problem -> {
+        Passwords.problem(password.get()).ifPresent(problem -> {
             throw ProblemException.badRequest(problem);
         });
         service.hash(

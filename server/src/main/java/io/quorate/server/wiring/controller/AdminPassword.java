@@ -3,8 +3,8 @@ package io.quorate.server.wiring.controller;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
+import io.quorate.core.access.Passwords;
 import io.quorate.core.port.ControllerService;
-import io.quorate.server.access.Secrets;
 import io.quorate.server.text.WrittenText;
 import io.quorate.server.wiring.StartRefusedException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class AdminPassword {
             throw new StartRefusedException(
                     "ADMIN_PASSWORD_FILE cannot be read (" + unreadable + "): put a password there.", unreadable);
         }
-        Optional<String> problem = Secrets.problem(password);
+        Optional<String> problem = Passwords.problem(password);
         if (problem.isPresent()) {
             throw new StartRefusedException("ADMIN_PASSWORD_FILE, " + file + ", cannot be used. " + problem.get());
         }
