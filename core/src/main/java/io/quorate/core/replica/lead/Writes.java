@@ -101,7 +101,7 @@ final class Writes {
     /** Opens a session. An entry opens no more than one, because its position is the session's name. */
     void open(WriteAttempt attempt, Sessions sessions) {
         batch.makeRoomFor(List.of(), Optional.of(RememberedIds.ofSession(batch.revision())));
-        batch.add(sessions.open(batch.revision(), batch.logTimeMillis()));
+        batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
         inLog(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
     }
 
