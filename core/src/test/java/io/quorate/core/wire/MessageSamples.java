@@ -25,12 +25,14 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.backup.BackupFile;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientAnswer;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -70,6 +72,7 @@ final class MessageSamples {
                 each -> samples.put("backup-" + each.getClass().getSimpleName(), new Message.Backup(each)));
         samples.put("replication-requests-none", new Message.ReplicationRequests(List.of()));
         samples.put("replication-requests", requests());
+        addClockOffsets(samples);
         samples.put("replication-replies", replies());
         samples.put(
                 "replication-request-trace",
@@ -157,6 +160,17 @@ final class MessageSamples {
                 Map.of(
                         "w1", new WorkerAddress("http://127.0.0.1:8001", "127.0.0.1:9001"),
                         "w2", new WorkerAddress("http://127.0.0.1:8002", "127.0.0.1:9002")));
+    }
+
+    private static void addClockOffsets(Map<String, Message> samples) {
+        var append = new Replication.Append(3, 7, W1, POSITION, 310, List.of(), OptionalLong.of(TIME));
+        var chunk = new Replication.SnapshotChunk(
+                3, 7, W1, 9, POSITION, TIME, Samples.OFFSET, 5, 2, true, false, Bytes.EMPTY);
+        var copy = new BackupFile.FullCopy("c", 900, 1, 2, POSITION, 17, Samples.OFFSET, 18);
+        samples.put("replication-request-timed-append", new Message.ReplicationRequests(List.of(append)));
+        samples.put("replication-request-clock-offset", new Message.ReplicationRequests(List.of(chunk)));
+        samples.put(
+                "backup-clock-offset", new Message.Backup(new BackupMessage.Stored(-5, List.of(copy), 0, false, "")));
     }
 
     private static Message requests() {

@@ -8,6 +8,7 @@ import io.quorate.api.ValueForm;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Remembered;
@@ -29,6 +30,7 @@ final class Samples {
     static final Member W2 = new Member("w2", UUID.fromString("aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"));
     static final Member W3 = new Member("w3", UUID.fromString("00000000-0000-0001-8000-000000000002"));
     static final long TIME = 1_790_000_000_000L;
+    static final ClockOffset OFFSET = new ClockOffset(-3_600_000);
     static final Revision REVISION = new Revision(7, 300);
     static final Record JSON = new Record(Value.json("hello"), REVISION, TIME, Record.NEVER, "");
 
@@ -91,6 +93,9 @@ final class Samples {
         samples.put(
                 "entry-clear",
                 new LogRecord.EntryWritten(63, new Entry(7, 300, 7, TIME, 299, List.of(new Change.Clear()))));
+        samples.put(
+                "entry-clock-offset",
+                new LogRecord.EntryWritten(63, new Entry(7, 300, 7, TIME, OFFSET, 299, List.of(new Change.Time()))));
         samples.put("entry-empty", new LogRecord.EntryWritten(0, new Entry(1, 1, 0, 0, 0, List.of())));
         samples.put("term-raised", new LogRecord.TermRaised(16_383, 9));
         samples.put("replica-created", new LogRecord.ReplicaCreated(5, 2, 3));

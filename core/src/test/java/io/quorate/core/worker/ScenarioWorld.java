@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,6 +51,7 @@ final class ScenarioWorld {
     private final Map<Long, String> names = new HashMap<>();
     private final Map<String, String> results = new HashMap<>();
     private final Map<String, Outcome> outcomes = new HashMap<>();
+    private final Map<String, ClientAnswer> answers = new HashMap<>();
     private long lastTicket;
     private long nanos = 1_000 * Now.NANOS_PER_MILLI;
     private ClusterMap map = ClusterMap.EMPTY;
@@ -184,9 +186,15 @@ final class ScenarioWorld {
     void answered(long ticket, ClientAnswer answer) {
         String name = names.getOrDefault(ticket, "");
         results.put(name, ScenarioText.of(answer));
+        answers.put(name, answer);
         if (answer instanceof ClientAnswer.Written(Outcome outcome)) {
             outcomes.put(name, outcome);
         }
+    }
+
+    /** The last answer to a request of that name. */
+    ClientAnswer answer(String name) {
+        return Objects.requireNonNull(answers.get(name), name);
     }
 
     /** The outcome of a write; empty while it is pending. */

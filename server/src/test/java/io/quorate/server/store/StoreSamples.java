@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
@@ -53,7 +54,15 @@ public final class StoreSamples {
 
     public static ReplicaMeta meta(int partition, int generation, long index, int remembered) {
         LogPosition applied = new LogPosition(2, index);
-        return new ReplicaMeta(partition, generation, true, 3, applied, 1_700_000_000_000L + index, remembered);
+        return new ReplicaMeta(
+                partition,
+                generation,
+                true,
+                3,
+                applied,
+                1_700_000_000_000L + index,
+                new ClockOffset(index % 2 == 0 ? -3_600_000 : 0),
+                remembered);
     }
 
     public static ReplicaMeta deleted(int partition, int generation, long term) {

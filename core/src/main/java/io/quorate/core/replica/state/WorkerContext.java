@@ -148,7 +148,11 @@ public final class WorkerContext {
 
     /** Records the cluster's feature level, which never decreases. */
     public void level(int reported) {
-        level = Math.max(level, reported);
+        if (reported > level) {
+            level = reported;
+            // A leader may have a clock offset that it was not allowed to log.
+            wakeBy(nanos());
+        }
     }
 
     public void emit(Effect effect) {

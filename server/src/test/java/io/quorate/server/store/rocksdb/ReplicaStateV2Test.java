@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.ReplicaStateV2;
+import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.StoreFormat;
 import io.quorate.server.store.StoreRefusedException;
 import java.nio.file.Path;
@@ -28,6 +30,8 @@ class ReplicaStateV2Test {
     private static final String GOLDEN = "02" + SAME_IN_BOTH + "00000007" + "90fe5258";
     private static final String GOLDEN_V1 = "01" + SAME_IN_BOTH + "e8664ea0";
 
+    private static final String GOLDEN_V3 = "03" + "ffffffffffc91180" + "36" + GOLDEN + "d63c265e";
+
     private static ReplicaState state(int remembered) {
         LogPosition applied = new LogPosition(8, 1_000);
         return new ReplicaState(new ReplicaMeta(5, 3, true, 9, applied, 1_700_000_000_000L, remembered), 17);
@@ -36,25 +40,34 @@ class ReplicaStateV2Test {
     @Test
     void aReplicasStateHasTheseBytes() {
         assertThat(hex(ReplicaStateV2.encode(STATE))).isEqualTo(GOLDEN);
-        assertThat(ReplicaStateV2.decode(bytes(GOLDEN))).isEqualTo(STATE);
+        assertThat(ReplicaStateV3.decode(bytes(GOLDEN))).isEqualTo(STATE);
     }
 
     @Test
     void aStateOfVersionOneIsReadAsOneThatRemembersNothing() {
-        assertThat(ReplicaStateV2.decode(bytes(GOLDEN_V1))).isEqualTo(state(0));
+        assertThat(ReplicaStateV3.decode(bytes(GOLDEN_V1))).isEqualTo(state(0));
+    }
+
+    @Test
+    void onlyAStateWithAClockOffsetIsWrittenInVersionThree() {
+        ReplicaState stepped = new ReplicaState(STATE.meta().with(new ClockOffset(-3_600_000)), 17);
+        assertThat(hex(ReplicaStateV3.encode(stepped))).isEqualTo(GOLDEN_V3);
+        assertThat(ReplicaStateV3.decode(bytes(GOLDEN_V3))).isEqualTo(stepped);
+        assertThat(hex(ReplicaStateV3.encode(STATE))).isEqualTo(GOLDEN);
     }
 
     @Test
     void aStateOfALaterVersionIsRefused() {
         assertThatExceptionOfType(MalformedException.class)
-                .isThrownBy(() -> ReplicaStateV2.decode(bytes("03" + SAME_IN_BOTH + "00000007" + "90fe5258")))
-                .withMessageContaining("unknown format version 3");
+                .isThrownBy(() -> ReplicaStateV3.decode(bytes("04" + SAME_IN_BOTH + "00000007" + "90fe5258")))
+                .withMessageContaining("unknown format version 4");
     }
 
     @Test
     void everyDamagedByteIsNoticed() {
         noticesDamage(GOLDEN);
         noticesDamage(GOLDEN_V1);
+        noticesDamage(GOLDEN_V3);
     }
 
     private static void noticesDamage(String hex) {
@@ -63,11 +76,11 @@ class ReplicaStateV2Test {
             byte[] damaged = whole.clone();
             damaged[i] ^= 0x10;
             assertThatExceptionOfType(MalformedException.class)
-                    .isThrownBy(() -> ReplicaStateV2.decode(Bytes.wrap(damaged)));
+                    .isThrownBy(() -> ReplicaStateV3.decode(Bytes.wrap(damaged)));
         }
         for (int length = 0; length < whole.length; length++) {
             Bytes cut = Bytes.copyOf(whole, 0, length);
-            assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> ReplicaStateV2.decode(cut));
+            assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> ReplicaStateV3.decode(cut));
         }
     }
 
