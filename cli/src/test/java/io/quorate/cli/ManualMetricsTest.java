@@ -44,7 +44,18 @@ class ManualMetricsTest {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
                     .take(new ControllerFigures(
-                            true, 4, 4, 64, 0, 0, 0, 1, 1, ControllerService.Upkeep.NONE, BackupService.Standing.NONE));
+                            true,
+                            4,
+                            4,
+                            64,
+                            0,
+                            0,
+                            0,
+                            1,
+                            1,
+                            0,
+                            ControllerService.Upkeep.NONE,
+                            BackupService.Standing.NONE));
             WorkerMeters.bind(telemetry.registry(), () -> WorkerFigures.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

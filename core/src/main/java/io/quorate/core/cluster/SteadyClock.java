@@ -1,5 +1,8 @@
 package io.quorate.core.cluster;
 
+import java.time.Duration;
+import java.util.Locale;
+
 /**
  * The wall clock of a process with its steps removed.
  *
@@ -31,5 +34,16 @@ public final class SteadyClock {
     /** The sum of all steps since the first reading: how far the wall clock is ahead of this clock. */
     public long steppedMillis() {
         return steppedMillis;
+    }
+
+    /** The size of a clock difference for a message, to the second, such as {@code 1h30m5s}. */
+    public static String size(long millis) {
+        long seconds = Math.round(Math.abs(millis) / 1e3);
+        return Duration.ofSeconds(seconds).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    /** A step for a message, such as {@code forward by 1h}. */
+    public static String describe(long stepMillis) {
+        return (stepMillis > 0 ? "forward by " : "back by ") + size(stepMillis);
     }
 }

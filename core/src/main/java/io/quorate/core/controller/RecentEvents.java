@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerEffect.Note;
+import io.quorate.core.controller.liveness.ClockEvents;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.Changes;
 import io.quorate.core.controller.state.ClusterState;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ final class RecentEvents {
     private record Kept(Subject subject, Now since, BitSet partitions) {}
 
     private final ClusterState state;
+    private final ClockEvents clocks;
     private final Deque<Kept> ring = new ArrayDeque<>();
     /** The events that further partitions may join: those since the last news of a process. */
     private final Map<Subject, Kept> open = new LinkedHashMap<>();
@@ -43,6 +46,7 @@ final class RecentEvents {
 
     RecentEvents(String controller, ClusterState state, Now now) {
         this.state = state;
+        this.clocks = new ClockEvents(controller, now);
         this.before = new LinkedHashMap<>(state.partitions());
         add(new Subject(Kind.ACTIVE, controller, "controller " + controller + " is active", ""), now);
     }
@@ -71,6 +75,14 @@ final class RecentEvents {
         open.clear();
         add(new Subject(kind, worker, what, why), now);
         return why.isEmpty() ? new Note(Note.Weight.INFO, what) : new Note(Note.Weight.WARNING, what + ": " + why);
+    }
+
+    /** Reports a step of this controller's clock, and workers whose clocks differ from it. */
+    void checkClocks(Workers workers, Now now, Consumer<ControllerEffect> effects) {
+        for (ClusterEvent event : clocks.check(workers.all(), now)) {
+            add(new Subject(event.kind(), event.who(), event.what(), event.why()), now);
+            effects.accept(new Note(Note.Weight.WARNING, event.what() + ": " + event.why()));
+        }
     }
 
     /** Keeps the reasons of decisions, which become events only if they are committed. */

@@ -23,6 +23,10 @@ public record ClusterEvent(long atMillis, Kind kind, String who, int partitions,
         FORGOTTEN,
         ELECTION,
         ELECTED,
-        REPLACED
+        REPLACED,
+        /** The controller's wall clock was stepped. */
+        STEPPED,
+        /** A worker's wall clock differs from the controller's. */
+        SKEWED
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -64,6 +65,10 @@ public final class WorkerWatch {
     public boolean draining;
     public boolean diskLow;
     public long skewMillis;
+    /** Since when its clock has differed from the controller's; empty while it does not. */
+    OptionalLong skewedSinceNanos = OptionalLong.empty();
+
+    boolean skewReported;
 
     /** The workers that it cannot reach. */
     public SortedSet<String> unreachable = new TreeSet<>();

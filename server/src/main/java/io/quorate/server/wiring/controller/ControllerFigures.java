@@ -19,6 +19,7 @@ import java.util.Collections;
  * @param moving partitions of which replicas are being replaced
  * @param controllers the members of the group
  * @param controllersUp those that answered when they were asked last
+ * @param clockSkewMillis the largest difference between the clock of a worker that is up and this controller's
  * @param upkeep drains and salvages
  */
 public record ControllerFigures(
@@ -31,11 +32,40 @@ public record ControllerFigures(
         int moving,
         int controllers,
         int controllersUp,
+        long clockSkewMillis,
         ControllerService.Upkeep upkeep,
         BackupService.Standing backup) {
     /** The figures while the controller does not run or another one is active. */
     public static final ControllerFigures STANDBY = new ControllerFigures(
-            false, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Upkeep.NONE, BackupService.Standing.NONE);
+            false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Upkeep.NONE, BackupService.Standing.NONE);
+
+    /** The figures of a cluster whose clocks agree. */
+    public ControllerFigures(
+            boolean active,
+            int workersRegistered,
+            int workersUp,
+            int partitions,
+            int underReplicated,
+            int leaderless,
+            int moving,
+            int controllers,
+            int controllersUp,
+            ControllerService.Upkeep upkeep,
+            BackupService.Standing backup) {
+        this(
+                active,
+                workersRegistered,
+                workersUp,
+                partitions,
+                underReplicated,
+                leaderless,
+                moving,
+                controllers,
+                controllersUp,
+                0,
+                upkeep,
+                backup);
+    }
 
     /**
      * The figures that the controller also answers at {@code /health} and {@code /partitions}. Called on its event
@@ -58,6 +88,11 @@ public record ControllerFigures(
                 status.controllers().size(),
                 status.controllers().size()
                         - Collections.frequency(status.controllers().values(), Software.UNKNOWN),
+                controller.workers().stream()
+                        .filter(worker -> worker.status() == ControllerService.WorkerView.Status.UP)
+                        .mapToLong(worker -> Math.abs(worker.clockSkewMillis()))
+                        .max()
+                        .orElse(0),
                 controller.upkeep(),
                 backups.standing());
     }

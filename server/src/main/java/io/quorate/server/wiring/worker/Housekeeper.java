@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.cluster.Beat;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.worker.Holdings;
 import io.quorate.server.log.SegmentInfo;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a worker looks at once in a while: memory, log and disk sizes, and whether the map changed. */
+/** What a worker looks at once in a while: the clock, memory, log and disk sizes, and whether the map changed. */
 final class Housekeeper {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeper.class);
     private static final long CHECK_MILLIS = 1_000;
@@ -27,6 +28,7 @@ final class Housekeeper {
     private final WorkerDisk disk;
     private final WorkerOptions options;
     private final WorkerCondition condition;
+    private final SteadyClock clock = new SteadyClock();
     private long timer = -1;
     private Holdings holdings = Holdings.NONE;
     private long countedEffects = -1;
@@ -53,6 +55,7 @@ final class Housekeeper {
     }
 
     private void look() {
+        checkClock();
         checkDisk();
         count();
         checkSizes();
@@ -66,6 +69,17 @@ final class Housekeeper {
                 || loop.core().memoryIsShort()) {
             count();
             checkSizes();
+        }
+    }
+
+    private void checkClock() {
+        long step = clock.read(loop.now());
+        if (step != 0) {
+            LOG.warn(
+                    "The clock of worker {} was stepped {}. TTLs keep counting down; absolute times follow the new"
+                            + " clock.",
+                    disk.identity().worker(),
+                    SteadyClock.describe(step));
         }
     }
 
@@ -87,8 +101,8 @@ final class Housekeeper {
         long freeMebibytes = freeBytes >> 20;
         if (low) {
             LOG.warn(
-                    "The disk of {} has {} MiB left, less than DISK_RESERVE: it refuses new values, and others with more"
-                            + " room are to lead",
+                    "The disk of {} has {} MiB left, less than DISK_RESERVE: it refuses new values, and others with"
+                            + " more room are to lead",
                     worker,
                     freeMebibytes);
         } else {
@@ -141,6 +155,7 @@ final class Housekeeper {
                 freeBytes,
                 condition.diskLow(),
                 loop.core().map().version(),
+                clock.steppedMillis(),
                 disk.log().stats(),
                 0,
                 0,

@@ -14,6 +14,7 @@ import io.quorate.server.log.LogStats;
  * @param freeBytes that the disk still has; -1 when it does not say
  * @param diskLow whether client writes that grow are refused
  * @param mapVersion of the map that it knows
+ * @param clockSteppedMillis the sum of the steps of the wall clock since the start
  * @param log counts of the shared log
  * @param watches that are open
  * @param changesWatched that were written to watches
@@ -29,6 +30,7 @@ public record WorkerFigures(
         long freeBytes,
         boolean diskLow,
         long mapVersion,
+        long clockSteppedMillis,
         LogStats log,
         int watches,
         long changesWatched,
@@ -36,7 +38,7 @@ public record WorkerFigures(
         StoreFigures store) {
     /** The figures before the first look. */
     public static final WorkerFigures NONE = new WorkerFigures(
-            0, 0, 0, 0, 0, -1, false, 0, new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false), 0, 0, 0, StoreFigures.NONE);
+            0, 0, 0, 0, 0, -1, false, 0, 0, new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false), 0, 0, 0, StoreFigures.NONE);
 
     /** These figures, completed by those of the front ends and the store. */
     WorkerFigures with(WatchFigures watched, int connectionsOfRedis, StoreFigures ofStore) {
@@ -49,6 +51,7 @@ public record WorkerFigures(
                 freeBytes,
                 diskLow,
                 mapVersion,
+                clockSteppedMillis,
                 log,
                 watched.open(),
                 watched.changes(),

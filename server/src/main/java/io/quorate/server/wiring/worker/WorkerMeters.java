@@ -46,6 +46,10 @@ public final class WorkerMeters {
         meters.gauge("quorate.disk.free.bytes", "What the disk still has.", WorkerFigures::freeBytes);
         meters.gauge("quorate.disk.low", "1 while writes that grow are refused.", now -> now.diskLow() ? 1 : 0);
         meters.gauge("quorate.map.version", "The version of the map that is known.", WorkerFigures::mapVersion);
+        meters.gauge(
+                "quorate.clock.stepped.seconds",
+                "Sum of the steps of the wall clock since the worker started; positive is forward.",
+                now -> now.clockSteppedMillis() / 1e3);
         meters.gauge("quorate.watches", "Watches that are open on this worker.", WorkerFigures::watches);
         meters.gauge(
                 "quorate.redis.connections",
