@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code export}, {@code import} and {@code keys} ask, print and end with. */
 class TransferVerbsTest {
@@ -45,6 +47,13 @@ class TransferVerbsTest {
         server.createContext("/kv", exchange -> answer(exchange, status, page));
         server.createContext(
                 "/ui/api/keys", exchange -> answer(exchange, 200, "{\"keys\":[\"a\\nb\",{\"keyBase64\":\"/w==\"}]}"));
+        server.createContext(
+                "/ui/api/kv",
+                exchange -> answer(
+                        exchange,
+                        200,
+                        "{\"items\":[{\"key\":\"a\\n"
+                                + "b\",\"revision\":\"7-1\"},{\"keyBase64\":\"/w==\",\"revision\":\"7-2\"}]}"));
         server.createContext("/batch", exchange -> answer(exchange, status, batch));
         server.start();
     }
@@ -85,11 +94,14 @@ class TransferVerbsTest {
         assertThat(printed.toString().strip()).isEqualTo("{\"folder\":\"" + out + "\",\"keys\":1}");
     }
 
-    @Test
-    void keysAreListedOnALineEach() {
-        assertThat(run("keys")).isZero();
-        assertThat(run("keys", "-o", "json")).isZero();
-        assertThat(printed.toString().lines()).startsWith("a·b", "base64:/w==", "{\"key\":\"a\\nb\"}");
+    @ParameterizedTest
+    @ValueSource(strings = {"--prefix=", "--worker=w1"})
+    void keysAreListedOnALineEach(String option) {
+        assertThat(run("keys", option)).isZero();
+        assertThat(run("keys", option, "-o", "json")).isZero();
+
+        assertThat(printed.toString().lines())
+                .containsExactly("a·b", "base64:/w==", "{\"key\":\"a\\nb\"}", "{\"key\":{\"keyBase64\":\"/w==\"}}");
     }
 
     @Test

@@ -64,14 +64,18 @@ final class BatchWrites {
     /** What became of each, in their order. */
     List<Fate> write(List<KeyedRecord> records) {
         List<Fate> fates = new ArrayList<>(once(records));
+        String before = "";
         for (int attempt = 1; attempt < patience.attempts(); attempt++) {
             List<Integer> open = IntStream.range(0, fates.size())
                     .filter(i -> mayPass(fates.get(i)))
                     .boxed()
                     .toList();
-            if (open.isEmpty() || !patience.pause(attempt)) {
+            if (open.isEmpty()
+                    || !(fates.get(open.getFirst()) instanceof Fate.Undone(int _, boolean _, String reason))
+                    || !patience.pause(attempt, reason, before)) {
                 break;
             }
+            before = reason;
             List<Fate> again = once(open.stream().map(records::get).toList());
             for (int i = 0; i < open.size(); i++) {
                 int which = open.get(i);

@@ -1,105 +1,179 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.cli.source.CsvLayout;
+import io.quorate.cli.source.CsvRows;
+import io.quorate.cli.source.Quotes;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.dataformat.csv.CsvMapper;
-import tools.jackson.dataformat.csv.CsvSchema;
 
-/** A table whose first row names the members of a record, with commas, semicolons or tabs. Not thread-safe. */
+/** A table whose header names the members of a record. Not thread-safe. */
 final class CsvSource implements RecordSource {
-    /** A first row that is not JSON and has a separator, which is group 1. */
-    static final Pattern BEGINNING = Pattern.compile("\"?[^{\\[\"\\r\\n,;\\t]+\"?([,;\\t])");
-
     private static final String EXPIRES = "expiresMillis";
 
-    private final JsonParser parser;
-    private List<String> columns = List.of();
-    private long number;
+    /** Stands for bytes that cannot be decoded, so that their line can be named. No valid text has a lone surrogate. */
+    private static final int UNDECODABLE = 0xDFFF;
 
-    CsvSource(Reader reader, char separator) {
-        this.parser = new CsvMapper()
-                .reader(CsvSchema.emptySchema().withColumnSeparator(separator))
-                .createParser(reader);
+    /** How databases and R write a missing value. A key or a value is never missing. */
+    private static final Set<String> MISSING = Set.of("", "NULL", "null", "\\N", "NA");
+
+    /** pandas writes an integer column that has gaps as floats. */
+    private static final Pattern INTEGER = Pattern.compile("(\\d{1,18})(\\.0+)?");
+
+    private final CsvRows rows;
+    private final Set<String> remarks = new LinkedHashSet<>();
+    private List<String> header = List.of();
+    private List<String> columns = List.of();
+
+    /** Takes over the stream, which is after any byte-order mark. */
+    CsvSource(InputStream in, Charset encoding, CsvLayout layout, Quotes quotes) throws IOException {
+        var decoder = encoding.newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .replaceWith(Character.toString(UNDECODABLE));
+        this.rows = new CsvRows(new InputStreamReader(in, decoder), layout, quotes, RecordLine.MAX_BYTES);
+        if (layout.preamble().stream().anyMatch(line -> line.matches("(?!#|sep=).*[\\p{L}\\d].*"))) {
+            remarks.add(
+                    "The text above the header in line " + (layout.preamble().size() + 1) + " was skipped.");
+        }
     }
 
-    /** Whether the first line of the text has a column for keys. */
-    static boolean namesKeys(String text) {
-        return Stream.of(text.lines().findFirst().orElse("").split("[\",;\\t]"))
-                .map(CsvSource::member)
-                .anyMatch(List.of("key", "keyBase64")::contains);
+    static boolean isKeyColumn(String name) {
+        return Set.of("key", "keyBase64").contains(member(name));
     }
 
     private static String member(String column) {
         return RecordLine.MEMBERS.stream()
-                .filter(column.strip()::equalsIgnoreCase)
+                .filter(column.replaceAll("[\\s\\h_-]", "")::equalsIgnoreCase)
                 .findFirst()
-                .orElse(column);
+                .orElse(column.strip());
     }
 
     @Override
     public Optional<Read> next() throws IOException {
-        number++;
-        try {
-            if (parser.nextToken() == null) {
-                return Optional.empty();
-            }
-            List<String> cells = new ArrayList<>();
-            while (parser.nextToken() == JsonToken.VALUE_STRING) {
-                cells.add(parser.getString());
-            }
-            return read(number == 1 ? header(cells) : row(cells));
-        } catch (JacksonIOException unreadable) {
-            throw unreadable.getCause();
-        } catch (JacksonException malformed) {
-            return read(new Reading.Broken("it is not CSV: " + malformed.getOriginalMessage()));
-        }
+        return rows.next()
+                .map(row -> new Read(
+                        "line " + row.line(),
+                        switch (row) {
+                            case CsvRows.Row.Broken(long _, String why) -> new Reading.Broken(why);
+                            case CsvRows.Row.Cells(long _, List<String> cells) ->
+                                header.isEmpty() ? header(cells) : row(cells);
+                        }));
     }
 
     private Reading header(List<String> cells) {
+        header = cells;
         columns = cells.stream().map(CsvSource::member).toList();
-        return RecordLine.MEMBERS.containsAll(columns) && Set.copyOf(columns).size() == columns.size()
-                ? new Reading.Nothing()
-                : new Reading.Broken("the first row has to name the columns key and value, and may name " + EXPIRES
-                        + " and contentType; it has " + String.join(", ", cells));
+        return headerFault()
+                .<Reading>map(fault -> new Reading.Broken(fault + ". The first row of a CSV file must name the columns"
+                        + " key and value, and may name " + EXPIRES + " and contentType; it has "
+                        + String.join(", ", cells)))
+                .orElseGet(Reading.Nothing::new);
+    }
+
+    private Optional<String> headerFault() {
+        if (columns.stream().noneMatch(CsvSource::isKeyColumn)) {
+            return Optional.of("this is not a header with a column key");
+        }
+        for (String column : columns.stream().filter(each -> !each.isEmpty()).toList()) {
+            if (!RecordLine.MEMBERS.contains(column)) {
+                return Optional.of("the column '" + column + "' is unknown");
+            }
+            if (columns.indexOf(column) != columns.lastIndexOf(column)) {
+                return Optional.of("the column " + column + " is there twice");
+            }
+        }
+        return columns.contains("value") || columns.contains("valueBase64")
+                ? Optional.empty()
+                : Optional.of("there is no column value");
     }
 
     private Reading row(List<String> cells) {
-        if (cells.stream().allMatch(String::isEmpty)) {
+        if (cells.stream().allMatch(String::isEmpty)
+                || (cells.size() == 1 && cells.getFirst().isBlank())) {
             return new Reading.Nothing();
         }
-        if (cells.size() != columns.size()) {
-            return new Reading.Malformed("it has " + cells.size() + " cells, and the first row " + columns.size());
+        if (cells.stream().anyMatch(cell -> cell.codePoints().anyMatch(each -> each == UNDECODABLE))) {
+            return new Reading.Broken("it is not UTF-8 or UTF-16; save the file as UTF-8 (\"CSV UTF-8\" in Excel)");
         }
-        ObjectNode record = JsonNodeFactory.instance.objectNode();
-        for (int i = 0; i < cells.size(); i++) {
-            String cell = cells.get(i);
-            if (columns.get(i).equals(EXPIRES) && cell.matches("\\d{1,18}")) {
-                record.put(EXPIRES, Long.parseLong(cell));
-            } else if (!cell.isEmpty() || columns.get(i).startsWith("value")) {
-                record.put(columns.get(i), cell);
-            }
+        if (isHeaderOfAppendedFile(cells)) {
+            return new Reading.Nothing();
         }
-        return RecordLine.read(record);
+        if (cells.equals(header)) {
+            remarks.add("A row repeats the header and was imported as a record. Delete its key if it is not one.");
+        }
+        if (cells.size() > columns.size()
+                || !columns.subList(cells.size(), columns.size()).stream().allMatch(String::isEmpty)) {
+            return new Reading.Malformed("it has " + cells.size() + " cells, and the header " + columns.size());
+        }
+        return record(cells);
     }
 
-    private Optional<Read> read(Reading reading) {
-        return Optional.of(new Read("row " + number, reading, new Place(number, 0, "")));
+    /** Only a byte-order mark proves that: {@code key,value} is also a valid record. */
+    private boolean isHeaderOfAppendedFile(List<String> cells) {
+        if (!cells.getFirst().startsWith("\uFEFF")) {
+            return false;
+        }
+        List<String> unmarked = new ArrayList<>(cells);
+        unmarked.set(0, cells.getFirst().replaceAll("[\uFEFF\"]", ""));
+        return unmarked.equals(header);
+    }
+
+    private Reading record(List<String> cells) {
+        ObjectNode record = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < cells.size(); i++) {
+            String column = columns.get(i);
+            String cell = cells.get(i);
+            if (!column.isEmpty()) {
+                put(record, column, cell);
+            } else if (!cell.isBlank() && i == 0) {
+                remarks.add("The first column has no name, like the row index of pandas or R, and was skipped.");
+            } else if (!cell.isBlank()) {
+                return new Reading.Malformed("cell " + (i + 1) + " is not empty, but its column has no name");
+            }
+        }
+        if (!record.has("value") && !record.has("valueBase64")) {
+            record.put(columns.contains("value") ? "value" : "valueBase64", "");
+        }
+        return record.has("key") || record.has("keyBase64")
+                ? RecordLine.read(record)
+                : new Reading.Malformed("its key is empty");
+    }
+
+    /** An empty cell sets nothing, so that a table may have both {@code value} and {@code valueBase64}. */
+    private static void put(ObjectNode record, String column, String cell) {
+        if (column.startsWith("key") || column.startsWith("value")) {
+            if (!cell.isEmpty()) {
+                record.put(column, cell);
+            }
+            return;
+        }
+        String text = cell.strip();
+        Matcher integer = INTEGER.matcher(text);
+        if (column.equals(EXPIRES) && integer.matches()) {
+            record.put(column, Long.parseLong(integer.group(1)));
+        } else if (!MISSING.contains(text)) {
+            record.put(column, text);
+        }
+    }
+
+    @Override
+    public List<String> remarks() {
+        return List.copyOf(remarks);
     }
 
     @Override
     public void close() {
-        parser.close();
+        rows.close();
     }
 }

@@ -5,12 +5,10 @@ import io.quorate.server.text.WrittenJson;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /** Records that are the elements of an array, or each on several lines. Not thread-safe. */
 final class DocumentSource implements RecordSource {
     private final WrittenJson documents;
-    private long number;
 
     DocumentSource(Reader reader) {
         this.documents = new WrittenJson(reader, RecordLine.MAX_BYTES);
@@ -19,16 +17,14 @@ final class DocumentSource implements RecordSource {
     @Override
     public Optional<Read> next() throws IOException {
         try {
-            Optional<JsonNode> document = documents.next();
-            number++;
-            return document.map(RecordLine::read).map(this::read);
+            return documents.next().map(RecordLine::read).map(this::read);
         } catch (MalformedJsonException malformed) {
             return Optional.of(read(new Reading.Broken("it is not JSON: " + malformed.getMessage())));
         }
     }
 
     private Read read(Reading reading) {
-        return new Read("line " + documents.line(), reading, new Place(number, 0, ""));
+        return new Read("line " + documents.line(), reading);
     }
 
     @Override

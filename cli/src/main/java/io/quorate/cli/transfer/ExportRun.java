@@ -24,6 +24,11 @@ public final class ExportRun {
     public interface Pages {
         /** What is answered to a GET of the target. */
         JsonNode page(String target) throws AnswerRefusedException;
+
+        /** The ID of the cluster; empty if it is unknown. */
+        default String sourceCluster() {
+            return "";
+        }
     }
 
     /**
@@ -43,6 +48,8 @@ public final class ExportRun {
     public void run(String prefix, ExportTarget target, boolean resume)
             throws AnswerRefusedException, IOException, TransferRefusedException {
         ExportProgress done = target.begin(prefix, resume);
+        String cluster = pages.sourceCluster();
+        TransferFile.requireCluster(done.cluster(), cluster);
         boolean more = true;
         while (more) {
             keys = done.keys();
@@ -51,7 +58,7 @@ public final class ExportRun {
             JsonNode page = patience.ask(() -> page(prefix, from));
             List<KeyedRecord> records = records(page);
             String next = page.path("cursor").asString("");
-            done = done.then(next, records.size(), target.write(records));
+            done = done.then(next, records.size(), target.write(records), cluster);
             more = !next.isEmpty();
             if (more) {
                 target.keep(done);

@@ -9,17 +9,11 @@ import java.util.Optional;
 public final class FolderSource implements RecordSource {
     private final RecordFolder folder;
     private final List<String> names;
-    private long number;
     private int next;
 
-    /** Begins after the name of the place. */
-    public FolderSource(RecordFolder folder, Place begin) throws IOException {
+    public FolderSource(RecordFolder folder) throws IOException {
         this.folder = folder;
         this.names = folder.names();
-        this.number = begin.number();
-        while (next < names.size() && names.get(next).compareTo(begin.name()) <= 0) {
-            next++;
-        }
     }
 
     @Override
@@ -28,8 +22,7 @@ public final class FolderSource implements RecordSource {
             return Optional.empty();
         }
         String name = names.get(next++);
-        number++;
-        return Optional.of(new Read("file " + name, reading(name), new Place(number, 0, name)));
+        return Optional.of(new Read("file " + name, reading(name)));
     }
 
     private Reading reading(String name) throws IOException {

@@ -3,10 +3,13 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.server.text.MalformedJsonException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +18,9 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -24,14 +29,34 @@ import tools.jackson.databind.json.JsonMapper;
 final class ForeignExport implements RecordSource {
     /** How etcd's export begins, or Consul's, whose flags come before the value. */
     static final Pattern BEGINNING = Pattern.compile(
-            "\\s*(\\{\\s*\"header\"\\s*:|\\[\\s*\\{\\s*(\"key\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\"\\s*,\\s*)?\"flags\"\\s*:)");
+            "\\s*(\\{\\s*\"(header|count|kvs)\"\\s*:|\\[\\s*\\{\\s*(\"key\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\"\\s*,\\s*)?\"flags\"\\s*:)");
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    /** How many entries without a value are held back before the export is taken to have no values at all. */
+    private static final int MAX_HELD = 100_000;
+
+    private static final int MAX_HELD_KEY_CHARS = 8 << 20;
+
+    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxStringLength(RecordLine.MAX_BYTES)
+                            .build())
+                    .build())
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private final JsonParser parser;
     private final Set<String> remarks = new TreeSet<>();
+
+    /**
+     * etcd omits an empty value, and with {@code --keys-only} every value. Entries wait here until one with a value
+     * shows which of the two it is.
+     */
+    private final Deque<Read> held = new ArrayDeque<>();
+
+    private long heldKeyChars;
+    private boolean hasValues;
+    private boolean hasEntries;
+    private long count;
     private boolean etcd;
     private long number;
 
@@ -41,29 +66,63 @@ final class ForeignExport implements RecordSource {
 
     @Override
     public Optional<Read> next() throws IOException {
-        number++;
         try {
-            return toNextEntry() ? read(reading(parser.readValueAsTree())) : Optional.empty();
+            while (held.isEmpty() || !hasValues) {
+                JsonToken token = parser.nextToken();
+                if (token == null) {
+                    return Optional.empty();
+                }
+                Optional<String> fault = take(token);
+                if (fault.isPresent()) {
+                    return broken(fault.get());
+                }
+            }
+            return Optional.of(held.remove());
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
         } catch (JacksonException malformed) {
-            return read(new Reading.Broken("it is not JSON, or cut off: " + malformed.getOriginalMessage()));
+            return broken("it is not JSON, or cut off: " + MalformedJsonException.reason(malformed));
         }
     }
 
-    /** The entries of both are the only objects that stand in an array. */
-    private boolean toNextEntry() {
-        for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            etcd |= "kvs".equals(parser.currentName());
-            if (token == JsonToken.VALUE_TRUE && "more".equals(parser.currentName())) {
-                remarks.add("etcd had more keys than this export: leave --limit out.");
-            }
-            if (token == JsonToken.START_OBJECT
-                    && parser.streamReadContext().getParent().inArray()) {
-                return true;
-            }
+    private Optional<Read> broken(String why) {
+        return Optional.of(new Read("entry " + (number - held.size() + 1), new Reading.Broken(why)));
+    }
+
+    /** Returns why the export cannot be imported. The entries of both formats are the only objects in an array. */
+    private Optional<String> take(JsonToken token) {
+        if (token.isStructStart() && parser.streamReadContext().getParent().inRoot()) {
+            etcd = token == JsonToken.START_OBJECT;
+            hasValues = false;
+            hasEntries = false;
+            heldKeyChars = 0;
+            count = 0;
+        } else if (token == JsonToken.START_OBJECT
+                && parser.streamReadContext().getParent().inArray()) {
+            hold(parser.readValueAsTree());
+        } else if (token == JsonToken.VALUE_TRUE && "more".equals(parser.currentName())) {
+            remarks.add("etcd had more keys than this export: leave --limit out.");
+        } else if (token == JsonToken.VALUE_NUMBER_INT && "count".equals(parser.currentName())) {
+            count = parser.getLongValue();
         }
-        return false;
+        boolean ended = parser.streamReadContext().inRoot();
+        if (hasEntries && !hasValues && (ended || held.size() > MAX_HELD || heldKeyChars > MAX_HELD_KEY_CHARS)) {
+            return Optional.of("no entry has a value, so the import would empty every key. Export again without"
+                    + " --keys-only. If the values really are empty, pass the export through"
+                    + " jq '.kvs[].value //= \"\"'");
+        }
+        return ended && count > 0 && !hasEntries
+                ? Optional.of(
+                        "the export counts " + count + " keys and contains none. Export again without --count-only")
+                : Optional.empty();
+    }
+
+    private void hold(JsonNode entry) {
+        number++;
+        hasEntries = true;
+        hasValues |= entry.has("value");
+        heldKeyChars += entry.path("key").asString("").length();
+        held.add(new Read("entry " + number, reading(entry)));
     }
 
     private Reading reading(JsonNode entry) {
@@ -73,6 +132,10 @@ final class ForeignExport implements RecordSource {
         if (entry.path("flags").asDouble(0) != 0) {
             remarks.add("Consul's flags do not come along.");
         }
+        Reading notBase64 = new Reading.Malformed("it is not Base64, as exports of etcd and Consul are");
+        if (entry.hasNonNull("value") && !entry.path("value").isString()) {
+            return notBase64;
+        }
         try {
             String key = entry.path("key").asString("");
             byte[] value = Base64.getDecoder().decode(entry.path("value").stringValue(""));
@@ -81,12 +144,8 @@ final class ForeignExport implements RecordSource {
                     Value.raw(Bytes.wrap(value), Value.OCTET_STREAM),
                     Record.NEVER);
         } catch (IllegalArgumentException malformed) {
-            return new Reading.Malformed("it is not Base64, as exports of etcd and Consul are");
+            return notBase64;
         }
-    }
-
-    private Optional<Read> read(Reading reading) {
-        return Optional.of(new Read("entry " + number, reading, new Place(number, 0, "")));
     }
 
     @Override

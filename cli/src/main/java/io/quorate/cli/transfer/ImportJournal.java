@@ -11,7 +11,6 @@ import java.util.function.LongSupplier;
 final class ImportJournal {
     private static final long KEEP_EVERY_MILLIS = 500;
 
-    private final ImportInput input;
     private final Optional<TransferFile<ImportProgress>> file;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
@@ -19,11 +18,9 @@ final class ImportJournal {
     private boolean broken;
 
     /**
-     * @param input what is imported
      * @param path where, if its progress is to be kept
      */
-    ImportJournal(ImportInput input, Optional<Path> path, LongSupplier clockMillis, Consumer<String> notes) {
-        this.input = input;
+    ImportJournal(Optional<Path> path, LongSupplier clockMillis, Consumer<String> notes) {
         this.file = path.map(at -> at.toAbsolutePath().normalize())
                 .filter(at -> at.getFileName() != null)
                 .map(at -> at.resolveSibling(at.getFileName() + ".import-progress"))
@@ -47,6 +44,10 @@ final class ImportJournal {
         }
         ImportProgress kept = file.get().kept().orElse(start);
         String path = file.get().path() + " ";
+        if (kept.format() == 1) {
+            notes.accept(path + "has no checksum of the records that were imported, so the import starts again.");
+            return start;
+        }
         if (kept.format() != ImportProgress.FORMAT) {
             throw new TransferRefusedException(path + "is of another release: begin without --resume.");
         }
@@ -54,10 +55,7 @@ final class ImportJournal {
             throw new TransferRefusedException(path + "is of an import with --prefix-with '" + kept.keyPrefix()
                     + "': go on with that, or begin without --resume.");
         }
-        if (kept.place().bytes() > 0 && !input.before(kept.place()).equals(kept.before())) {
-            throw new TransferRefusedException(path
-                    + "is of other lines than the file begins with now: begin without --resume if it has changed.");
-        }
+        TransferFile.requireCluster(kept.cluster(), start.cluster());
         return kept;
     }
 
@@ -75,7 +73,7 @@ final class ImportJournal {
             return;
         }
         try {
-            file.get().keep(progress.with(input.before(progress.place())));
+            file.get().keep(progress);
         } catch (IOException e) {
             broken = true;
             notes.accept("How far it is cannot be kept (" + e + "): --resume will not go on from here.");

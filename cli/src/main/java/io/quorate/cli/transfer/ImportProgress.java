@@ -1,26 +1,33 @@
 package io.quorate.cli.transfer;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * How far an import has got.
  *
- * @param format 1
+ * @param format 2; format 1 has neither a cluster nor a checksum
  * @param keyPrefix what it puts before every key
+ * @param cluster the ID of the cluster that it writes to; empty if unknown
  * @param place up to which every record has its outcome
- * @param before what tells that the same is before the place when it is gone on with
  * @param counts of the records before it
  */
-record ImportProgress(int format, String keyPrefix, RecordSource.Place place, String before, ImportCounts counts) {
-    static final int FORMAT = 1;
+record ImportProgress(
+        int format, String keyPrefix, @Nullable String cluster, Place place, ImportCounts counts) {
+    static final int FORMAT = 2;
 
-    static ImportProgress start(String keyPrefix) {
-        return new ImportProgress(FORMAT, keyPrefix, RecordSource.Place.START, "", ImportCounts.NONE);
+    /**
+     * A position in the input.
+     *
+     * @param number how many records precede it, including malformed ones
+     * @param checksum their CRC32C, in hexadecimal
+     */
+    record Place(long number, @Nullable String checksum) {}
+
+    static ImportProgress start(String keyPrefix, String cluster) {
+        return new ImportProgress(FORMAT, keyPrefix, cluster, new Place(0, "0"), ImportCounts.NONE);
     }
 
-    ImportProgress at(RecordSource.Place other, ImportCounts more) {
-        return new ImportProgress(FORMAT, keyPrefix, other, "", counts.plus(more));
-    }
-
-    ImportProgress with(String whatIsBefore) {
-        return new ImportProgress(FORMAT, keyPrefix, place, whatIsBefore, counts);
+    ImportProgress at(Place other, ImportCounts more) {
+        return new ImportProgress(FORMAT, keyPrefix, cluster, other, counts.plus(more));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.Printable;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
@@ -25,6 +26,7 @@ public final class ImportRun {
 
     private final ImportPlan plan;
     private final BatchWrites writes;
+    private final String cluster;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
     private final LongConsumer progress;
@@ -44,6 +46,11 @@ public final class ImportRun {
         /** How many partitions the cluster has. With 0, for not known, batches are sent one at a time. */
         default int partitions() {
             return 0;
+        }
+
+        /** The ID of the cluster, once {@link #partitions} was called; empty if it is unknown. */
+        default String cluster() {
+            return "";
         }
     }
 
@@ -67,8 +74,13 @@ public final class ImportRun {
             Consumer<String> notes,
             LongConsumer progress) {
         this.plan = plan;
-        this.writes =
-                new BatchWrites(door, patience, clockMillis, plan.onlyAbsent(), plan.dryRun() ? 0 : door.partitions());
+        this.writes = new BatchWrites(
+                door,
+                patience.reportingTo(notes),
+                clockMillis,
+                plan.onlyAbsent(),
+                plan.dryRun() ? 0 : door.partitions());
+        this.cluster = door.cluster();
         this.clockMillis = clockMillis;
         this.notes = notes;
         this.progress = progress;
@@ -77,34 +89,47 @@ public final class ImportRun {
     /** Writes all records of the input. */
     public Ending run(ImportInput input) throws IOException, TransferRefusedException {
         Optional<Path> kept = plan.dryRun() ? Optional.empty() : input.path();
-        ImportJournal journal = new ImportJournal(input, kept, clockMillis, notes);
-        ImportProgress done = journal.begin(ImportProgress.start(plan.keyPrefix()), plan.resume());
-        try (RecordSource source = input.open(done.place())) {
-            BatchSource batches = new BatchSource(source, done.place(), plan, clockMillis, this::note);
-            boolean more = true;
-            while (more) {
-                Batch batch = batches.next(writes.mostRecords());
-                if (batch.malformed().isPresent()) {
-                    journal.keep(done);
-                    return new Ending(done.counts(), ExitCode.USAGE, batch.malformed());
-                }
-                List<Fate> fates = fates(batch);
-                ImportProgress then = done.at(batch.after(), counts(batch, fates));
-                Optional<String> stopped = stopped(batch, fates);
-                if (stopped.isPresent()) {
-                    journal.keep(done);
-                    return new Ending(then.counts(), stoppedCode(fates), stopped);
-                }
-                done = then;
-                journal.passed(done);
-                progress.accept(done.counts().total());
-                more = !batch.isLast();
+        ImportJournal journal = new ImportJournal(kept, clockMillis, notes);
+        ImportProgress begin = journal.begin(ImportProgress.start(plan.keyPrefix(), cluster), plan.resume());
+        try (RecordSource source = input.open()) {
+            BatchSource batches = new BatchSource(source, plan, clockMillis, this::note);
+            if (!batches.skipTo(begin.place())) {
+                throw new TransferRefusedException("The first " + begin.place().number() + " records differ from those"
+                        + " that the interrupted import read. Run it without --resume to import all of them.");
             }
+            Ending ending = write(batches, begin, journal);
             source.remarks().forEach(notes);
+            return ending;
+        }
+    }
+
+    private Ending write(BatchSource batches, ImportProgress begin, ImportJournal journal) throws IOException {
+        ImportProgress done = begin;
+        boolean more = true;
+        while (more) {
+            Batch batch = batches.next(writes.mostRecords());
+            if (batch.malformed().isPresent()) {
+                journal.keep(done);
+                return new Ending(
+                        done.counts(), ExitCode.USAGE, batch.malformed().map(Printable::of));
+            }
+            List<Fate> fates = fates(batch);
+            ImportProgress then = done.at(batch.after(), counts(batch, fates));
+            Optional<String> stopped = stopped(batch, fates);
+            if (stopped.isPresent()) {
+                journal.keep(done);
+                return new Ending(then.counts(), stoppedCode(fates), stopped.map(Printable::of));
+            }
+            done = then;
+            journal.passed(done);
+            progress.accept(done.counts().total());
+            more = !batch.isLast();
         }
         journal.forget();
-        boolean wrong = done.counts().refused() > 0 || (done.counts().malformed() > 0 && !plan.skipMalformed());
-        return new Ending(done.counts(), wrong ? ExitCode.USAGE : ExitCode.DONE, Optional.empty());
+        ImportCounts counts = done.counts();
+        // If nothing but malformed records was skipped, the input has the wrong format.
+        boolean malformed = counts.malformed() > 0 && (!plan.skipMalformed() || counts.malformed() == counts.total());
+        return new Ending(counts, malformed || counts.refused() > 0 ? ExitCode.USAGE : ExitCode.DONE, Optional.empty());
     }
 
     /** The first records that were read. */
@@ -156,7 +181,7 @@ public final class ImportRun {
     private void note(String line) {
         noted++;
         if (noted <= MAX_NOTES) {
-            notes.accept(line);
+            notes.accept(Printable.of(line));
         } else if (noted == MAX_NOTES + 1) {
             notes.accept("Further ones are not shown.");
         }

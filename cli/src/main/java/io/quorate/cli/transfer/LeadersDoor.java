@@ -25,6 +25,11 @@ public final class LeadersDoor implements ImportRun.Door {
     }
 
     @Override
+    public String cluster() {
+        return map.path("cluster").asString("");
+    }
+
+    @Override
     public JsonNode batch(String body) throws AnswerRefusedException {
         return client.batch(body);
     }

@@ -16,14 +16,9 @@ public final class LineSource implements RecordSource {
     private int from;
     private int to;
     private long number;
-    private long bytes;
 
-    /** Begins at the place, for which it passes over what is before. */
-    public LineSource(InputStream in, Place begin) throws IOException {
+    public LineSource(InputStream in) {
         this.in = in;
-        this.number = begin.number();
-        this.bytes = begin.bytes();
-        in.skipNBytes(begin.bytes());
     }
 
     @Override
@@ -48,8 +43,7 @@ public final class LineSource implements RecordSource {
             return Optional.empty();
         }
         number++;
-        bytes += length + (ended ? 1 : 0);
-        return Optional.of(new Read("line " + number, reading(line, length), new Place(number, bytes, "")));
+        return Optional.of(new Read("line " + number, reading(line, length)));
     }
 
     private boolean fill() throws IOException {
@@ -65,7 +59,8 @@ public final class LineSource implements RecordSource {
             return new Reading.Unfit("it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
         }
         Bytes content = Bytes.wrap(line.toByteArray());
-        boolean marked = number == 1 && content.startsWith(BYTE_ORDER_MARK);
+        // Any line may be the first of a file that was appended to another.
+        boolean marked = content.startsWith(BYTE_ORDER_MARK);
         return RecordLine.read(marked ? content.slice(BYTE_ORDER_MARK.length(), content.length()) : content);
     }
 

@@ -122,6 +122,12 @@ public final class RecordLine {
         if (unknown.isPresent()) {
             throw new NoRecordException("there is no member '" + unknown.get() + "'" + FORM);
         }
+        // Scripts write null for what a record does not have. A value that is null is the text "null" by now.
+        ObjectNode given = MAPPER.createObjectNode().setAll((ObjectNode) object);
+        return givenRecord(given.removeNulls());
+    }
+
+    private static KeyedRecord givenRecord(JsonNode object) throws NoRecordException {
         Bytes key = bytes(object, "key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
             throw new NoRecordException("a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
@@ -173,8 +179,8 @@ public final class RecordLine {
         if (expires.isMissingNode()) {
             return Record.NEVER;
         }
-        if (!expires.isIntegralNumber() || !expires.canConvertToLong() || expires.longValue() < 0) {
-            throw new NoRecordException("expiresMillis is a whole number of milliseconds since 1970");
+        if (!expires.canConvertToExactIntegral() || !expires.canConvertToLong() || expires.longValue() < 0) {
+            throw new NoRecordException("expiresMillis is an integer, the milliseconds since 1970, and not " + expires);
         }
         return expires.longValue();
     }

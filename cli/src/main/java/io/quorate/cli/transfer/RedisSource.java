@@ -3,26 +3,22 @@ package io.quorate.cli.transfer;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.cli.source.RedisSockets;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.resps.ScanResult;
-import redis.clients.jedis.util.JedisURIHelper;
+import redis.clients.jedis.util.SafeEncoder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,11 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** The keys of one database of a running Redis or Valkey, which is only read. Not thread-safe. */
 final class RedisSource implements RecordSource {
     private static final int PAGE_KEYS = 500;
-    private static final int PORT = 6_379;
-    private static final int LIMIT_MILLIS = 30_000;
 
     /** What PTTL answers for a key that does not expire. */
     private static final long NO_EXPIRY = -1;
+
+    private static final String ONE_SHARD = "Warning: this is one node of a Redis Cluster, and only its own keys were"
+            + " read: import from each of its primaries.";
+    private static final String NO_INFO = "Warning: the server denied INFO, so it is unknown whether";
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -44,45 +42,23 @@ final class RedisSource implements RecordSource {
     private final Connection values;
 
     private final boolean asJson;
-    private final int database;
+    private final RedisSockets server;
+    private final List<String> remarks;
     private final Deque<byte[]> page = new ArrayDeque<>();
     private byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
     private boolean lastPage;
     private long askedMillis;
 
-    RedisSource(ImportInput.Redis input) throws IOException {
-        URI uri = input.address();
-        String[] signIn = Objects.requireNonNullElse(uri.getUserInfo(), "").split(":", 2);
-        HostAndPort at = new HostAndPort(uri.getHost(), uri.getPort() < 0 ? PORT : uri.getPort());
-        // As for redis-cli, a single word before the @ is the password, unless that is given elsewhere.
-        boolean named =
-                !signIn[0].isEmpty() && (signIn.length > 1 || input.password().isPresent());
-        String password = signIn.length > 1 ? signIn[1] : input.password().orElse(signIn[0]);
-        this.database = JedisURIHelper.getDBIndex(uri);
-        var config = DefaultJedisClientConfig.builder()
-                .autoNegotiateProtocol(false)
-                .socketTimeoutMillis(LIMIT_MILLIS)
-                .database(database)
-                .user(named ? signIn[0] : null)
-                .password(password.isEmpty() ? null : password)
-                .sslOptions(
-                        JedisURIHelper.isRedisSSLScheme(uri)
-                                ? SslOptions.builder().build()
-                                : null)
-                .build();
-        this.asJson = input.asJson();
+    RedisSource(RedisSockets server, boolean asJson) throws IOException {
+        this.server = server;
+        this.asJson = asJson;
         try {
-            this.redis = new Jedis(at, config);
-            this.values = new Connection(at, config);
+            this.redis = new Jedis(server, server.config());
+            this.values = new Connection(server, server.config());
+            this.remarks = missingKeys();
         } catch (JedisException e) {
-            throw unreadable(e);
+            throw server.explained(e);
         }
-    }
-
-    private static IOException unreadable(JedisException e) {
-        String why = String.valueOf(e.getMessage());
-        return new IOException(
-                why.startsWith("NOAUTH") ? "it asks for a password: put that into REDISCLI_AUTH" : why, e);
     }
 
     @Override
@@ -91,10 +67,9 @@ final class RedisSource implements RecordSource {
             while (page.isEmpty() && !lastPage) {
                 turnPage();
             }
-            return Optional.ofNullable(page.poll())
-                    .map(key -> new Read("key " + Bytes.wrap(key), reading(key), Place.START));
+            return Optional.ofNullable(page.poll()).map(key -> new Read("key " + Bytes.wrap(key), reading(key)));
         } catch (JedisException e) {
-            throw unreadable(e);
+            throw server.explained(e);
         }
     }
 
@@ -128,6 +103,9 @@ final class RedisSource implements RecordSource {
 
     private Reading collection(byte[] key, long expiresMillis) {
         String type = redis.type(key);
+        if (type.equals("none")) {
+            return new Reading.Nothing();
+        }
         if (!asJson || !List.of("hash", "list", "set", "zset").contains(type)) {
             return new Reading.Unfit(
                     "it is a " + type + ", not a string; --as-json takes hashes, lists, sets and sorted sets");
@@ -156,21 +134,47 @@ final class RedisSource implements RecordSource {
 
     @Override
     public List<String> remarks() {
+        return remarks;
+    }
+
+    /** Warnings about keys that this server has, or knows of, and that the import does not see. */
+    private List<String> missingKeys() {
+        List<String> info;
         try {
-            return redis.info()
-                    .lines()
-                    .flatMap(line -> {
-                        if (line.equals("cluster_enabled:1")) {
-                            return Stream.of("This is one node of a Redis Cluster: import from each of its primaries.");
-                        }
-                        return Stream.of(line)
-                                .filter(_ -> line.matches("db\\d+:.*") && !line.startsWith("db" + database + ":"))
-                                .map(_ -> "Database %1$s has keys too: end the address with /%1$s for those."
-                                        .formatted(line.substring(2, line.indexOf(':'))));
-                    })
-                    .toList();
-        } catch (JedisException notAllowed) {
-            return List.of();
+            info = redis.info().lines().toList();
+        } catch (JedisDataException denied) {
+            if (String.valueOf(denied.getMessage()).startsWith("NOAUTH")) {
+                throw denied;
+            }
+            return List.of(modeByHello()
+                    .map(mode -> mode.equals("cluster") ? ONE_SHARD : NO_INFO + " other databases have keys.")
+                    .orElse(NO_INFO + " this is one shard of a Redis Cluster, or other databases have keys."));
+        }
+        List<String> warnings = new ArrayList<>();
+        for (String line : info) {
+            if (line.equals("cluster_enabled:1")) {
+                warnings.add(ONE_SHARD);
+            } else if (line.equals("master_link_status:down")) {
+                warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
+            } else if (line.matches("db\\d+:.*")
+                    && !line.startsWith("db" + server.address().database() + ":")) {
+                warnings.add("Database %1$s has keys too: end the address with /%1$s for those."
+                        .formatted(line.substring(2, line.indexOf(':'))));
+            }
+        }
+        return warnings;
+    }
+
+    /** No ACL can deny HELLO, but servers before Redis 6 and some proxies do not have it. */
+    private Optional<String> modeByHello() {
+        try {
+            if (SafeEncoder.encodeObject(redis.sendCommand(Command.HELLO, "2")) instanceof List<?> fields
+                    && fields.contains("mode")) {
+                return Optional.of(String.valueOf(fields.get(fields.indexOf("mode") + 1)));
+            }
+            return Optional.empty();
+        } catch (JedisDataException unknownCommand) {
+            return Optional.empty();
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,6 +35,15 @@ record TransferFile<T>(Path path, Class<T> form) {
         } catch (JacksonException malformed) {
             throw new TransferRefusedException(
                     path + " is not what keeps the progress of a transfer: move it away, or begin without --resume.");
+        }
+    }
+
+    /** Refuses to resume with another cluster. An ID that is empty or absent is unknown, and matches any. */
+    static void requireCluster(@Nullable String kept, @Nullable String current) throws TransferRefusedException {
+        if (kept != null && current != null && !kept.isEmpty() && !current.isEmpty() && !kept.equals(current)) {
+            throw new TransferRefusedException(
+                    "The interrupted transfer used cluster " + kept + ", but this is cluster " + current
+                            + ": name the same cluster as before, or begin without --resume.");
         }
     }
 

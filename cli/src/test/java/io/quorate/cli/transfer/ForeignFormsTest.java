@@ -3,6 +3,7 @@ package io.quorate.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.cli.source.Quotes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables, and the exports of other stores. */
 class ForeignFormsTest {
-    private static List<String> read(String text, long after) throws IOException {
+    private static List<String> read(String text) throws IOException {
         List<String> found = new ArrayList<>();
         var input = new ImportInput.Flow(
-                new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
-        try (RecordSource source = input.open(new RecordSource.Place(after, 0, ""))) {
+                new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
+        try (RecordSource source = input.open()) {
             for (var next = source.next(); next.isPresent(); next = source.next()) {
                 switch (next.get().reading()) {
                     case Reading.Found(KeyedRecord each) ->
@@ -42,26 +43,26 @@ class ForeignFormsTest {
                 "\uFEFFKey;Value\r\na;'x,''y''\nz'\r\nü;\r\n;\r\n",
                 "'value'\t'key'\texpiresMillis\n'x,''y''\nz'\ta\t\n\tü\t9999999999999",
                 "{'header':{'revision':3},'kvs':[{'key':'YQ==','version':1,'value':'eCwieSIKeg=='},{'key':'w7w='}],'count':2}",
-                "[\n\t{\n\t\t'key': 'a',\n\t\t'flags': 0,\n\t\t'value': 'eCwieSIKeg=='\n\t},{'key':'ü','flags':0,'value':''}]"
+                "[\n\t{\n\t\t'key': 'a', 'flags': 0, 'value': 'eCwieSIKeg=='},{'key':'ü','flags':0,'value':''}]"
             })
     void eachFormGivesTheSameKeys(String text) throws IOException {
-        assertThat(read(text, 0)).containsExactly("a=x,\"y\"\nz", "ü=");
+        assertThat(read(text)).containsExactly("a=x,\"y\"\nz", "ü=");
     }
 
     @Test
-    void aTableIsResumedUnderItsFirstRow() throws IOException {
-        assertThat(read("key,value\na,1\nb, 2 \n", 2)).containsExactly("b= 2 ");
+    void spacesAreKeptUnlessTheHeaderHasThem() throws IOException {
+        assertThat(read("key,value\na,1\nb, 2 \n")).containsExactly("a=1", "b= 2 ");
     }
 
     @Test
     void whatIsWrongOrLeftBehindIsSaid() throws IOException {
-        assertThat(read("key,name\na,1", 0).getFirst()).contains("row 1", "it has key, name");
-        assertThat(read("key,value\na,1,2", 0).getFirst()).contains("row 2", "3 cells");
-        assertThat(read("key,value\na,'1", 0).getFirst()).contains("row 2", "not CSV");
-        assertThat(read("{'header':{},'kvs':[{'key':'YQ=='}", 0).getFirst()).contains("cut off");
-        assertThat(read("{'header':{},'kvs':[{'key':'YQ==','lease':7}],'more':true}", 0)
+        assertThat(read("key,name\na,1").getFirst()).contains("line 1", "it has key, name");
+        assertThat(read("key,value\na,1,2").getFirst()).contains("line 2", "3 cells");
+        assertThat(read("key,value\na,'1").getFirst()).contains("line 2", "not CSV");
+        assertThat(read("{'header':{},'kvs':[{'key':'YQ=='}").getFirst()).contains("cut off");
+        assertThat(read("{'header':{},'kvs':[{'key':'YQ==','value':'','lease':7}],'more':true}")
                         .toString())
                 .contains("lease", "--limit");
-        assertThat(read("{'header':{}}", 0)).isEmpty();
+        assertThat(read("{'header':{}}")).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.source.Quotes;
 import io.quorate.cli.transfer.ImportRun.Ending;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +45,7 @@ class ImportFormsTest {
     }
 
     private static ImportInput text(String text) {
-        return new ImportInput.Flow(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        return new ImportInput.Flow(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
     }
 
     private static String records(String between) {
@@ -85,8 +86,12 @@ class ImportFormsTest {
         cluster.failureStatus = 503;
         cluster.failure = FakeCluster.problem("no-quorum", "not_applied");
 
-        assertThat(read(PLAN, new ImportInput.Lines(file)).exitCode()).isNotZero();
-        assertThat(read(RESUME, new ImportInput.Lines(file)).counts().written()).isEqualTo(RECORDS);
+        assertThat(read(PLAN, new ImportInput.Lines(file, Quotes.AUTO)).exitCode())
+                .isNotZero();
+        assertThat(read(RESUME, new ImportInput.Lines(file, Quotes.AUTO))
+                        .counts()
+                        .written())
+                .isEqualTo(RECORDS);
         assertThat(cluster.records).hasSize(RECORDS);
         assertThat(cluster.records.get(Bytes.utf8("ü299"))).hasToString("{\"value\":\"1.50\"}");
         assertThat(cluster.batches).as("nothing twice").containsExactly(128, 128, 44, 44);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.source.Quotes;
 import io.quorate.cli.transfer.ImportRun.Ending;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -54,7 +55,7 @@ class ImportRunTest {
     }
 
     private Ending read(ImportPlan plan) throws IOException, TransferRefusedException {
-        return read(plan, new ImportInput.Lines(file));
+        return read(plan, new ImportInput.Lines(file, Quotes.AUTO));
     }
 
     private Ending read(ImportPlan plan, String... lines) throws IOException, TransferRefusedException {
@@ -93,7 +94,7 @@ class ImportRunTest {
             target.close();
         }
 
-        for (ImportInput input : List.of(new ImportInput.Lines(file), new ImportInput.Folder(folder))) {
+        for (ImportInput input : List.of(new ImportInput.Lines(file, Quotes.AUTO), new ImportInput.Folder(folder))) {
             cluster.records.clear();
             ended(
                     read(PLAN, input),
@@ -240,9 +241,9 @@ class ImportRunTest {
 
         refused(new ImportPlan("p", false, false, true, false), "with --prefix-with ''");
         Files.writeString(file, String.join("\n", lines(300)).replace("k0127", "other"));
-        refused(RESUME, "other lines");
+        refused(RESUME, "records differ");
         Files.writeString(file, line("a"));
-        refused(RESUME, "other lines");
+        refused(RESUME, "records differ");
         Files.writeString(progress, "{");
         refused(RESUME, "begin without --resume");
         assertThat(read(PLAN).exitCode()).isZero();
@@ -258,7 +259,7 @@ class ImportRunTest {
     @Test
     void whatFlowsInIsReadOnce() throws Exception {
         ImportInput flow =
-                new ImportInput.Flow(new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)));
+                new ImportInput.Flow(new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
         assertThatExceptionOfType(TransferRefusedException.class).isThrownBy(() -> read(RESUME, flow));
         assertThat(read(PLAN, flow).counts().written()).isEqualTo(1);
     }
@@ -325,7 +326,7 @@ class ImportRunTest {
         };
         Files.writeString(file, String.join("\n", lines));
         Ending ending = new ImportRun(PLAN, door, THREE_TIMES, () -> NOW_MILLIS, notes::add, keys -> {})
-                .run(new ImportInput.Lines(file));
+                .run(new ImportInput.Lines(file, Quotes.AUTO));
         ended(
                 ending,
                 ExitCode.USAGE,

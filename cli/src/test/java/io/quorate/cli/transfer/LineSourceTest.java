@@ -7,7 +7,6 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.cli.transfer.RecordSource.Place;
 import io.quorate.cli.transfer.RecordSource.Read;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What lines say, and where each ends. */
 class LineSourceTest {
-    private static List<Read> reads(byte[] content, Place begin) throws IOException {
+    private static List<Read> reads(byte[] content) throws IOException {
         List<Read> reads = new ArrayList<>();
-        try (LineSource source = new LineSource(new ByteArrayInputStream(content), begin)) {
+        try (LineSource source = new LineSource(new ByteArrayInputStream(content))) {
             for (Optional<Read> next = source.next(); next.isPresent(); next = source.next()) {
                 reads.add(next.get());
             }
@@ -32,7 +31,7 @@ class LineSourceTest {
     }
 
     private static List<Read> reads(String content) throws IOException {
-        return reads(content.getBytes(StandardCharsets.UTF_8), Place.START);
+        return reads(content.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Reading only(String line) throws IOException {
@@ -53,15 +52,15 @@ class LineSourceTest {
     void linesEndWithOrWithoutAnEnd() throws IOException {
         assertThat(reads("\uFEFF{\"key\":\"a\",\"value\":\"1\"}\r\n\n  \n{\"key\":\"é\",\"value\":\"2\"}"))
                 .containsExactly(
-                        new Read("line 1", found("a", "1"), new Place(1, 28, "")),
-                        new Read("line 2", new Reading.Nothing(), new Place(2, 29, "")),
-                        new Read("line 3", new Reading.Nothing(), new Place(3, 32, "")),
-                        new Read("line 4", found("é", "2"), new Place(4, 56, "")));
+                        new Read("line 1", found("a", "1")),
+                        new Read("line 2", new Reading.Nothing()),
+                        new Read("line 3", new Reading.Nothing()),
+                        new Read("line 4", found("é", "2")));
         assertThat(reads("")).isEmpty();
     }
 
     @Test
-    void everyPlaceIsOneToGoOnFrom() throws IOException {
+    void linesMayBeLongerThanAChunk() throws IOException {
         StringBuilder content = new StringBuilder();
         for (int i = 0; i < 200; i++) {
             content.append("{\"key\":\"k%d\",\"value\":\"%s\"}\n".formatted(i, "é".repeat(i * 10)));
@@ -69,11 +68,8 @@ class LineSourceTest {
         content.append("{\"key\":\"long\",\"value\":\"%s\"}\n".formatted("é".repeat(100_000)));
         byte[] bytes = content.toString().getBytes(StandardCharsets.UTF_8);
 
-        List<Read> all = reads(bytes, Place.START);
+        List<Read> all = reads(bytes);
         assertThat(all).hasSize(201).allMatch(read -> read.reading() instanceof Reading.Found);
-        for (int i = 0; i < all.size(); i += 20) {
-            assertThat(reads(bytes, all.get(i).after())).isEqualTo(all.subList(i + 1, all.size()));
-        }
     }
 
     @Test
@@ -122,6 +118,6 @@ class LineSourceTest {
     void bytesThatAreNoTextAreNoLine() throws IOException {
         byte[] line = "{\"key\":\"k\",\"value\":\"?\"}".getBytes(StandardCharsets.UTF_8);
         line[20] = (byte) 0xFF;
-        assertThat(reads(line, Place.START).getFirst().reading()).isEqualTo(new Reading.Malformed("it is not UTF-8"));
+        assertThat(reads(line).getFirst().reading()).isEqualTo(new Reading.Malformed("it is not UTF-8"));
     }
 }

@@ -21,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * here, with what stands there letter by letter: that is what is stored of it. Not thread-safe.
  */
 public final class WrittenJson implements AutoCloseable {
+    /** The most members and elements of a document that {@link #next} reads. A tree is many times larger than its text. */
+    private static final int MAX_NODES = 20_000;
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -32,6 +35,7 @@ public final class WrittenJson implements AutoCloseable {
     private final JsonParser parser;
     private boolean begun;
     private boolean inArray;
+    private long nodesLeft = Long.MAX_VALUE;
 
     /**
      * Takes the reader over.
@@ -76,6 +80,7 @@ public final class WrittenJson implements AutoCloseable {
                 return Optional.empty();
             }
             text.forgetBefore(parser.currentTokenLocation().getCharOffset());
+            nodesLeft = MAX_NODES;
             return Optional.of(node());
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
@@ -90,6 +95,10 @@ public final class WrittenJson implements AutoCloseable {
     }
 
     private JsonNode node() throws MalformedJsonException {
+        if (nodesLeft-- == 0) {
+            throw JacksonIOException.construct(new IOException("a JSON object is too large, with more than " + MAX_NODES
+                    + " members and elements; write one item per line"));
+        }
         return switch (parser.currentToken()) {
             case START_OBJECT -> object();
             case START_ARRAY -> array();

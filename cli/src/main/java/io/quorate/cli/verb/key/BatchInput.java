@@ -4,23 +4,33 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.FileFailure;
+import io.quorate.cli.Printable;
 import io.quorate.client.BatchItem;
 import io.quorate.server.text.MalformedJsonException;
 import io.quorate.server.text.WrittenJson;
 import io.quorate.server.text.WrittenText;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Reads what is to be sent in batches: JSON objects one after the other, each of them an item or a whole batch. */
-final class BatchInput {
+/**
+ * Reads what is to be sent in batches: JSON objects one after the other, each of them an item or a whole batch. One
+ * batch at a time is in memory.
+ */
+final class BatchInput implements AutoCloseable {
     /** Items after each other make batches with so many bytes of keys and values, or one item. */
     private static final int MAX_BATCH_BYTES = 1 << 20;
+
+    /** While an object is parsed, each of its characters takes several bytes. */
+    private static final int MAX_OBJECT_CHARS =
+            (int) Math.min(ValueFile.MAX_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
 
@@ -33,31 +43,64 @@ final class BatchInput {
         record Together(List<Command> commands) implements Part {}
     }
 
-    private final List<Part> parts = new ArrayList<>();
+    private final WrittenJson objects;
+    private final String consequence;
+    private final Deque<Part> parts = new ArrayDeque<>();
     private final List<BatchItem> gathered = new ArrayList<>();
     private long gatheredBytes;
-    private int items;
+    private long items;
 
-    private BatchInput() {}
-
-    /** All of it, so that nothing is sent when some of it is wrong. */
-    static List<Part> read(Bytes content) throws CommandRefusedException {
-        BatchInput input = new BatchInput();
-        try (WrittenJson objects =
-                new WrittenJson(WrittenText.reader(new ByteArrayInputStream(content.toArray())), ValueFile.MAX_BYTES)) {
-            for (Optional<JsonNode> next = objects.next(); next.isPresent(); next = objects.next()) {
-                input.take(next.get());
-            }
-        } catch (MalformedJsonException malformed) {
-            throw input.wrong("is not JSON: " + malformed.getMessage());
-        } catch (IOException noText) {
-            throw input.wrong("is not text in UTF-8 or UTF-16");
+    /** @param consequence the sentence that ends an error message */
+    BatchInput(ValueFile.Repeatable content, String consequence) throws CommandRefusedException {
+        this.consequence = consequence;
+        try {
+            this.objects = new WrittenJson(WrittenText.reader(WrittenText.unpacked(content.open())), MAX_OBJECT_CHARS);
+        } catch (IOException unreadable) {
+            throw unreadable(unreadable);
         }
-        input.endBatch();
-        if (input.parts.isEmpty()) {
+    }
+
+    /** Checks all of the content, so that nothing is sent when some of it is wrong, and returns the number of parts. */
+    static long check(ValueFile.Repeatable content) throws CommandRefusedException {
+        long count = 0;
+        try (BatchInput input = new BatchInput(content, "Nothing was sent.")) {
+            while (input.next().isPresent()) {
+                count++;
+            }
+        }
+        if (count == 0) {
             throw CommandRefusedException.usage("There are no items.");
         }
-        return input.parts;
+        return count;
+    }
+
+    /** The next part; empty after the last. */
+    Optional<Part> next() throws CommandRefusedException {
+        try {
+            while (parts.isEmpty()) {
+                Optional<JsonNode> object = objects.next();
+                if (object.isEmpty()) {
+                    endBatch();
+                    break;
+                }
+                take(object.get());
+            }
+            return Optional.ofNullable(parts.poll());
+        } catch (MalformedJsonException malformed) {
+            throw wrong("is not JSON: " + malformed.getMessage());
+        } catch (IOException unreadable) {
+            throw unreadable(unreadable);
+        }
+    }
+
+    private CommandRefusedException unreadable(IOException cause) {
+        return CommandRefusedException.usage(
+                "The items cannot be read: " + FileFailure.reason(cause) + ". " + consequence);
+    }
+
+    @Override
+    public void close() {
+        objects.close();
     }
 
     private void take(JsonNode object) throws CommandRefusedException {
@@ -82,10 +125,9 @@ final class BatchInput {
     }
 
     /** An item that is to be done by itself. */
-    private static BatchItem apart(BatchItem item) throws CommandRefusedException {
+    private BatchItem apart(BatchItem item) throws CommandRefusedException {
         if (item instanceof BatchItem.Write(Command.Get _)) {
-            throw CommandRefusedException.usage(
-                    "A get has a condition only in a batch that is atomic. Nothing was sent.");
+            throw CommandRefusedException.usage("A get has a condition only in a batch that is atomic. " + consequence);
         }
         return item;
     }
@@ -126,8 +168,8 @@ final class BatchInput {
     }
 
     private CommandRefusedException wrong(String why) {
-        return CommandRefusedException.usage("Item " + items + " (they begin with 0) " + why + ". An item is such as"
-                + " {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. Nothing was sent.");
+        return CommandRefusedException.usage("Item " + items + " (they begin with 0) " + Printable.of(why)
+                + ". An item is such as" + " {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
     }
 
     private void gather(BatchItem item) {

@@ -32,6 +32,8 @@ public final class BatchVerb extends KeyClientVerb {
     private static final Set<Integer> ENDS_ALL =
             Set.of(ExitCode.UNREACHED, ExitCode.UNKNOWN, Problem.DISK_FULL.exitCode());
 
+    private static final String CHANGED = "The file changed while it was sent; only the items above were sent.";
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -51,18 +53,22 @@ public final class BatchVerb extends KeyClientVerb {
 
     @Override
     void run(KeyClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
-        List<BatchInput.Part> parts = BatchInput.read(new ValueFile(file).readUnpacked());
-        if (idempotencyKey != null && parts.size() > 1) {
-            throw CommandRefusedException.usage("--idempotency-key names one batch, and " + file + " holds "
-                    + parts.size() + ". Nothing was sent.");
+        ValueFile.Repeatable content = new ValueFile(file).repeatable();
+        long parts = BatchInput.check(content);
+        if (idempotencyKey != null && parts > 1) {
+            throw CommandRefusedException.usage(
+                    "--idempotency-key names one batch, and " + file + " holds " + parts + ". Nothing was sent.");
         }
         Optional<AnswerRefusedException> first = Optional.empty();
-        for (int i = 0; i < parts.size(); i++) {
-            Optional<AnswerRefusedException> failure = send(client, parts.get(i), out);
-            first = first.or(() -> failure);
-            if (failure.filter(why -> ENDS_ALL.contains(why.exitCode())).isPresent() && i + 1 < parts.size()) {
-                out.note("The items after these were not sent.");
-                break;
+        try (BatchInput input = new BatchInput(content, CHANGED)) {
+            for (long left = parts; left > 0; left--) {
+                BatchInput.Part part = input.next().orElseThrow(() -> CommandRefusedException.usage(CHANGED));
+                Optional<AnswerRefusedException> failure = send(client, part, out);
+                first = first.or(() -> failure);
+                if (failure.filter(why -> ENDS_ALL.contains(why.exitCode())).isPresent() && left > 1) {
+                    out.note("The items after these were not sent.");
+                    break;
+                }
             }
         }
         if (first.isPresent()) {

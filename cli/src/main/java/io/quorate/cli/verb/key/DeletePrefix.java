@@ -44,7 +44,7 @@ public final class DeletePrefix extends ClientVerb {
         try {
             Optional<String> from = Optional.empty();
             do {
-                JsonNode answer = page(client, begin + cursor(from), from.isPresent());
+                JsonNode answer = page(client, begin + cursor(from), from.isPresent(), out);
                 long now = answer.path("deleted").asLong(0);
                 deleted += now;
                 requireProgress(answer, now);
@@ -63,12 +63,15 @@ public final class DeletePrefix extends ClientVerb {
     }
 
     /** Asks again only where nothing is deleted or open, and, where nobody was there at first, not at all. */
-    private static JsonNode page(ClusterClient client, String target, boolean begun) throws AnswerRefusedException {
-        return Patience.USUAL.ask(
-                () -> client.anyWorker("DELETE", target),
-                refused -> !refused.isUnknown()
-                        && Patience.passes(refused.exitCode())
-                        && (begun || !refused.isUnreached()));
+    private static JsonNode page(ClusterClient client, String target, boolean begun, Output out)
+            throws AnswerRefusedException {
+        return Patience.USUAL
+                .reportingTo(out::note)
+                .ask(
+                        () -> client.anyWorker("DELETE", target),
+                        refused -> !refused.isUnknown()
+                                && Patience.passes(refused.exitCode())
+                                && (begun || !refused.isUnreached()));
     }
 
     /** A page of which only a part is deleted is asked for again: what is left of it is deleted, or refused with its reason. */

@@ -1,6 +1,7 @@
 package io.quorate.cli.verb.key;
 
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
@@ -21,6 +22,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate export}: the keys of a cluster into a file or a folder. */
 @Command(
@@ -46,7 +48,7 @@ public final class Export extends ClientVerb {
     protected void run(ClusterClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
         place.check();
         KeysPace pace = new KeysPace(out, again());
-        ExportRun run = new ExportRun(target -> client.anyWorker("GET", target), Patience.USUAL, pace);
+        ExportRun run = new ExportRun(new ClusterPages(client), Patience.USUAL.reportingTo(out::note), pace);
         try (ExportTarget target = target()) {
             run.run(prefix, target, resume);
         } catch (AnswerRefusedException refused) {
@@ -57,7 +59,7 @@ public final class Export extends ClientVerb {
             throw CommandRefusedException.usage(String.valueOf(refused.getMessage()));
         } catch (IOException e) {
             throw new CommandRefusedException(stopped(run.keys()) + place.shown() + " cannot be written: "
-                    + TransferPlace.reason(e) + "." + again());
+                    + FileFailure.reason(e) + "." + again());
         } finally {
             pace.end();
         }
@@ -68,6 +70,22 @@ public final class Export extends ClientVerb {
             json.put(place.isFolder() ? "folder" : "file", place.shown());
             json.put("keys", run.keys());
             out.print(run.keys() + " keys written to " + place.shown(), json);
+        }
+    }
+
+    private record ClusterPages(ClusterClient client) implements ExportRun.Pages {
+        @Override
+        public JsonNode page(String target) throws AnswerRefusedException {
+            return client.anyWorker("GET", target);
+        }
+
+        @Override
+        public String sourceCluster() {
+            try {
+                return client.controller("/map").path("cluster").asString("");
+            } catch (AnswerRefusedException reportedByTheFirstPage) {
+                return "";
+            }
         }
     }
 

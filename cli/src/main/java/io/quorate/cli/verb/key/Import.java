@@ -2,8 +2,12 @@ package io.quorate.cli.verb.key;
 
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.source.Quotes;
+import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.source.RedisSockets;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportPlan;
 import io.quorate.cli.transfer.ImportRun;
@@ -12,10 +16,12 @@ import io.quorate.cli.transfer.Patience;
 import io.quorate.cli.transfer.TransferRefusedException;
 import io.quorate.cli.verb.ClientVerb;
 import io.quorate.cli.verb.Output;
+import io.quorate.server.tls.CertificateRefusedException;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,6 +63,29 @@ public final class Import extends ClientVerb {
             description = "Stores hashes, lists, sets and sorted sets of a Redis as JSON. Default: refuses them.")
     private boolean asJson;
 
+    @Option(
+            names = "--quotes",
+            paramLabel = "auto|csv|none",
+            description = "What a quote at the start of a CSV cell means. csv: it opens a quoted cell. none: it is an"
+                    + " ordinary character. Default: auto, which is csv but stops at a cell that seems to contain"
+                    + " rows.")
+    private Quotes quotes = Quotes.AUTO;
+
+    @Option(
+            names = "--redis-ca",
+            paramLabel = "FILE",
+            description = "For rediss://, the CA certificates to trust, in PEM. Default: those of the system.")
+    private @Nullable Path redisAuthority;
+
+    @Option(names = "--redis-cert", paramLabel = "FILE", description = "For rediss://, a client certificate in PEM.")
+    private @Nullable Path redisCertificate;
+
+    @Option(
+            names = "--redis-key",
+            paramLabel = "FILE",
+            description = "The private key of --redis-cert, in PEM. Default: the same file.")
+    private @Nullable Path redisKey;
+
     @Override
     protected void run(ClusterClient client, Output out) throws CommandRefusedException {
         place.check();
@@ -67,16 +96,19 @@ public final class Import extends ClientVerb {
             throw CommandRefusedException.usage("--as-json is for a Redis, --resume for files and folders.");
         }
         ImportPlan plan = new ImportPlan(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
-        KeysPace pace = new KeysPace(out, again());
+        ImportInput input = input();
+        String again = input.path().isEmpty() || dryRun ? "" : " Go on with --resume.";
+        KeysPace pace = new KeysPace(out, again);
         ImportRun run = new ImportRun(
                 plan, new LeadersDoor(client), Patience.USUAL, System::currentTimeMillis, out::note, pace);
         ImportRun.Ending ending;
         try {
-            ending = run.run(input());
+            ending = run.run(input);
         } catch (TransferRefusedException refused) {
             throw CommandRefusedException.usage(String.valueOf(refused.getMessage()));
         } catch (IOException e) {
-            throw CommandRefusedException.usage(place.shown() + " cannot be read: " + TransferPlace.reason(e) + ".");
+            String shown = place.redis().map(RedisAddress::toString).orElseGet(place::shown);
+            throw CommandRefusedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");
         } finally {
             pace.end();
         }
@@ -89,28 +121,44 @@ public final class Import extends ClientVerb {
         ending.stopped().ifPresent(why -> json.put("stopped", why));
         out.print((dryRun ? "Nothing is written; it would be: " : "") + ending.counts(), json);
         if (ending.exitCode() != ExitCode.DONE) {
-            throw new CommandRefusedException(ending.exitCode(), ended(ending.stopped()));
+            throw new CommandRefusedException(ending.exitCode(), ended(ending.stopped(), again));
         }
     }
 
     private ImportInput input() throws CommandRefusedException {
-        Optional<URI> redis = place.redis();
+        Optional<RedisAddress> redis = place.redis();
+        if (redisKey != null && redisCertificate == null) {
+            throw CommandRefusedException.usage("--redis-key needs --redis-cert.");
+        }
+        if ((redisAuthority != null || redisCertificate != null)
+                && redis.filter(RedisAddress::tls).isEmpty()) {
+            throw CommandRefusedException.usage(
+                    "--redis-ca and --redis-cert need an address that begins with rediss://.");
+        }
         if (redis.isPresent()) {
-            return new ImportInput.Redis(redis.get(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")), asJson);
+            return new ImportInput.Redis(sockets(redis.get()), asJson);
         }
         if (place.isStandard()) {
-            return new ImportInput.Flow(System.in);
+            return new ImportInput.Flow(System.in, quotes);
         }
-        return place.isFolder() ? new ImportInput.Folder(place.path()) : new ImportInput.Lines(place.path());
+        return place.isFolder() ? new ImportInput.Folder(place.path()) : new ImportInput.Lines(place.path(), quotes);
     }
 
-    private String again() throws CommandRefusedException {
-        return place.isStandard() || place.redis().isPresent() || dryRun ? "" : " Go on with --resume.";
+    private RedisSockets sockets(RedisAddress address) throws CommandRefusedException {
+        try {
+            return new RedisSockets(
+                    address,
+                    Optional.ofNullable(redisAuthority),
+                    Optional.ofNullable(redisCertificate),
+                    Optional.ofNullable(redisKey));
+        } catch (CertificateRefusedException unusable) {
+            throw CommandRefusedException.usage(String.valueOf(unusable.getMessage()));
+        }
     }
 
-    private String ended(Optional<String> stopped) throws CommandRefusedException {
+    private static String ended(Optional<String> stopped, String again) {
         return stopped.isPresent()
-                ? "The import stopped at " + Sentence.ended(stopped.get()) + again()
+                ? "The import stopped at " + Sentence.ended(stopped.get()) + again
                 : "Some records are not fit for the cluster; they are named above.";
     }
 }

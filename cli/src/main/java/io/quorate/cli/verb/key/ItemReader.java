@@ -108,7 +108,7 @@ final class ItemReader {
     private Value value() throws NoItemException {
         Bytes bytes = bytes("value");
         JsonNode type = object.path("contentType");
-        if (type.isMissingNode()) {
+        if (type.isMissingNode() || type.isNull()) {
             return object.has("value") ? Value.json(bytes.asUtf8().orElse("")) : Value.raw(bytes, Value.OCTET_STREAM);
         }
         if (!type.isString() || !Value.isStorableType(type.stringValue())) {
@@ -132,7 +132,7 @@ final class ItemReader {
 
     private Optional<Lifetime> ttl() throws NoItemException {
         JsonNode ttl = object.path("ttl");
-        if (ttl.isMissingNode()) {
+        if (ttl.isMissingNode() || ttl.isNull()) {
             return Optional.empty();
         }
         Optional<Lifetime> lifetime = LifetimeText.parse(ttl.isString() ? ttl.stringValue() : ttl.toString());

@@ -6,8 +6,10 @@ import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.verb.AskingVerb;
 import io.quorate.cli.verb.ControllerOption;
 import io.quorate.cli.verb.Output;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.server.config.SettingsRefusedException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
 /** A verb that goes through the Java client. */
@@ -18,14 +20,24 @@ abstract class KeyClientVerb extends AskingVerb {
     /** Asks through the client and prints the answer. */
     abstract void run(KeyClient client, Output out) throws AnswerRefusedException, CommandRefusedException;
 
-    /** Sets what is otherwise for this verb. */
-    void settings(QuorateClientBuilder builder) {}
+    /** Runs the command with a client that has the default settings. */
+    void run(ControllerOption controller, Output out)
+            throws AnswerRefusedException, CommandRefusedException, SettingsRefusedException {
+        try (KeyClient client = new KeyClient(client(controller, _ -> {}))) {
+            run(client, out);
+        }
+    }
+
+    QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
+            throws AnswerRefusedException, CommandRefusedException, SettingsRefusedException {
+        return worker.client(controller, settings);
+    }
 
     @Override
     protected void ask(ControllerOption controller, Output out)
             throws AnswerRefusedException, CommandRefusedException, SettingsRefusedException {
-        try (KeyClient client = new KeyClient(worker.client(controller, this::settings))) {
-            run(client, out);
+        try {
+            run(controller, out);
         } catch (AnswerRefusedException refused) {
             throw worker.advised(refused);
         }

@@ -2,6 +2,7 @@ package io.quorate.cli.verb.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.KeyClient;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code get} and {@code keys}. */
 public final class KeyVerbs {
@@ -75,7 +77,11 @@ public final class KeyVerbs {
     }
 
     /** {@code quorate keys}. */
-    @Command(name = "keys", description = "Lists the keys of the cluster, or those that one worker holds.")
+    @Command(
+            name = "keys",
+            description =
+                    "Lists the keys of the cluster, or those that one worker holds. Without --worker, it fails if a"
+                            + " partition is unavailable.")
     public static final class Keys extends ClientVerb {
         private static final int PAGE = 1_000;
 
@@ -89,26 +95,38 @@ public final class KeyVerbs {
         protected void run(ClusterClient client, Output out) throws AnswerRefusedException {
             Optional<String> cursor = Optional.empty();
             do {
-                JsonNode page = client.controller(target(cursor));
-                page.path("keys").forEach(key -> out.print(shown(key), Map.of("key", key)));
-                if (!page.path("withoutAnswerOf").isEmpty()) {
-                    out.note("Without an answer of "
-                            + String.join(
-                                    ", ",
-                                    page.path("withoutAnswerOf").values().stream()
-                                            .map(id -> id.asString(""))
-                                            .toList())
-                            + ": keys that only they hold are missing.");
-                }
+                JsonNode page = page(client, cursor);
+                page.path(worker == null ? "items" : "keys")
+                        .valueStream()
+                        .map(Keys::key)
+                        .forEach(key -> out.print(shown(key), Map.of("key", key)));
                 cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
-            } while (cursor.isPresent());
+            } while (cursor.isPresent() && !out.isAbandoned());
         }
 
-        private String target(Optional<String> cursor) {
-            return "/ui/api/keys?limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
-                    + (worker == null ? "" : "&worker=" + ClusterClient.encoded(worker))
+        /** The cluster's keys come from the leaders: a union of replicas can lack partitions and recent writes. */
+        private JsonNode page(ClusterClient client, Optional<String> cursor) throws AnswerRefusedException {
+            String query = "limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
                     + cursor.map(from -> "&cursor=" + ClusterClient.encoded(from))
                             .orElse("");
+            if (worker != null) {
+                return client.controller("/ui/api/keys?" + query + "&worker=" + ClusterClient.encoded(worker));
+            }
+            try {
+                return client.controller("/ui/api/kv?" + query);
+            } catch (AnswerRefusedException refused) {
+                throw refused.exitCode() == ExitCode.UNREACHED && !refused.isUnreached()
+                        ? refused.advising("The list is incomplete. 'quorate keys --worker ID' lists the keys that one"
+                                + " running worker holds.")
+                        : refused;
+            }
+        }
+
+        /** The key of an element of either list: a string, or an object with only {@code keyBase64}. */
+        private static JsonNode key(JsonNode listed) {
+            return listed instanceof ObjectNode item && !item.has("key")
+                    ? item.retain("keyBase64")
+                    : listed.isString() ? listed : listed.path("key");
         }
 
         private static String shown(JsonNode key) {

@@ -2,13 +2,20 @@ package io.quorate.cli.verb.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.Pause;
 import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.transfer.Patience;
+import io.quorate.cli.verb.ControllerOption;
 import io.quorate.cli.verb.Output;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.ListingEndedException;
+import io.quorate.client.PageResult;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.Refusal;
+import io.quorate.server.config.SettingsRefusedException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +41,9 @@ import picocli.CommandLine.Spec;
 public final class Scan extends KeyClientVerb {
     /** A count goes through all keys in one request, which takes longer the more there are. */
     private static final Duration COUNT_LIMIT = QuorateClientBuilder.MAX_DEADLINE;
+
+    /** The pause before each report on a count that has not finished. */
+    private static final long REPORT_MILLIS = 4_000;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Default: all keys.")
     private String prefix = "";
@@ -61,14 +71,8 @@ public final class Scan extends KeyClientVerb {
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    void settings(QuorateClientBuilder builder) {
-        if (count) {
-            builder.deadline(COUNT_LIMIT);
-        }
-    }
-
-    @Override
-    void run(KeyClient client, Output out) throws AnswerRefusedException, CommandRefusedException {
+    void run(ControllerOption controller, Output out)
+            throws AnswerRefusedException, CommandRefusedException, SettingsRefusedException {
         if (limit != null && limit < 1) {
             throw CommandRefusedException.usage("--limit is a number from 1.");
         }
@@ -76,11 +80,43 @@ public final class Scan extends KeyClientVerb {
             throw CommandRefusedException.usage(
                     "--count counts all keys that begin with the prefix: leave --values, --limit and --from out.");
         }
-        if (count) {
-            long keys = client.count(Bytes.utf8(prefix));
-            out.print(Long.toString(keys), Map.of("count", keys));
+        if (!count) {
+            super.run(controller, out);
             return;
         }
+        try (KeyClient counter = new KeyClient(client(controller, builder -> builder.deadline(COUNT_LIMIT)));
+                QuorateClient probe = client(controller, _ -> {})) {
+            Thread reports = Thread.ofVirtual().start(() -> report(probe, out));
+            try {
+                long keys = counter.count(Bytes.utf8(prefix));
+                out.print(Long.toString(keys), Map.of("count", keys));
+            } finally {
+                reports.interrupt();
+            }
+        }
+    }
+
+    /**
+     * Reports until it is interrupted. A count is one call that retries internally; a page of one key needs the same
+     * partitions, and so distinguishes a long count from a blocked one.
+     */
+    private void report(QuorateClient probe, Output out) {
+        ListOptions oneKey = new ListOptions(Bytes.utf8(prefix), 1, Optional.empty(), false);
+        String before = "";
+        while (Pause.millis(REPORT_MILLIS)) {
+            out.note("Still counting.");
+            String reason = probe.page(oneKey) instanceof PageResult.NotServed(Refusal why) ? why.detail() : "";
+            if (!reason.isEmpty()
+                    && !reason.equals(before)
+                    && !Thread.currentThread().isInterrupted()) {
+                out.note("The count is waiting: " + Patience.withAdvice(reason));
+            }
+            before = reason;
+        }
+    }
+
+    @Override
+    void run(KeyClient client, Output out) throws AnswerRefusedException {
         long printed = 0;
         try {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);

@@ -1,10 +1,8 @@
 package io.quorate.cli.verb.key;
 
 import io.quorate.cli.CommandRefusedException;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.charset.CharacterCodingException;
+import io.quorate.cli.FileFailure;
+import io.quorate.cli.source.RedisAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -43,18 +41,10 @@ final class TransferPlace {
     }
 
     /** The address of a Redis, if FILE is meant as one. */
-    Optional<URI> redis() throws CommandRefusedException {
-        if (file == null || !file.matches("(?s)(redis|valkey)s?://.*")) {
-            return Optional.empty();
-        }
-        try {
-            URI address = new URI(file.replaceFirst("^valkey", "redis")).parseServerAuthority();
-            if (address.getHost() != null && address.getPath().matches("(/\\d{0,9})?")) {
-                return Optional.of(address);
-            }
-        } catch (URISyntaxException malformed) { // Its message would show the password.
-        }
-        throw CommandRefusedException.usage(shown() + " is not an address such as redis://localhost:6379/0.");
+    Optional<RedisAddress> redis() throws CommandRefusedException {
+        return file != null && RedisAddress.isUrl(file)
+                ? Optional.of(RedisAddress.parse(file, Optional.ofNullable(System.getenv("REDISCLI_AUTH"))))
+                : Optional.empty();
     }
 
     boolean isFolder() {
@@ -74,16 +64,7 @@ final class TransferPlace {
         try {
             return Path.of(given());
         } catch (InvalidPathException e) {
-            throw CommandRefusedException.usage(shown() + " is not a path: " + reason(e) + ".");
+            throw CommandRefusedException.usage(shown() + " is not a path: " + FileFailure.reason(e) + ".");
         }
-    }
-
-    static String reason(Exception e) {
-        if (e instanceof CharacterCodingException) {
-            return "it is not UTF-8 or UTF-16; save it as UTF-8";
-        }
-        return e.getClass() == IOException.class
-                ? String.valueOf(e.getMessage()).replaceFirst("\\.$", "")
-                : e.getClass().getSimpleName().replace("Exception", "") + " (" + e.getMessage() + ")";
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Value;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.client.BatchItem;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,10 @@ class BatchInputTest {
 
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
-            assertThat(BatchInput.read(file)).containsExactly(new BatchInput.Part.Items(List.of(item)));
+            try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), "")) {
+                assertThat(input.next()).hasValue(new BatchInput.Part.Items(List.of(item)));
+                assertThat(input.next()).isEmpty();
+            }
         }
     }
 
@@ -39,7 +43,8 @@ class BatchInputTest {
         for (String other :
                 List.of("{\"value\": NaN}", "op,key", "{\"op\":\"put\",\"key\":\"k\",\"ttl\":9e9999999999}")) {
             assertThatExceptionOfType(CommandRefusedException.class)
-                    .isThrownBy(() -> BatchInput.read(Bytes.utf8(other)))
+                    .isThrownBy(() -> BatchInput.check(
+                            () -> new ByteArrayInputStream(Bytes.utf8(other).toArray())))
                     .withMessageContainingAll(
                             "Item 0", "{\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}", "Nothing was sent.")
                     .withMessageNotContaining("Feature");

@@ -1,0 +1,64 @@
+package io.quorate.cli.source;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The dialect of a CSV file, which its header row decides.
+ *
+ * @param preamble the lines above the header: blank lines, comments, titles and Excel's {@code sep=} line
+ * @param padded whether spaces around a separator belong to the layout and not to the cells
+ */
+public record CsvLayout(List<String> preamble, char separator, boolean padded) {
+    private static final Pattern SEPARATOR = Pattern.compile("[,;\\t|]");
+    private static final Pattern JSON = Pattern.compile("\\s*[{\\[]");
+
+    /**
+     * The layout of the text that begins with {@code head}; empty if it is not CSV.
+     *
+     * @param isKeyColumn recognizes the column that every header has
+     * @param named whether the name of the file says that it is CSV
+     */
+    public static Optional<CsvLayout> of(String head, Predicate<String> isKeyColumn, boolean named) {
+        List<String> lines = head.lines().toList();
+        List<String> beforeJson = lines.stream()
+                .takeWhile(line -> !JSON.matcher(line).lookingAt())
+                .toList();
+        Optional<String> header = beforeJson.stream()
+                .filter(line -> !line.startsWith("#"))
+                .filter(line ->
+                        SEPARATOR.splitAsStream(line).anyMatch(cell -> isKeyColumn.test(cell.replace("\"", ""))))
+                .findFirst();
+        if (header.isPresent()) {
+            return Optional.of(around(header.get(), lines));
+        }
+        // A table without a header is still a table, and is refused as one.
+        return beforeJson.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .findFirst()
+                .filter(line -> named
+                        || (beforeJson.size() == lines.size()
+                                && SEPARATOR.matcher(line).find()))
+                .map(line -> around(line, lines));
+    }
+
+    private static CsvLayout around(String header, List<String> lines) {
+        Matcher found = SEPARATOR.matcher(header);
+        String separator = found.find() ? found.group() : ",";
+        List<String> preamble = lines.subList(0, lines.indexOf(header)).stream()
+                .takeWhile(line -> line.startsWith("#") || filledCells(line, separator) <= 1)
+                .toList();
+        return new CsvLayout(
+                preamble, separator.charAt(0), header.contains(separator + " ") || header.contains(" " + separator));
+    }
+
+    private static long filledCells(String line, String separator) {
+        return Stream.of(line.replaceAll("\"[^\"]++\"", "x").replace("\"", "").split(Pattern.quote(separator)))
+                .filter(cell -> !cell.isBlank())
+                .count();
+    }
+}

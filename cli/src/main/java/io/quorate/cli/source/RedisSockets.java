@@ -1,0 +1,139 @@
+package io.quorate.cli.source;
+
+import io.quorate.server.tls.CertificateRefusedException;
+import io.quorate.server.tls.PemFiles;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.JedisSocketFactory;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.IOUtils;
+
+/** Connects to a Redis server. Over TLS, the server's certificate chain and host name are always verified. */
+public final class RedisSockets implements JedisSocketFactory {
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int DNS_NAME = 2;
+
+    private final RedisAddress address;
+    private final Optional<SSLContext> tls;
+
+    /**
+     * @param authority the CAs to trust instead of the system's, in PEM
+     * @param certificate the client certificate, in PEM
+     * @param key its private key, unless that is in the same file
+     */
+    public RedisSockets(RedisAddress address, Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
+            throws CertificateRefusedException {
+        this.address = address;
+        this.tls = address.tls() ? Optional.of(context(authority, certificate, key)) : Optional.empty();
+    }
+
+    private static SSLContext context(Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
+            throws CertificateRefusedException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    certificate.isEmpty()
+                            ? null
+                            : new KeyManager[] {PemFiles.keyManager(certificate.get(), key.orElse(certificate.get()))},
+                    authority.isEmpty() ? null : new TrustManager[] {PemFiles.trustManager(authority.get())},
+                    null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM has no TLS", e);
+        }
+    }
+
+    public RedisAddress address() {
+        return address;
+    }
+
+    /** The credentials, the database and the timeout of a connection. */
+    public JedisClientConfig config() {
+        return DefaultJedisClientConfig.builder()
+                .autoNegotiateProtocol(false)
+                .socketTimeoutMillis(TIMEOUT_MILLIS)
+                .database(address.database())
+                .user(address.user().isEmpty() ? null : address.user())
+                .password(address.password().isEmpty() ? null : address.password())
+                .build();
+    }
+
+    @Override
+    public Socket createSocket() {
+        Socket plain =
+                new DefaultJedisSocketFactory(new HostAndPort(address.host(), address.port()), config()).createSocket();
+        try {
+            return tls.isPresent() ? secured(plain, tls.get()) : plain;
+        } catch (IOException | CertificateParsingException failed) {
+            IOUtils.closeQuietly(plain);
+            throw new JedisConnectionException(failed);
+        }
+    }
+
+    /** The failure with its cause and its remedy, as the end of a sentence. */
+    public IOException explained(JedisException failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        String why = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
+        if (why.startsWith("NOAUTH")) {
+            why = "it asks for a password: put that into REDISCLI_AUTH";
+        } else if (why.startsWith("MOVED")) {
+            why = "it is a replica in a Redis Cluster, or its slots are moving: import from each primary";
+        } else if (why.contains("PKIX path building")) {
+            why = "its certificate is not from a trusted CA: name the CA's certificate with --redis-ca";
+        } else if (cause instanceof UnknownHostException) {
+            why = "the host " + address.host() + " is unknown";
+        } else if (why.contains("subject alternative") || why.contains("No name matching")) {
+            why = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
+        } else if (failure instanceof JedisConnectionException && failure.getSuppressed().length == 0) {
+            why += address.tls()
+                    ? ". If the server requires a client certificate, name one that it trusts with --redis-cert and"
+                            + " --redis-key; if it has no TLS, use redis://"
+                    : ". If the server requires TLS, use rediss://";
+        }
+        return new IOException(why, failure);
+    }
+
+    private Socket secured(Socket plain, SSLContext context) throws IOException, CertificateParsingException {
+        SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket(plain, address.host(), address.port(), true);
+        // The JDK's check rejects every name with an underscore, whatever the certificate says.
+        boolean checkedByJdk = !address.host().contains("_");
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(checkedByJdk ? "HTTPS" : null);
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        if (!checkedByJdk && !namesHost((X509Certificate) socket.getSession().getPeerCertificates()[0])) {
+            throw new SSLPeerUnverifiedException("No subject alternative DNS name matching " + address.host());
+        }
+        return socket;
+    }
+
+    private boolean namesHost(X509Certificate certificate) throws CertificateParsingException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        String wildcard = address.host().replaceFirst("^[^.]+(?=\\.[^.]+\\.)", "*");
+        return names != null
+                && names.stream()
+                        .filter(name -> name.getFirst().equals(DNS_NAME))
+                        .map(name -> String.valueOf(name.get(1)))
+                        .anyMatch(name -> name.equalsIgnoreCase(address.host()) || name.equalsIgnoreCase(wildcard));
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.cli.transfer;
+
+import io.quorate.cli.source.CsvLayout;
+import io.quorate.cli.source.Quotes;
+import io.quorate.server.text.WrittenText;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Recognizes the format of a file by its beginning. */
+final class FileFormats {
+    private static final int HEAD_BYTES = 16_384;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** An array, or an object that does not end on its line. */
+    private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*\\r?\\n)");
+
+    /** What to do about a file that begins with these bytes. */
+    private static final Map<String, String> UNSUPPORTED = Map.of(
+            "PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0", "it is a workbook or a ZIP archive; save it as CSV, or unpack it",
+            "\\x28\\xB5\\x2F\\xFD|\\xFD7zXZ|BZh\\d1AY", "it is compressed, but not with gzip; decompress it first",
+            "REDIS\\d{4}|VALKEY\\d{3}", "it is an RDB file; load it into a Redis server and import from redis://HOST",
+            "\\xFF\\xFE\\x00\\x00|\\x00\\x00\\xFE\\xFF", "it is UTF-32; save it as UTF-8");
+
+    private FileFormats() {}
+
+    /** The records of the stream, which may be compressed with gzip. */
+    static RecordSource open(InputStream in, String name, Quotes quotes) throws IOException {
+        BufferedInputStream all = new BufferedInputStream(WrittenText.unpacked(in));
+        all.mark(HEAD_BYTES);
+        byte[] first = all.readNBytes(HEAD_BYTES);
+        all.reset();
+        String bytes = new String(first, StandardCharsets.ISO_8859_1);
+        for (Map.Entry<String, String> each : UNSUPPORTED.entrySet()) {
+            if (Pattern.compile(each.getKey()).matcher(bytes).lookingAt()) {
+                throw new IOException(each.getValue());
+            }
+        }
+        Charset encoding = WrittenText.encoding(first);
+        String marked = new String(first, encoding);
+        String head = marked.replaceFirst("^" + BYTE_ORDER_MARK, "");
+        if (ForeignExport.BEGINNING.matcher(head).lookingAt()) {
+            return new ForeignExport(WrittenText.reader(all));
+        }
+        Optional<CsvLayout> table = CsvLayout.of(head, CsvSource::isKeyColumn, name.matches("(?i).*\\.[ct]sv(\\.gz)?"));
+        if (table.isPresent()) {
+            all.skipNBytes(head.equals(marked) ? 0 : BYTE_ORDER_MARK.getBytes(encoding).length);
+            return new CsvSource(all, encoding, table.get(), quotes);
+        }
+        return encoding.equals(StandardCharsets.UTF_8)
+                        && !OTHER_DOCUMENTS.matcher(head).lookingAt()
+                ? new LineSource(all)
+                : new DocumentSource(WrittenText.reader(all));
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.cli;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A controller and a worker in one HTTP server, which stores what batches put. */
+final class StoringWorker implements AutoCloseable {
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    /** A value ends with {@code +ttl} if it has one. */
+    final Map<String, String> values = new ConcurrentSkipListMap<>();
+
+    /** How many more batches are stored before the disk is full. */
+    final AtomicInteger batchesLeft = new AtomicInteger(Integer.MAX_VALUE);
+
+    final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    volatile String cluster = "first";
+
+    StoringWorker() throws IOException {
+        server.createContext(
+                "/workers", exchange -> answer(exchange, 200, "{'workers':[{'address':'" + address() + "'}]}"));
+        server.createContext("/map", exchange -> answer(exchange, 200, "{'cluster':'" + cluster + "'}"));
+        server.createContext("/batch", this::batch);
+        server.start();
+    }
+
+    String address() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private void batch(HttpExchange exchange) throws IOException {
+        JsonNode items = MAPPER.readTree(exchange.getRequestBody()).path("items");
+        if (batchesLeft.getAndDecrement() <= 0) {
+            refuse(exchange, 507, "disk-full", "The disk is full.");
+            return;
+        }
+        for (JsonNode item : items) {
+            String value = item.has("value")
+                    ? item.path("value").asString()
+                    : new String(
+                            Base64.getDecoder().decode(item.path("valueBase64").asString()), StandardCharsets.UTF_8);
+            values.put(item.path("key").asString(), value + (item.has("ttl") ? "+ttl" : ""));
+        }
+        String applied = ",{'status':201,'revision':'7-41','existed':false}";
+        answer(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
+    }
+
+    static void refuse(HttpExchange exchange, int status, String problem, String detail) throws IOException {
+        answer(
+                exchange,
+                status,
+                "{'type':'urn:quorate:problem:%s','detail':'%s','outcome':'not_applied','retryable':%b}"
+                        .formatted(problem, detail, status == 503));
+    }
+
+    /** Single quotes in the JSON stand for double quotes. */
+    static void answer(HttpExchange exchange, int status, String json) throws IOException {
+        byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

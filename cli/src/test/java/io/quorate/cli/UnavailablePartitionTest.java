@@ -1,0 +1,76 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the commands that need every partition do while one has no leader. */
+@SuppressWarnings("NullAway.Init")
+class UnavailablePartitionTest {
+    private static final String REASON = "Partition 3 has no leader.";
+
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final StoringWorker worker = new StoringWorker();
+
+    private final CommandRun command = new CommandRun();
+
+    UnavailablePartitionTest() throws IOException {}
+
+    private void refuseUntilReported(HttpExchange exchange) throws IOException {
+        if (command.errors.toString().contains(REASON)) {
+            StoringWorker.answer(
+                    exchange,
+                    200,
+                    exchange.getRequestMethod().equals("POST")
+                            ? "{'items':[{'status':201}]}"
+                            : "{'items':[],'count':0,'deleted':0}");
+        } else {
+            StoringWorker.refuse(exchange, 503, "no-leader", REASON);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "scan --count --worker",
+                "export FILE --controller",
+                "import FILE --controller",
+                "del-prefix p --yes --controller"
+            })
+    void theReasonIsShownWhileTheCommandWaits(String line) throws IOException {
+        Path file = Files.writeString(folder.resolve("f"), "key,value\na,1\n");
+        worker.server.removeContext("/batch");
+        worker.server.createContext("/batch", this::refuseUntilReported);
+        worker.server.createContext("/kv", this::refuseUntilReported);
+        String[] words = line.split(" ", -1);
+        words[1] = words[1].replace("FILE", file.toString());
+
+        assertThat(command.run(words, worker.address())).isZero();
+        assertThat(command.errors.toString()).contains(REASON, "quorate status");
+    }
+
+    @Test
+    void keysFailsInsteadOfListingWhatIsLeft() {
+        worker.server.createContext(
+                "/ui/api/keys", exchange -> StoringWorker.answer(exchange, 200, "{'keys':['a'],'withoutAnswerOf':[]}"));
+        worker.server.createContext("/ui/api/kv", exchange -> StoringWorker.refuse(exchange, 503, "no-leader", REASON));
+
+        assertThat(command.run(new String[] {"keys", "--controller", worker.address()}))
+                .isEqualTo(ExitCode.UNREACHED);
+        assertThat(command.errors.toString()).contains(REASON, "--worker ID");
+        assertThat(command.run(new String[] {"keys", "--worker", "w1", "--controller", worker.address()}))
+                .isZero();
+        assertThat(command.printed.toString().lines()).containsExactly("a");
+    }
+}
