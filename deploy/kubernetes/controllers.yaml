@@ -73,7 +73,7 @@ spec:
           livenessProbe: {httpGet: {path: /livez, port: http}, timeoutSeconds: 5, failureThreshold: 6}
           # An update continues when the pod has caught up and its old address has left the DNS caches. The delay is
           # here because Kubernetes before 1.34 ignores minReadySeconds under Parallel.
-          readinessProbe: {httpGet: {path: /readyz, port: http}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
+          readinessProbe: {httpGet: {path: /rolloutz, port: http}, initialDelaySeconds: 30, periodSeconds: 2, timeoutSeconds: 2}
           resources:
             requests: {cpu: 100m, memory: 512Mi}
             limits: {memory: 512Mi}

@@ -81,7 +81,7 @@ class KubernetesIT {
                         .map(each -> readiness((StatefulSet) each)))
                 .hasSize(2)
                 .allSatisfy(probe -> assertThat(probe.getInitialDelaySeconds()).isGreaterThanOrEqualTo(30))
-                .anyMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
+                .allMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
     }
 
     private static Probe readiness(StatefulSet set) {

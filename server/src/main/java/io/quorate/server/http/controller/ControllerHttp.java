@@ -18,7 +18,9 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
@@ -34,7 +36,8 @@ public final class ControllerHttp {
             "/, /health, /map, /workers, /partitions, /heartbeat, /admin/settings, /admin/drain, /admin/forget,"
                     + " /admin/controllers, /admin/plan, /admin/salvage, /admin/backup, /admin/restore, /admin/access,"
                     + " /admin/users/{name}, /admin/roles/{name}, /admin/tokens, /admin/tokens/{name}, /admin/whoami,"
-                    + " /livez, /readyz, /metrics, /openapi.json; keys are served by the workers under /kv/{key}";
+                    + " /livez, /readyz, /rolloutz, /metrics, /openapi.json; keys are served by the workers under"
+                    + " /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
     private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
 
@@ -42,6 +45,7 @@ public final class ControllerHttp {
     private final MapHandler map;
     private final HeartbeatHandler heartbeat;
     private final AdminHandler admin;
+    private final GroupService controllers;
     private final GroupHandler group;
     private final BackupHandler backup;
     private final UpkeepHandler upkeep;
@@ -77,6 +81,7 @@ public final class ControllerHttp {
             Supplier<String> scrape,
             RequestMeter meter) {
         this.cluster = new ClusterHandlers(service, controllers, settings.access());
+        this.controllers = controllers;
         this.group = new GroupHandler(controllers, settings.access());
         this.backup = new BackupHandler(backups);
         this.upkeep = new UpkeepHandler(service);
@@ -113,7 +118,7 @@ public final class ControllerHttp {
             return Need.SIGN_IN;
         }
         return switch (path) {
-            case "/", "/map", "/health", "/livez", "/readyz", "/openapi.json" -> Need.NOTHING;
+            case "/", "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Need.NOTHING;
             case "/heartbeat" -> Need.PROCESS;
             case "/ui/api/sign-in" -> Need.NOTHING;
             case "/ui/api/kv", "/ui/api/watch", "/ui/api/keys", "/ui/api/whoami", "/ui/api/sign-out", "/admin/whoami" ->
@@ -151,6 +156,7 @@ public final class ControllerHttp {
             case "/ui/api/sign-out" -> Routes.post(exchange, path, post -> active.activeOnly(post, signIn::signOut));
             case "/livez" -> Routes.get(exchange, probes::live);
             case "/readyz" -> Routes.get(exchange, probes::ready);
+            case "/rolloutz" -> Routes.get(exchange, this::rollout);
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             case "/ui/api/cluster" -> Routes.get(exchange, get -> active.activeOnly(get, document::handle));
@@ -160,6 +166,10 @@ public final class ControllerHttp {
             case "/ui/api/keys" -> Routes.get(exchange, get -> active.activeOnly(get, uiKeys::handle));
             default -> routeByPrefix(exchange, path);
         }
+    }
+
+    private void rollout(Exchange exchange) {
+        probes.ready(exchange, new TreeMap<>(Map.of("metadata log has caught up", controllers.hasCaughtUp())));
     }
 
     private void routeByPrefix(Exchange exchange, String path) {
