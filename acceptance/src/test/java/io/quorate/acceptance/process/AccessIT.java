@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,7 +62,8 @@ class AccessIT {
                 new PemFolder(FOLDER.resolve(id))
                         .write(authority, authority.issue(part, List.of("127.0.0.1"), Duration.ofDays(60)));
             }
-            Path password = Files.writeString(FOLDER.resolve("password"), "correct horse");
+            Path password =
+                    Files.writeString(FOLDER.resolve("password"), "\uFEFFcorrect horse\r\n", StandardCharsets.UTF_16LE);
             return ClusterUnderTest.inOneProcess(
                     "access",
                     "--tls-dir",
@@ -266,5 +268,51 @@ class AccessIT {
                 }
             });
         }
+    }
+
+    @Test
+    void the_password_file_may_be_utf_16_with_a_byte_order_mark() throws Exception {
+        String pair = Base64.getEncoder().encodeToString("admin:correct horse".getBytes(StandardCharsets.UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address("c1") + "/admin/whoami"))
+                .header("Authorization", "Basic " + pair)
+                .build();
+
+        assertThat(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body())
+                .contains("\"user\":\"admin\"");
+    }
+
+    @Test
+    void a_session_takes_only_its_owners_writes_through_every_worker() throws Exception {
+        for (String worker : List.of("w1", "w2", "w3", "w4")) {
+            String session = post("writer", address(worker) + "/sessions?key=app/n", "", "X-Unnamed", "yes")
+                    .body()
+                    .replaceAll(".*\"session\":\"([^\"]*)\".*", "$1");
+            String read = "{\"atomic\":true,\"items\":[{\"op\":\"get\",\"key\":\"app/n\"}]}";
+            String batch = address(worker) + "/batch";
+
+            HttpResponse<String> foreign =
+                    post("reader", batch, read, "Quorate-Session", session + "; sequence=9; lowest=9");
+            HttpResponse<String> own =
+                    post("writer", batch, read, "Quorate-Session", session + "; sequence=1; lowest=1");
+
+            assertThat(foreign.statusCode()).as(foreign.body()).isEqualTo(403);
+            assertThat(own.statusCode()).as(own.body()).isEqualTo(200);
+            Path audit = CLUSTER.folder().resolve(worker + "/data/.quorate/audit.log");
+            await("the refusal is audited")
+                    .atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> Files.readString(audit).contains("\"write app/n\",\"outcome\":\"forbidden\""));
+        }
+    }
+
+    private static HttpResponse<String> post(String user, String address, String json, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address))
+                .header("Authorization", "Bearer " + TOKENS.get(user))
+                .header("Content-Type", "application/json")
+                .headers(headers)
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

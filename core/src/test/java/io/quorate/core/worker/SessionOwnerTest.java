@@ -32,6 +32,7 @@ class SessionOwnerTest {
     @Test
     void anotherUserCanNeitherAdvanceASessionNorReadItsOutcomes() {
         Session session = open("ann");
+        assertThat(add("bob", session, 9)).isEqualTo("not-applied forbidden");
         String first = add("ann", session, 1);
 
         assertThat(add("bob", session, 9)).isEqualTo("not-applied forbidden");

@@ -50,11 +50,6 @@ public final class Sessions {
         this.rules = rules;
     }
 
-    /** The change that opens a session. */
-    public Change open(Revision revision, long logTimeMillis) {
-        return open("", revision, logTimeMillis);
-    }
-
     /** The change that opens a session for this user. */
     public Change open(String user, Revision revision, long logTimeMillis) {
         return new Change.Remember(
