@@ -78,7 +78,15 @@ class BackupIT {
                 .doesNotContain("wrong-secret");
 
         Files.writeString(folder.resolve("s3"), bucket.profile(Bucket.SECRET));
+        assertThat(done("backup", "status", at(old))).contains("backup: none");
+        assertThat(refused("backup", "status", "--check", at(old))).contains("no backup is running");
+
         assertThat(done("backup", "start", TARGET, at(old))).contains("restorable up to");
+        done("backup", "status", "--check", at(old));
+        assertThat(done("restore", TARGET, "--prefix=absent/", at(old), keyFlag, s3Flag))
+                .contains("Nothing was restored", "--at");
+        assertThat(done("restore", TARGET, "--prefix=doc/", at(old), keyFlag, s3Flag))
+                .contains("Nothing was restored", "--overwrite");
         assertThat(refused("backup", "list", TARGET, s3Flag)).contains("encrypted");
         assertThat(refused("backup", "prune", TARGET, "--keep=7", keyFlag, s3Flag))
                 .contains("needs a unit");
@@ -91,7 +99,7 @@ class BackupIT {
         put(old, "doc/a", "second");
         put(old, "doc/b", "deleted by mistake");
         awaitLagGrowingBy(3);
-        String meanwhile = "--at=" + Instant.now();
+        String meanwhile = "--at=" + Instant.now().toString().replace('T', ' ').replace("Z", " UTC");
         put(old, "doc/a", "third");
         assertThat(old.ask("w1", "DELETE", "doc/b", Map.of(), "").statusCode()).isEqualTo(204);
         awaitProblem("does not answer");

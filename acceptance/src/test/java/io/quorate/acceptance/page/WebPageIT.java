@@ -187,6 +187,23 @@ class WebPageIT {
     }
 
     @Test
+    void unhealthyPartitionsAreListedWithTheirReason() {
+        String stuck = cluster.get("c1", "/ui/api/cluster")
+                .body()
+                .replace("\"healthy\",\"\"", "\"stuck\",\"an election needs w2\"");
+        try (Page page = browser.blank()) {
+            page.route(
+                    "**/ui/api/cluster",
+                    route -> route.fulfill(new Route.FulfillOptions()
+                            .setContentType("application/json")
+                            .setBody(stuck)));
+            page.navigate(cluster.address("c1") + "/");
+            assertThat(PageBrowser.card(page, "Replication"))
+                    .containsText(Pattern.compile("Partitions \\d+, [\\d, ]+ and \\d+ more: an election needs w2"));
+        }
+    }
+
+    @Test
     void aWrittenKeyIsListedAndFound() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "listed-key", "x");

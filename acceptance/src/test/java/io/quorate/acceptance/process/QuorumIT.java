@@ -1,5 +1,7 @@
 package io.quorate.acceptance.process;
 
+import io.quorate.acceptance.cluster.Quorate;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,6 +50,11 @@ class QuorumIT {
             others.forEach(key -> awaitWritable(cluster, key));
             assertThat(writeAll(cluster, blocked)).allMatch(status -> status == 503 || status == 504);
             assertThat(writeAll(cluster, others)).allMatch(status -> status / 100 == 2);
+            Map<String, String> controller = Map.of("CONTROLLER", cluster.address("c1"));
+            assertThat(Quorate.run(controller, List.of("get", blocked.getFirst())).output())
+                    .contains("partition " + ClusterUnderTest.partition(blocked.getFirst(), 16), "'quorate status'")
+                    .doesNotContain("controller");
+            assertThat(Quorate.run(controller, List.of("status")).output()).containsPattern("w2(,| or) w3.* Start them");
 
             cluster.start("w2");
 

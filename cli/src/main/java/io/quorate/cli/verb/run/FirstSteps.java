@@ -1,12 +1,12 @@
 package io.quorate.cli.verb.run;
 
+import io.quorate.server.text.Urls;
 import io.quorate.cli.cluster.ClusterFolder;
 import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.cluster.PartPlan;
 import io.quorate.cli.cluster.SecureFolder;
 import io.quorate.cli.verb.Output;
 import io.quorate.cli.verb.ShellLine;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,12 +60,12 @@ final class FirstSteps {
                 "-H",
                 "@" + secure.header(),
                 plan.http(worker) + "/kv/" + KEY));
-        plan.redis(worker).map(URI::create).ifPresent(redis -> commands.add(redisCli(redis)));
+        plan.redis(worker).ifPresent(redis -> commands.add(redisCli(redis)));
         return commands;
     }
 
     /** Others can see the arguments of a program, and not its environment. */
-    private String redisCli(URI redis) {
+    private String redisCli(String redis) {
         return "REDISCLI_AUTH=$("
                 + ShellLine.of("cut", "-d=", "-f2", secure.credentials().toString()) + ") "
                 + ShellLine.of(
@@ -76,9 +76,9 @@ final class FirstSteps {
                         "--user",
                         SecureFolder.ADMINISTRATOR,
                         "-h",
-                        redis.getHost(),
+                        Urls.host(redis),
                         "-p",
-                        Integer.toString(redis.getPort()),
+                        Integer.toString(Urls.components(redis).getPort()),
                         "get",
                         KEY);
     }
