@@ -112,15 +112,16 @@ class WebPageIT {
     /** The colour, the sentence and the counts for that partition, after its condition has lasted for so long. */
     private static String standing(Page page, String partition, int lastedMillis, String worker) {
         return page.evaluate("""
-                async () => {
-                  const { conditionsOf, headlineOf } = await import("/ui/cluster.js");
-                  const summary = { workersRegistered: 4, partitions: 1, replicas: 3, writeQuorum: 2 };
-                  const cluster = { summary, workers: [{ id: "w1", status: "%s", clockSkewMillis: 0 }], partitions: [%s] };
-                  const before = conditionsOf(cluster, { since: [] }, 5000);
-                  const { counts } = conditionsOf(cluster, before, 5000 + %d);
-                  const { tone, text } = headlineOf({ ...cluster, counts });
-                  return `${tone}: ${text}; ${Object.entries(counts).find(([, count]) => count > 0)[0]}`;
-                }""".formatted(worker, partition, lastedMillis)).toString();
+            async () => {
+              const { conditionsOf, headlineOf } = await import("/ui/cluster.js");
+              const summary = { workersRegistered: 4, partitions: 1, replicas: 3, writeQuorum: 2 };
+              const cluster = { summary, workers: [{ id: "w1", status: "%s", clockSkewMillis: 0 }], partitions: [%s] };
+              const before = conditionsOf(cluster, { since: [] }, 5000);
+              const { counts } = conditionsOf(cluster, before, 5000 + %d);
+              const { tone, text } = headlineOf({ ...cluster, counts });
+              return `${tone}: ${text}; ${Object.entries(counts).find(([, count]) => count > 0)[0]}`;
+            }\
+            """.formatted(worker, partition, lastedMillis)).toString();
     }
 
     @Test

@@ -1,16 +1,16 @@
 package io.quorate.acceptance.process;
 
-import io.quorate.acceptance.cluster.Quorate;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.InParallel;
+import io.quorate.acceptance.cluster.Quorate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,10 +51,12 @@ class QuorumIT {
             assertThat(writeAll(cluster, blocked)).allMatch(status -> status == 503 || status == 504);
             assertThat(writeAll(cluster, others)).allMatch(status -> status / 100 == 2);
             Map<String, String> controller = Map.of("CONTROLLER", cluster.address("c1"));
-            assertThat(Quorate.run(controller, List.of("get", blocked.getFirst())).output())
+            assertThat(Quorate.run(controller, List.of("get", blocked.getFirst()))
+                            .output())
                     .contains("partition " + ClusterUnderTest.partition(blocked.getFirst(), 16), "'quorate status'")
                     .doesNotContain("controller");
-            assertThat(Quorate.run(controller, List.of("status")).output()).containsPattern("w2(,| or) w3.* Start them");
+            assertThat(Quorate.run(controller, List.of("status")).output())
+                    .containsPattern("w2(,| or) w3.* Start them");
 
             cluster.start("w2");
 

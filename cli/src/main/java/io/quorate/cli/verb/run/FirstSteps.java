@@ -1,12 +1,12 @@
 package io.quorate.cli.verb.run;
 
-import io.quorate.server.text.Urls;
 import io.quorate.cli.cluster.ClusterFolder;
 import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.cluster.PartPlan;
 import io.quorate.cli.cluster.SecureFolder;
 import io.quorate.cli.verb.Output;
 import io.quorate.cli.verb.ShellLine;
+import io.quorate.server.text.Urls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
