@@ -69,6 +69,8 @@ class ImportFilesTest {
                 "# colors, by name\n#\nkey,value\nx,red\ny, blue\n",
                 "\uFEFFsep=;\rkey;value\rx;red\ry; blue\r",
                 "'Colors, December',\n,\nKey,Value\nx,red\ny, blue\n",
+                "{'key':'x','value':'red'}\r{'key':'y','value':' blue'}\r",
+                "[{'value':'cmVk','key':'x','flags':0},{'value':'IGJsdWU=','key':'y','flags':0}]",
                 "key|value\nx|red\ny| blue\n",
                 "'','key','value'\n'1','x','red'\n'2','y',' blue'\n",
                 "\uFEFFkey,value\nx,red\n\uFEFFkey,value\ny, blue\n",
@@ -122,6 +124,7 @@ class ImportFilesTest {
                 arguments("{'key':'x','value':'','\\u001b[2J\\r':1}", "'\\u001b[2J\\u000d'"),
                 arguments("key,value,\u001b[2J\nx,,\n", "\\u001b[2J"),
                 arguments("PK\u0003\u0004\u0014", "save it as CSV"),
+                arguments("{'header':'colors'}\n{'key':'x','value':'red'}", "Remove that first object"),
                 arguments("REDIS0011", "redis://"));
     }
 

@@ -17,8 +17,8 @@ final class FileFormats {
     private static final int HEAD_BYTES = 16_384;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /** An array, or an object that does not end on its line. */
-    private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*\\r?\\n)");
+    /** An array, an object that does not end on its line, or lines that end with a bare carriage return. */
+    private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*[\\r\\n]|\\{.*\\r\\{)");
 
     /** What to do about a file that begins with these bytes. */
     private static final Map<String, String> UNSUPPORTED = Map.of(

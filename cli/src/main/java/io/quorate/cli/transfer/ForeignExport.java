@@ -27,9 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code etcdctl get -w json} or {@code consul kv export} wrote. Not thread-safe. */
 final class ForeignExport implements RecordSource {
-    /** How etcd's export begins, or Consul's, whose flags come before the value. */
+    /** How etcd's export begins, or Consul's, whose entries have flags. */
     static final Pattern BEGINNING = Pattern.compile(
-            "\\s*(\\{\\s*\"(header|count|kvs)\"\\s*:|\\[\\s*\\{\\s*(\"key\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\"\\s*,\\s*)?\"flags\"\\s*:)");
+            "\\s*(\\{\\s*\"(header|count|kvs)\"\\s*:|\\[\\s*\\{\\s*(\"(key|value)\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\"\\s*,\\s*){0,2}\"flags\"\\s*:)");
 
     /** How many entries without a value are held back before the export is taken to have no values at all. */
     private static final int MAX_HELD = 100_000;
@@ -100,6 +100,10 @@ final class ForeignExport implements RecordSource {
         } else if (token == JsonToken.START_OBJECT
                 && parser.streamReadContext().getParent().inArray()) {
             hold(parser.readValueAsTree());
+        } else if (token == JsonToken.PROPERTY_NAME
+                && parser.currentName().startsWith("key")
+                && parser.streamReadContext().getParent().inRoot()) {
+            return Optional.of("the input begins like an etcd export, but has plain records. Remove that first object");
         } else if (token == JsonToken.VALUE_TRUE && "more".equals(parser.currentName())) {
             remarks.add("etcd had more keys than this export: leave --limit out.");
         } else if (token == JsonToken.VALUE_NUMBER_INT && "count".equals(parser.currentName())) {
