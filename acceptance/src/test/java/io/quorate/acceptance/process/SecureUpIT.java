@@ -85,6 +85,11 @@ class SecureUpIT {
         }
         assertThat(lines("first.txt")).anyMatch(line -> line.startsWith("sign in as     admin, with the password "));
         String quorate = commands.getFirst().strip().split(" ", 2)[0];
+        assertThat(lines("first.txt")).anyMatch(line -> line.startsWith("security       on"));
+        assertThat(pasted(String.join(" && " + quorate, quorate + " status", " map greeting", " controller list")))
+                .contains("security is on", "primary    https://")
+                .doesNotContain("http://");
+
         pasted(quorate + " down");
         up = start("second.txt");
         awaitCommands("second.txt");

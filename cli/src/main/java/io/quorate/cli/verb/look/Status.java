@@ -66,7 +66,8 @@ public final class Status extends ClientVerb {
             JsonNode backup,
             Map<String, JsonNode> lostRegions,
             List<UnhealthyPartitions> unhealthy,
-            String security) {}
+            String security,
+            List<String> clocks) {}
 
     static Seen status(ClusterClient client) throws AnswerRefusedException {
         JsonNode health = client.controller("/health");
@@ -79,7 +80,8 @@ public final class Status extends ClientVerb {
                 backup(client),
                 LostRegions.plans(client, workers),
                 UnhealthyPartitions.among(partitions.path("partitions")),
-                client.controller("/admin/settings").path("security").asString("off"));
+                client.controller("/admin/settings").path("security").asString("off"),
+                ClockWarnings.of(client, workers));
     }
 
     /** Older releases know of no backups. */
@@ -110,7 +112,9 @@ public final class Status extends ClientVerb {
                         + health.path("id").asString("none"),
                 health.path("workers_count").asInt(0) + " of "
                         + health.path("workers_registered").asInt(0) + " workers up",
-                partitions(status.partitions()) + UnhealthyPartitions.text(status.unhealthy()),
+                partitions(status.partitions())
+                        + UnhealthyPartitions.text(status.unhealthy())
+                        + appended(status.clocks()),
                 releases(status)
                         + security(status)
                         + open(health)
@@ -130,6 +134,10 @@ public final class Status extends ClientVerb {
         if (!backup.isNull()) {
             lines.add(BackupText.of(backup));
         }
+        return appended(lines);
+    }
+
+    private static String appended(List<String> lines) {
         return lines.stream().map(line -> System.lineSeparator() + line).collect(Collectors.joining());
     }
 

@@ -2,6 +2,7 @@ package io.quorate.cli.verb.look;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -24,7 +25,8 @@ class StatusTest {
                 NullNode.getInstance(),
                 Map.of(),
                 UnhealthyPartitions.among(JSON.readTree(partitions)),
-                security));
+                security,
+                List.of()));
     }
 
     @Test
@@ -87,5 +89,13 @@ class StatusTest {
                 .doesNotContain("TLS");
         assertThat(text("{}", "[]", "{}", "[]", "optional")).contains("security is optional");
         assertThat(text("{}", "[]", "{}", "[]", "off")).doesNotContain("security");
+    }
+
+    @Test
+    void clockWarningsFollowThePartitions() {
+        JsonNode none = NullNode.getInstance();
+        Status.Seen seen = new Status.Seen(none, none, none, none, Map.of(), List.of(), "off", List.of("w1 is ahead"));
+
+        assertThat(Status.text(seen).lines()).element(3).isEqualTo("w1 is ahead");
     }
 }

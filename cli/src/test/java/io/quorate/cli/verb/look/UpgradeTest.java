@@ -21,7 +21,8 @@ class UpgradeTest {
                 JSON.nullNode(),
                 Map.of(),
                 List.of(),
-                "off"));
+                "off",
+                List.of()));
     }
 
     @Test

@@ -26,17 +26,10 @@ final class ActiveForward {
     private final ControllerService service;
     private final Upstream upstream;
     private final HttpSettings settings;
-    private final Consumer<Consumer<Optional<String>>> missing;
-
-    ActiveForward(ControllerService service, Upstream upstream, HttpSettings settings) {
-        this.missing = why -> why.accept(Optional.empty());
-        this.service = service;
-        this.upstream = upstream;
-        this.settings = settings;
-    }
+    private final MissingControllers missing;
 
     ActiveForward(ControllerService service, GroupService group, Upstream upstream, HttpSettings settings) {
-        this.missing = new MissingControllers(group, upstream)::explain;
+        this.missing = new MissingControllers(group, upstream);
         this.service = service;
         this.upstream = upstream;
         this.settings = settings;
@@ -62,7 +55,7 @@ final class ActiveForward {
 
     private void refuse(Exchange exchange, Failure failure) {
         if (failure.problem() == Problem.NOT_READY) {
-            missing.accept(exchange.guarded(why -> refuse(exchange, failure, why.orElse(failure.detail()))));
+            missing.explain(exchange.guarded(why -> refuse(exchange, failure, why.orElse(failure.detail()))));
         } else {
             refuse(exchange, failure, failure.detail());
         }

@@ -22,10 +22,6 @@ final class ClusterHandlers {
     private final GroupService group;
     private final ClientAddresses addresses;
 
-    ClusterHandlers(ControllerService service, GroupService group) {
-        this(service, group, AccessService.OPEN);
-    }
-
     ClusterHandlers(ControllerService service, GroupService group, AccessService access) {
         this.addresses = new ClientAddresses(access);
         this.service = service;

@@ -23,10 +23,6 @@ final class GroupHandler {
     private final GroupService group;
     private final ClientAddresses addresses;
 
-    GroupHandler(GroupService group) {
-        this(group, AccessService.OPEN);
-    }
-
     GroupHandler(GroupService group, AccessService access) {
         this.addresses = new ClientAddresses(access);
         this.group = group;

@@ -28,10 +28,6 @@ public final class MapHandler {
     private @Nullable Partitioning partitioning;
     private int partitions;
 
-    public MapHandler(Supplier<ClusterMap> maps) {
-        this(maps, AccessService.OPEN);
-    }
-
     public MapHandler(Supplier<ClusterMap> maps, AccessService access) {
         this.maps = maps;
         this.addresses = new ClientAddresses(access);
