@@ -14,7 +14,7 @@ public sealed interface KeyChange {
     /** The change's place among the changes of its entry, from 0. */
     int item();
 
-    /** The entry's log time, milliseconds since 1970. */
+    /** When the entry was written, by its partition's clock, in milliseconds since 1970. */
     long logTimeMillis();
 
     /** Roughly how many bytes the change takes in an answer. */

@@ -1,7 +1,8 @@
 package io.quorate.api;
 
 /**
- * One version of a key as every replica keeps it.
+ * One version of a key as every replica keeps it. In an answer to a client, its log times are converted to wall-clock
+ * times.
  *
  * @param value the content
  * @param revision the log entry that wrote it

@@ -20,6 +20,6 @@ import java.util.OptionalLong;
  * @param key its bytes
  * @param value empty when the listing is without values
  * @param revision of this version
- * @param expiresMillis when it expires by the time of the log, milliseconds since 1970; empty when it does not
+ * @param expiresMillis when it expires by the cluster's clock, milliseconds since 1970; empty when it does not
  */
 public record ListedKey(Bytes key, Optional<Value> value, Revision revision, OptionalLong expiresMillis) {}

@@ -138,12 +138,6 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** The wall-clock time of the partition's last entry. */
-    public long lastWallMillis(int partition) {
-        Partition replayed = Objects.requireNonNull(partitions.get(partition));
-        return replayed.offset.toWallTime(replayed.logTimeMillis);
-    }
-
     /** The records of one partition, by key. Partitions have to be asked for in ascending order. */
     public Iterator<KeyedRecord> records(int partition) {
         return records(List.of(partition));

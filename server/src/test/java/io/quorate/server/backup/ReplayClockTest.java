@@ -62,7 +62,6 @@ class ReplayClockTest {
             Record record = replay.records().next().record();
             assertThat(record.modifiedMillis()).isEqualTo(wallMillis);
             assertThat(record.expiresMillis()).isEqualTo(wallMillis + TTL);
-            assertThat(replay.lastWallMillis(0)).isEqualTo(wallMillis);
         }
     }
 

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restoring {
     private static final int PIECE_BYTES = 512 << 10;
+    /** A restored partition starts from its first leader's clock, so that keys keep their absolute expiry times. */
+    private static final long NO_LOG_TIME = 0;
+
     private static final long REPLY_SECONDS = 60;
 
     /** A restore that cannot read its backup reads it again after so long. */
@@ -174,7 +177,7 @@ final class Restoring {
                     disk.member(),
                     transfer,
                     position,
-                    replay.lastWallMillis(partition),
+                    NO_LOG_TIME,
                     ClockOffset.NONE,
                     0,
                     sequence,
