@@ -217,6 +217,7 @@ final class ActiveController {
 
     private void check(Now now, Consumer<ControllerEffect> effects) {
         lastCheckNanos = now.monotonicNanos();
+        events.checkClocks(workers, now, effects);
         SortedSet<String> changed = workers.check(now);
         for (String worker : changed) {
             WorkerWatch watch = workers.watch(worker, now);

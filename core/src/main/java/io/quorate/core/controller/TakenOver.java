@@ -27,6 +27,8 @@ final class TakenOver {
                     each -> each.members().size())
             .thenComparingInt(Configuration::writeQuorum);
 
+    private static final String SALVAGE = "'quorate salvage'";
+
     private final ClusterState state;
     private final Optional<ActiveController> active;
 
@@ -59,8 +61,19 @@ final class TakenOver {
     }
 
     private String waitsFor(List<PartitionState> behind, ActiveController on) {
-        if (behind.isEmpty() || behind.stream().anyMatch(on.partitions().replacement()::goesOn)) {
+        if (behind.isEmpty()) {
             return "";
+        }
+        if (on.salvage().hearing()) {
+            return SALVAGE;
+        }
+        if (behind.stream()
+                .anyMatch(partition ->
+                        canElect(partition, on) && on.partitions().replacement().goesOn(partition))) {
+            return "";
+        }
+        if (!behind.stream().allMatch(partition -> canElect(partition, on))) {
+            return "lost workers to return, or for " + SALVAGE;
         }
         int lacking = state.settings().orElseThrow().replicas()
                 - on.workers().goodOnes().size();
@@ -73,5 +86,10 @@ final class TakenOver {
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(", "));
+    }
+
+    private boolean canElect(PartitionState partition, ActiveController on) {
+        int number = partition.partition();
+        return new Remains(number, state, on.partitions().watch(number), on.workers(), false).isWhole();
     }
 }

@@ -80,13 +80,8 @@ public interface ControllerService {
             List<SalvageMark> salvages,
             List<String> rollbacks,
             List<String> warnings) {
-        /** Without rollbacks and warnings. */
-        public Upkeep(List<String> draining, List<String> drained, boolean awaitsSalvage, List<SalvageMark> salvages) {
-            this(draining, drained, awaitsSalvage, salvages, List.of(), List.of());
-        }
-
         /** Nothing was. */
-        public static final Upkeep NONE = new Upkeep(List.of(), List.of(), false, List.of());
+        public static final Upkeep NONE = new Upkeep(List.of(), List.of(), false, List.of(), List.of(), List.of());
     }
 
     /** Who may do what. */

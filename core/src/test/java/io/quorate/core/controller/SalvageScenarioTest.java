@@ -117,6 +117,7 @@ class SalvageScenarioTest {
         assertThat(stage.salvage(plan().gone()).orElseThrow())
                 .contains("too few workers", "start 1 more", "config set write-quorum 1");
         stage.configure(Optional.empty(), Optional.of(1));
+        assertThat(stage.controller.settingsProgress().waitsFor()).contains("quorate salvage");
         assertThat(stage.salvage(plan().gone())).isEmpty();
         stage.until(5_000, Stage::allWritable);
     }

@@ -43,7 +43,7 @@ final class LostRegions {
     private static String cost(JsonNode plan) {
         return Stream.of(
                         waiting(plan, "wait-for-copy", "a replica is copied"),
-                        waiting(plan, "wait-for-workers", "it returns or is drained, with enough workers left"),
+                        waiting(plan, "wait-for-workers", "it returns or other workers take its place"),
                         waiting(plan, "wait-for-return", "it returns, or a salvage gives up their last writes"))
                 .flatMap(Optional::stream)
                 .reduce((some, next) -> some + "; " + next)

@@ -58,6 +58,14 @@ public final class ControllerMeters {
                 "quorate.backup.spooled.bytes",
                 "What waits for the target on the workers' disks.",
                 now -> now.backup().spooledBytes());
+        add(
+                "quorate.clock.skew.seconds",
+                "Largest difference between the clock of a worker and this controller's.",
+                now -> now.clockSkewMillis() / 1e3);
+        add(
+                "quorate.warnings",
+                "Conditions that last until an operator acts; 'quorate status' lists them.",
+                now -> now.upkeep().warnings().size());
         add("quorate.controllers", "Members of the group of controllers.", ControllerFigures::controllers);
         add("quorate.controllers.up", "Controllers that answer.", ControllerFigures::controllersUp);
         add(

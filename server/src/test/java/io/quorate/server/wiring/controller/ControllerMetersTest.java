@@ -28,7 +28,9 @@ class ControllerMetersTest {
                     1,
                     5,
                     4,
-                    new ControllerService.Upkeep(List.of("w1", "w2"), List.of(), true, List.of()),
+                    1_500,
+                    new ControllerService.Upkeep(
+                            List.of("w1", "w2"), List.of(), true, List.of(), List.of(), List.of("a warning")),
                     BackupService.Standing.NONE));
             assertThat(telemetry.scrape())
                     .contains(
@@ -37,6 +39,8 @@ class ControllerMetersTest {
                             "quorate_workers_up 3.0",
                             "quorate_controllers 5.0",
                             "quorate_controllers_up 4.0",
+                            "quorate_clock_skew_seconds 1.5",
+                            "quorate_warnings 1.0",
                             "quorate_workers_draining 2.0",
                             "quorate_salvage_awaited 1.0",
                             "quorate_partitions 64.0",
