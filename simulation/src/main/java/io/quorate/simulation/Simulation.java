@@ -98,6 +98,11 @@ final class Simulation implements Observer {
     }
 
     @Override
+    public void oldCopyRegistered(SimulatedWorker worker) {
+        throw new Violation(Promise.OLD_COPY_NEVER_VOTES, worker.id + " is registered on an old copy of its disk");
+    }
+
+    @Override
     public void decided(Changes changes) {
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);

@@ -76,7 +76,7 @@ public final class TortureMain implements Callable<Integer> {
             paramLabel = "KIND,…",
             split = ",",
             description = "Which faults strike: kill, kill-all, kill-controller, pause, pause-controller, lose-disk,"
-                    + " restart, cut, fill-disk, and with --backup target-away. Default: all.")
+                    + " old-disk, restart, cut, fill-disk, and with --backup target-away. Default: all.")
     private List<String> faults = new ArrayList<>();
 
     @Option(

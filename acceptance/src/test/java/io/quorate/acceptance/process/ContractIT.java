@@ -7,6 +7,7 @@ import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.InParallel;
 import io.quorate.acceptance.contract.DocumentedCall;
 import io.quorate.acceptance.contract.Exchanged;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.server.http.outgoing.HeartbeatJson;
@@ -155,7 +156,8 @@ class ContractIT {
                     Release.SOFTWARE,
                     0,
                     false,
-                    0);
+                    0,
+                    Watermark.NONE);
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;
         });

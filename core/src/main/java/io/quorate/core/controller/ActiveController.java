@@ -15,6 +15,8 @@ import io.quorate.core.controller.leadership.Retry;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
 import io.quorate.core.controller.liveness.Link;
+import io.quorate.core.controller.liveness.OldCopies;
+import io.quorate.core.controller.liveness.Watermarks;
 import io.quorate.core.controller.liveness.WorkerWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.placement.Balancer;
@@ -64,6 +66,8 @@ final class ActiveController {
     private final long epoch;
     private final Workers workers;
     private final Partitions partitions;
+    private final Watermarks watermarks;
+    private final OldCopies oldCopies;
     private final Admission admission;
     private final Registration registration;
     private final Reports reports;
@@ -109,9 +113,18 @@ final class ActiveController {
         this.workers = new Workers(settings, state, links, now);
         this.partitions = new Partitions(state, workers, rules, now);
         this.upgrades = new Upgrades(state, workers, controllers, rules);
+        this.watermarks = new Watermarks(state);
+        this.oldCopies = new OldCopies(state, workers, watermarks, rules);
         this.salvage = new Salvage(
-                state, workers, partitions, upgrades, survivedMillis, settings.heartbeatTimeoutMillis(), now);
-        this.admission = new Admission(state, workers, settings, salvage::hearing);
+                state,
+                workers,
+                partitions,
+                upgrades,
+                oldCopies,
+                survivedMillis,
+                settings.heartbeatTimeoutMillis(),
+                now);
+        this.admission = new Admission(state, workers, settings, oldCopies, salvage::hearing);
         this.registration = new Registration(state, admission);
         this.reports = new Reports(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
@@ -145,6 +158,10 @@ final class ActiveController {
         return events;
     }
 
+    OldCopies oldCopies() {
+        return oldCopies;
+    }
+
     Salvage salvage() {
         return salvage;
     }
@@ -162,10 +179,16 @@ final class ActiveController {
     }
 
     void heartbeat(long ticket, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
+        boolean wasHeld = oldCopies.holds(heartbeat.worker(), now);
         switch (admission.judge(heartbeat, now)) {
             case Verdict.Known known -> heard(ticket, heartbeat, now, effects);
             case Verdict.Register register -> registration.add(ticket, heartbeat, effects);
-            case Verdict.Wait wait -> effects.accept(new AnswerHeartbeat(ticket, new NotYet(wait.reason())));
+            case Verdict.Wait wait -> {
+                if (!wasHeld && oldCopies.holds(heartbeat.worker(), now)) {
+                    effects.accept(new Note(Weight.WARNING, wait.reason()));
+                }
+                effects.accept(new AnswerHeartbeat(ticket, new NotYet(wait.reason())));
+            }
             case Verdict.Refuse refuse -> {
                 effects.accept(new Note(Weight.WARNING, refuse.answer().detail()));
                 effects.accept(new AnswerHeartbeat(ticket, refuse.answer()));
@@ -178,6 +201,10 @@ final class ActiveController {
         boolean wasMissed = !watch.up() && watch.condition != WorkerWatch.Condition.UNHEARD;
         if (reports.heartbeat(heartbeat, now)) {
             check(now, effects);
+        }
+        if (watermarks.reported(heartbeat.member(), heartbeat.watermark())) {
+            // The worker has ignored all orders up to its confirmation.
+            partitions.touchAllOf(watch.id);
         }
         if (wasMissed && watch.up()) {
             effects.accept(events.of(watch.id, Kind.BACK, "", now));
@@ -283,6 +310,7 @@ final class ActiveController {
 
     /** Takes in what a command changed. */
     void applied(Changes changes, Now now, Consumer<ControllerEffect> effects) {
+        changes.acceptedCopies().forEach(watermarks::forget);
         for (String worker : changes.workers()) {
             reports.restarted(worker, now);
             if (state.worker(worker).isPresent()) {
@@ -307,7 +335,7 @@ final class ActiveController {
                     addresses().sequencedKeySet().stream().toList()));
         }
         balanceWorthwhile |= !changes.isEmpty();
-        tookEffect |= !changes.isEmpty();
+        tookEffect |= !changes.isEmpty() || changes.watermarksChanged();
     }
 
     SortedMap<String, WorkerAddress> addresses() {
@@ -366,6 +394,7 @@ final class ActiveController {
                 partitions.decide(now, batch);
                 balance(now, batch);
             }
+            watermarks.decide(now, batch);
         }
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {

@@ -282,7 +282,7 @@ public final class ControllerCore {
 
     /** Every partition; while this controller is not active only as decided, not as heard. */
     public ClusterView partitions(Now now) {
-        return new PartitionViews(state, active).all(now);
+        return new PartitionViews(state, active, now).all();
     }
 
     /** What each controller runs, as this one heard last; empty until they were asked. */

@@ -21,6 +21,7 @@ import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ChangePlan.Question;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Says what a change would lead to, by making it in a copy of the state and asking the rules that would carry it out. */
@@ -83,7 +84,7 @@ final class Forecast {
 
     private Optional<ChangePlan.Step> step(PartitionState partition) {
         PartitionWatch watch = partitions.watch(partition.partition());
-        boolean whole = new Remains(partition.partition(), supposed, watch, workers, false).isWhole();
+        boolean whole = new Remains(partition.partition(), supposed, watch, workers, false, Map.of()).isWhole();
         Configuration present = partition.inForce();
         Configuration goal = whole ? goal(partition) : present;
         List<Member> receivers = without(goal, present);

@@ -10,6 +10,7 @@ import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.Elected;
 import io.quorate.core.controller.state.KeptConfiguration;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
 import io.quorate.core.message.PartitionReport.Role;
@@ -34,12 +35,19 @@ final class PartitionViews {
     private final ClusterState state;
     private final Optional<ActiveController> active;
 
-    PartitionViews(ClusterState state, Optional<ActiveController> active) {
+    /** The members whose workers are held on old copies of their disks. */
+    private final List<Member> oldCopies;
+
+    PartitionViews(ClusterState state, Optional<ActiveController> active, Now now) {
+        this.oldCopies = active.stream()
+                .flatMap(on -> on.oldCopies().held(now).stream())
+                .map(Heartbeat::member)
+                .toList();
         this.state = state;
         this.active = active;
     }
 
-    ClusterView all(Now now) {
+    ClusterView all() {
         List<PartitionView> views = new ArrayList<>();
         int underReplicated = 0;
         int leaderless = 0;
@@ -197,6 +205,9 @@ final class PartitionViews {
 
     /** A worker that runs on another disk is shown as up, so its name alone would mislead. */
     private String name(Member member) {
+        if (oldCopies.contains(member)) {
+            return member.worker() + " with its original disk (it runs on an old copy)";
+        }
         boolean replaced = state.worker(member.worker())
                 .filter(registered -> !registered.member().equals(member))
                 .isPresent();

@@ -34,8 +34,17 @@ final class Remains {
     private final SortedMap<Member, PartitionReport> held = new TreeMap<>(Members.ORDER);
     private final boolean whole;
 
-    /** @param stale whether later decisions than those of the state may have been made */
-    Remains(int partition, ClusterState state, PartitionWatch watch, Workers workers, boolean stale) {
+    /**
+     * @param stale whether later decisions than those of the state may have been made
+     * @param copies the replicas on old copies of disks: they prove nothing, but their logs are survivors like any other
+     */
+    Remains(
+            int partition,
+            ClusterState state,
+            PartitionWatch watch,
+            Workers workers,
+            boolean stale,
+            Map<Member, PartitionReport> copies) {
         this.partition = partition;
         this.decided = state.partition(partition);
         this.watch = watch;
@@ -43,6 +52,7 @@ final class Remains {
         watch.reports.forEach((id, report) ->
                 workers.memberOf(id).filter(workers::alive).ifPresent(member -> held.put(member, report)));
         this.whole = stale ? nobodyWentOn() : decided.map(this::canBeFenced).orElse(true);
+        held.putAll(copies);
     }
 
     /** Whether every acknowledged write is certain to be in the greatest log that is left. */

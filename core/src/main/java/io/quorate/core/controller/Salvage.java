@@ -1,25 +1,33 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.controller.liveness.OldCopies;
 import io.quorate.core.controller.liveness.WorkerWatch;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.MetadataRecord.CopiesAccepted;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.SalvagePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,9 +42,13 @@ final class Salvage {
     private final Workers workers;
     private final Partitions partitions;
     private final Upgrades upgrades;
+    private final OldCopies oldCopies;
     private final OptionalLong survivedMillis;
     private final long everybodyHeardNanos;
     private final Request request = new Request();
+
+    /** The old copies that the open request continues from. */
+    private CopiesAccepted accepted = new CopiesAccepted(0, List.of());
 
     /** @param survivedMillis when this controller was made the only one of its group, if it ever was */
     Salvage(
@@ -44,6 +56,7 @@ final class Salvage {
             Workers workers,
             Partitions partitions,
             Upgrades upgrades,
+            OldCopies oldCopies,
             OptionalLong survivedMillis,
             long heartbeatTimeoutMillis,
             Now now) {
@@ -51,6 +64,7 @@ final class Salvage {
         this.workers = workers;
         this.partitions = partitions;
         this.upgrades = upgrades;
+        this.oldCopies = oldCopies;
         this.survivedMillis = survivedMillis;
         this.everybodyHeardNanos = now.monotonicNanos() + heartbeatTimeoutMillis * Now.NANOS_PER_MILLI;
     }
@@ -64,7 +78,8 @@ final class Salvage {
     }
 
     SalvagePlan plan(Now now) {
-        List<Remains> concerned = concerned();
+        List<Remains> concerned = concerned(now);
+        List<String> copied = copies(now).stream().map(Heartbeat::worker).toList();
         Stream<String> silent = state.workers().keySet().stream()
                 .flatMap(id -> workers.memberOf(id).stream())
                 .filter(member -> !workers.alive(member))
@@ -73,6 +88,7 @@ final class Salvage {
                 hearing() ? SalvageMark.Kind.CONTROLLERS : SalvageMark.Kind.REPLICAS,
                 problem(concerned, now),
                 Stream.concat(silent, concerned.stream().flatMap(Remains::missed))
+                        .filter(id -> !copied.contains(id))
                         .distinct()
                         .sorted()
                         .toList(),
@@ -80,16 +96,51 @@ final class Salvage {
                         .filter(each -> !each.isWhole())
                         .map(Remains::loss)
                         .toList(),
-                hearing() ? warnings() : List.of());
+                Stream.concat(
+                                copied.stream().map(Salvage::copyWarning),
+                                hearing() ? warnings().stream() : Stream.empty())
+                        .toList());
     }
 
-    private List<Remains> concerned() {
-        boolean hearing = hearing();
-        return IntStream.range(
-                        0, state.settings().map(ClusterSettings::partitions).orElse(0))
-                .mapToObj(partition -> new Remains(partition, state, partitions.watch(partition), workers, hearing))
-                .filter(each -> hearing || !each.isWhole())
+    private static String copyWarning(String worker) {
+        return worker
+                + " runs on an old copy of its disk, and keeps that data. Never put its original disk back afterwards.";
+    }
+
+    /** The workers that are held on old copies of their disks, if every other node can record their acceptance. */
+    private List<Heartbeat> copies(Now now) {
+        List<String> down = workers.all().stream()
+                .filter(WorkerWatch::down)
+                .map(watch -> watch.id)
                 .toList();
+        boolean readable = upgrades.heldBack(Level.V0_3, down).isEmpty();
+        return oldCopies.held(now).stream()
+                .filter(copy -> readable && copy.software().level() >= Level.V0_3)
+                .toList();
+    }
+
+    /** The partitions that restart. An old copy must not vote in an ordinary election, so all of its partitions do. */
+    private List<Remains> concerned(Now now) {
+        boolean hearing = hearing();
+        List<Heartbeat> copies = copies(now);
+        Map<Integer, Map<Member, PartitionReport>> copied = new TreeMap<>();
+        copies.forEach(copy -> copy.reports()
+                .forEach(report -> copied.computeIfAbsent(report.partition(), _ -> new TreeMap<>(Members.ORDER))
+                        .put(copy.member(), report)));
+        List<Remains> concerned = new ArrayList<>();
+        for (int number = 0;
+                number < state.settings().map(ClusterSettings::partitions).orElse(0);
+                number++) {
+            Remains remains = new Remains(
+                    number, state, partitions.watch(number), workers, hearing, copied.getOrDefault(number, Map.of()));
+            boolean hasCopy = state.partition(number)
+                    .filter(partition -> copies.stream().map(Heartbeat::member).anyMatch(partition::needs))
+                    .isPresent();
+            if (hearing || hasCopy || !remains.isWhole()) {
+                concerned.add(remains);
+            }
+        }
+        return concerned;
     }
 
     private Optional<String> problem(List<Remains> concerned, Now now) {
@@ -155,10 +206,18 @@ final class Salvage {
         Salvaged salvaged = new Salvaged(
                 state.mapVersion(),
                 mark,
-                heard().flatMap(watch -> workers.memberOf(watch.id).stream()).toList(),
-                anew(concerned()),
+                Stream.concat(
+                                heard().flatMap(watch -> workers.memberOf(watch.id).stream()),
+                                copies(now).stream().map(Heartbeat::member))
+                        .toList(),
+                anew(concerned(now)),
                 heard().mapToLong(watch -> watch.mapVersion).reduce(state.mapVersion(), Math::max) + LEAP,
                 accessVersion() + (hearing() ? LEAP : 0));
+        if (request.record().isEmpty()) {
+            accepted = new CopiesAccepted(
+                    state.mapVersion(),
+                    copies(now).stream().map(RegisteredWorker::of).toList());
+        }
         request.add(ticket, salvaged, problem, () -> state.salvages().contains(mark), effects);
     }
 
@@ -167,6 +226,10 @@ final class Salvage {
         request.record()
                 .filter(record -> record.level() > state.level())
                 .ifPresent(record -> batch.add(new LevelRaised(record.level())));
+        if (!accepted.workers().isEmpty()) {
+            batch.add(new LevelRaised(accepted.level()));
+            batch.add(accepted);
+        }
         request.decide(batch);
     }
 

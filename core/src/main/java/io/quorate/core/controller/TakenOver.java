@@ -90,6 +90,6 @@ final class TakenOver {
 
     private boolean canElect(PartitionState partition, ActiveController on) {
         int number = partition.partition();
-        return new Remains(number, state, on.partitions().watch(number), on.workers(), false).isWhole();
+        return new Remains(number, state, on.partitions().watch(number), on.workers(), false, Map.of()).isWhole();
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.core.message;
 
+import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,7 @@ import java.util.UUID;
  *     none did
  * @param diskLow whether the disk is nearly full, so that the worker refuses writes that add data
  * @param accessVersion the version of the worker's rules of access
+ * @param watermark how far the disk has advanced
  */
 public record Heartbeat(
         String worker,
@@ -51,10 +54,16 @@ public record Heartbeat(
         Software software,
         long stopped,
         boolean diskLow,
-        long accessVersion) {
+        long accessVersion,
+        Watermark watermark) {
     public Heartbeat {
         reports = List.copyOf(reports);
         unreachable = List.copyOf(unreachable);
         stalled = List.copyOf(stalled);
+    }
+
+    /** The worker on the disk that it reports. */
+    public Member member() {
+        return new Member(worker, disk);
     }
 }

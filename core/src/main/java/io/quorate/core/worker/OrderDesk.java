@@ -46,6 +46,9 @@ final class OrderDesk {
     }
 
     void carryOut(String controller, Order order) {
+        if (!context.registered) {
+            return;
+        }
         Optional<ReplicaRoles> replica = replicas.find(order.partition());
         switch (order) {
             case Order.Create create -> {

@@ -23,7 +23,6 @@ final class ReplicationDesk {
     private final WorkerContext context;
     private final Replicas replicas;
     private final Map<Sender, Replication.Append> kept = new LinkedHashMap<>();
-    private boolean registered;
 
     private record Sender(String worker, int partition) {}
 
@@ -33,7 +32,6 @@ final class ReplicationDesk {
     }
 
     void registered() {
-        registered = true;
         List<Map.Entry<Sender, Replication.Append>> waiting = List.copyOf(kept.entrySet());
         kept.clear();
         waiting.forEach(each -> request(each.getKey().worker(), each.getValue()));
@@ -63,7 +61,7 @@ final class ReplicationDesk {
                             .clock()
                             .heard(append.term(), append.logTimeMillis().getAsLong()));
         }
-        if (!registered) {
+        if (!context.registered) {
             keep(from, request);
             return;
         }

@@ -5,6 +5,7 @@ import io.quorate.core.message.PartitionReport;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,14 +30,40 @@ final class ReportDesk {
 
     private boolean tookAll;
 
+    /** The durable sequence number when reports were last taken; -1 if they may have been lost. */
+    private long reportedSequence;
+
+    /** Whether the log had not advanced between the last two heartbeats. */
+    private boolean logWasIdle;
+
     ReportDesk(WorkerContext context, Replicas replicas) {
         this.context = context;
         this.replicas = replicas;
+        this.reportedSequence = context.durableSequence();
         this.progressToldNanos = context.nanos() - PROGRESS_PAUSE_NANOS;
     }
 
     boolean isEmpty() {
-        return !context.fullReportDue && context.changed.isEmpty() && context.progressed.isEmpty();
+        return !context.fullReportDue
+                && context.changed.isEmpty()
+                && context.progressed.isEmpty()
+                && reportedSequence == context.durableSequence();
+    }
+
+    /**
+     * Reports the first write after an idle heartbeat interval at once. A copy of the disk from before that write is
+     * recognized only once the controller knows of it. Further writes wait for the regular heartbeat.
+     */
+    void logSynced() {
+        if (logWasIdle && reportedSequence != context.durableSequence()) {
+            logWasIdle = false;
+            context.emit(new Effect.ReportNow());
+        }
+    }
+
+    private void noteSequenceReported() {
+        logWasIdle = reportedSequence == context.durableSequence();
+        reportedSequence = context.durableSequence();
     }
 
     /** Takes reports of partitions that changed, at most {@code limit}. */
@@ -54,6 +81,7 @@ final class ReportDesk {
         }
         taken = reports;
         tookAll = false;
+        noteSequenceReported();
         return reports;
     }
 
@@ -63,6 +91,7 @@ final class ReportDesk {
         context.fullReportDue = false;
         taken = replicas.all().stream().map(ReplicaRoles::report).toList();
         tookAll = true;
+        noteSequenceReported();
         return taken;
     }
 
@@ -72,6 +101,8 @@ final class ReportDesk {
      */
     void lost() {
         context.fullReportDue |= tookAll;
+        reportedSequence = -1;
+        logWasIdle = false;
         taken.forEach(report -> context.changed.set(report.partition()));
     }
 

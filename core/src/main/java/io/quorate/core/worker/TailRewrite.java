@@ -45,7 +45,7 @@ final class TailRewrite {
         long affordable = context.logIsFull() ? Long.MAX_VALUE : context.writtenBytes() - writtenBefore;
         long limit = LIMIT_FACTOR * context.settings.maxUncommittedBytes();
         long copied = 0;
-        if (context.diskIsBehind()) {
+        if (context.diskIsBehind() || !context.registered) {
             return;
         }
         for (Replica replica : waitingSinceBefore(older)) {

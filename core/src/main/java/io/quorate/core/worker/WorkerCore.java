@@ -105,6 +105,7 @@ public final class WorkerCore {
     /** Notes that a controller has registered this start of the worker, so it is the latest start from this disk. */
     public void registered(Now now) {
         context.at(now);
+        context.registered = true;
         replication.registered();
     }
 
@@ -145,6 +146,12 @@ public final class WorkerCore {
         context.at(now);
         context.durable(sequence);
         checkpoint.logSynced();
+        reports.logSynced();
+    }
+
+    /** The sequence number of the last durable record of the shared log, which every heartbeat reports. */
+    public long durableSequence() {
+        return context.durableSequence();
     }
 
     /** Takes an anonymous client's request; {@link Effect.Answer} answers it with the same ticket. */

@@ -3,10 +3,14 @@ package io.quorate.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
+import io.quorate.core.controller.liveness.OldCopies;
+import io.quorate.core.controller.liveness.Watermarks;
 import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.message.Heartbeat;
 import java.util.List;
@@ -42,9 +46,13 @@ class AdmissionTest {
                 Software.FIRST_RELEASE,
                 stopped,
                 false,
-                0);
+                0,
+                Watermark.NONE);
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
-        return new Admission(stage.state(), workers, stage.settings, () -> false).judge(heartbeat, stage.now());
+        OldCopies oldCopies =
+                new OldCopies(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);
+        return new Admission(stage.state(), workers, stage.settings, oldCopies, () -> false)
+                .judge(heartbeat, stage.now());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Order;
@@ -48,6 +49,7 @@ final class FakeWorker {
     long incarnation = 1;
     long sequence;
     long quietMillis;
+    Watermark watermark = Watermark.NONE;
     WorkerAddress address;
     Optional<UUID> cluster = Optional.empty();
     Optional<Integer> writeQuorum = Optional.empty();
@@ -58,6 +60,7 @@ final class FakeWorker {
     /** Whether the controller and this worker do not hear each other, although both run. */
     boolean cut;
 
+    boolean replicates = true;
     boolean draining;
     boolean diskLow;
     boolean fullWanted = true;
@@ -133,7 +136,8 @@ final class FakeWorker {
                 software,
                 0,
                 diskLow,
-                access.version());
+                access.version(),
+                watermark);
     }
 
     private List<PartitionReport> reports(Stage stage) {

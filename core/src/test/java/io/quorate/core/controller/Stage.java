@@ -302,7 +302,7 @@ final class Stage {
 
     Optional<FakeWorker.Replica> replica(int partition, Member member) {
         return Optional.ofNullable(workers.get(member.worker()))
-                .filter(worker -> worker.running && worker.disk.equals(member.disk()))
+                .filter(worker -> worker.running && worker.replicates && worker.disk.equals(member.disk()))
                 .flatMap(worker -> Optional.ofNullable(worker.replicas.get(partition)));
     }
 

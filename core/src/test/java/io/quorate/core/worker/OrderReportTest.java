@@ -37,6 +37,7 @@ class OrderReportTest {
 
     @BeforeEach
     void itHoldsTwoPartitionsAndHasReportedThem() {
+        core.registered(NOW);
         order(new Order.Create(0, 1, self));
         order(new Order.Create(1, 1, self));
         core.fullReport();

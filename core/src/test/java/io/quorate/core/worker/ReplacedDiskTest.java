@@ -40,6 +40,7 @@ class ReplacedDiskTest {
 
     @BeforeEach
     void theLeaderFeedsTheNewDisk() {
+        core.registered(at(0));
         order(new Order.Create(PARTITION, TERM, self));
         order(new Order.Lead(PARTITION, TERM, new Configuration(List.of(self, lost), 1), List.of(), 1));
         reply(new Replication.NoReplica(PARTITION, TERM, learner), 1);

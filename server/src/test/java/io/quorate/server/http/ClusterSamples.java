@@ -8,6 +8,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
@@ -86,7 +87,8 @@ final class ClusterSamples {
                 SOFTWARE,
                 0,
                 false,
-                0);
+                0,
+                new Watermark(2, 700));
     }
 
     static WorkerView worker(String id, String http, WorkerView.Status status) {

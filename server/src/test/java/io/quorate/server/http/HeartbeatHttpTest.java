@@ -72,14 +72,14 @@ class HeartbeatHttpTest {
                                + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
                                + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
                                + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
-                               + "\"accessVersion\":0}");
+                               + "\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}}");
     }
 
     @Test
     void theFirstReleaseIsUnderstoodAlthoughItDoesNotSayWhatItIs() {
         String later =
                 ",\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false"
-                        + ",\"accessVersion\":0";
+                        + ",\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}";
         String whole = json(ClusterSamples.heartbeat("w1"));
         Bytes ofFirstRelease = Bytes.utf8(whole.replace(later, "").replace("\"damaged\":true,", ""));
         assertThat(HeartbeatJson.readHeartbeat(ofFirstRelease).map(Heartbeat::software))
@@ -178,7 +178,8 @@ class HeartbeatHttpTest {
                 "LEADER~KING",
                 "\"stalled\":[12]~\"stalled\":[-1]",
                 "\"stalled\":[12]~\"stalled\":[null]",
-                "\"accessVersion\":0}~\"accessVersion\":0",
+                "700}}~700}",
+                "\"sequence\":700~\"sequence\":-1",
                 "\"disk\":\"0000~\"disk\":\"zz",
                 "\"reports\":[~\"reports\":[[",
                 "\"full\":false~\"full\":\"perhaps\"",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
@@ -69,7 +70,8 @@ class RestingTest {
                 Release.SOFTWARE,
                 0,
                 false,
-                0);
+                0,
+                Watermark.NONE);
     }
 
     /** A request of the worker is answered, and the controller's word on the link arrives. */

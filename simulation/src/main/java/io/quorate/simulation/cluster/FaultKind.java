@@ -36,7 +36,7 @@ public enum FaultKind {
     DAMAGED_LOG(3),
     /** Some records of a worker's store do not read back. */
     DAMAGED_STORE(0),
-    /** A worker comes back on a copy of its disk that was made long ago. */
+    /** A worker's disk is rolled back to a snapshot, and the worker may then be in a crash loop. */
     OLD_COPY(3),
     /** A further worker joins. */
     JOIN(2),

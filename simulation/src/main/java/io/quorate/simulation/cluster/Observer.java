@@ -16,6 +16,9 @@ public interface Observer {
     /** A worker has taken in what had arrived; what it wants done because of that is still to come. */
     default void turnEnded(SimulatedWorker worker, WorkerCore core) {}
 
+    /** A worker that runs on an old copy of its disk was registered, and votes from now on. */
+    default void oldCopyRegistered(SimulatedWorker worker) {}
+
     /** The controllers decided something for good. */
     default void decided(Changes changes) {}
 }

@@ -39,6 +39,9 @@ public enum Plant {
     WATCH_PASSES_OVER_A_CLEAR("a watch goes on after all keys were deleted at once, and shows none of that"),
     FRESH_BY_TIME_ALONE("a replica counts as fresh when its leader answered lately, whatever it has applied"),
     OLD_DISK_VOTES("an old copy of a disk passes for the disk itself"),
+    WATERMARK_IGNORES_SEQUENCE("a copy of a disk from the current start is accepted, although its log is shorter"),
+    WATERMARK_IGNORES_START(
+            "a copy of a disk from an earlier start is accepted once a crash loop has raised its count"),
     HOLE_ANSWERS_FENCE("a worker whose log has a hole goes on with the rest"),
     QUORUM_STAYS("a partition keeps its write quorum when the cluster's changes, as long as it has enough replicas"),
     FULL_FOR_GOOD("a worker whose disk was full refuses writes when there is room again"),

@@ -55,8 +55,8 @@ public final class SimulatedCluster {
             workers.add(newWorker(i));
         }
         this.controllers = new SimulatedControllers(this, shape.controllers(), shape);
-        this.releases = new Releases(
-                seed, Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream()));
+        Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
+        this.releases = new Releases(seed, this.conditions.steady() ? Stream.empty() : processes);
     }
 
     /** Starts every process; from now on somebody hears what they do. */

@@ -145,7 +145,8 @@ final class SimulatedHeartbeats {
                 world.releases().of(worker.id),
                 0,
                 worker.diskIsFull(),
-                0);
+                0,
+                worker.watermark(core));
     }
 
     private void answered(long ofLife, long number, HeartbeatAnswer answer) {
@@ -161,6 +162,7 @@ final class SimulatedHeartbeats {
                 full = heard.fullReportWanted();
                 cluster = Optional.of(heard.cluster());
                 worker.core().ifPresent(core -> core.level(heard.level()));
+                again |= !worker.isConfirmed();
                 worker.registered();
                 heard.map().ifPresent(worker::map);
             }

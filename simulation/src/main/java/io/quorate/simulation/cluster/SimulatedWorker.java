@@ -2,9 +2,11 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
@@ -18,6 +20,8 @@ import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedWorker {
     private static final long NORMAL_SYNC_MICROS = 1_500;
     private static final long GATHERING_NANOS = 100_000;
+    private static final int MAX_IMAGES = 4;
 
     public final String id;
     public final SimulatedClock clock;
@@ -43,18 +48,19 @@ public final class SimulatedWorker {
     private SimulatedDisk disk = new SimulatedDisk();
     private UUID diskId;
     private long incarnation;
+    private long confirmed;
     private long life;
     private long turns;
     private @Nullable WorkerCore core;
     private @Nullable Map<Integer, RecoveredReplica> whileDown;
-    private @Nullable Image image;
+    private final Deque<Image> images = new ArrayDeque<>();
     private long wakeAt = Long.MAX_VALUE;
     private long plannedTick;
     private long longestSyncMicros = NORMAL_SYNC_MICROS;
-    private boolean onOldCopy;
+    private @Nullable Image restored;
 
     /** A copy of a disk as it was. */
-    private record Image(SimulatedDisk disk, UUID diskId, long incarnation) {}
+    private record Image(SimulatedDisk disk, long incarnation, long confirmed) {}
 
     SimulatedWorker(String id, SimulatedCluster world, UUID diskId) {
         this.id = id;
@@ -106,12 +112,12 @@ public final class SimulatedWorker {
 
     /** Whether that disk itself, not an old copy of it, is in this machine, be it up or not. */
     public boolean runsOn(Member member) {
-        return !onOldCopy && member.equals(member());
+        return restored == null && member.equals(member());
     }
 
     /** Whether it was started on an old copy and has not been told so yet. */
     public boolean isOnOldCopy() {
-        return onOldCopy;
+        return restored != null;
     }
 
     /** Whether its disk, as it is now, has that entry of that partition. */
@@ -231,7 +237,9 @@ public final class SimulatedWorker {
         disk = new SimulatedDisk();
         diskId = newDisk;
         incarnation = 0;
-        onOldCopy = false;
+        confirmed = 0;
+        restored = null;
+        images.clear();
         whileDown = null;
         heartbeats.forgetCluster();
     }
@@ -244,34 +252,71 @@ public final class SimulatedWorker {
         start();
     }
 
-    /** Somebody copies its disk while it runs. */
+    /** Takes a snapshot of the disk, whether the worker runs or not. */
     public void takeImage() {
-        image = new Image(disk.durableCopy(), diskId, incarnation);
+        if (restored == null) {
+            images.addFirst(new Image(disk.durableCopy(), incarnation, confirmed));
+            if (images.size() > MAX_IMAGES) {
+                images.removeLast();
+            }
+        }
     }
 
-    /** While it is down the copy is put in the place of its disk; answers whether there is one of that disk. */
-    public boolean restoreImage() {
-        Image copy = image;
-        if (copy == null || !hasOldImage()) {
-            return false;
-        }
+    /** How many of the disk's snapshots are certain to be recognized as old copies. */
+    public int oldImages() {
+        return (int) images.stream().filter(this::isRecognizable).count();
+    }
+
+    /** Whether the newest snapshot lacks something that the controllers have recorded. */
+    public boolean isLastImageOld() {
+        return !images.isEmpty() && isBelowWatermark(images.getFirst());
+    }
+
+    /** While the worker is down, rolls its disk back to one of the {@link #oldImages}, counted from the newest. */
+    public void restoreImage(int number) {
+        Image copy = images.stream()
+                .filter(this::isRecognizable)
+                .skip(number)
+                .findFirst()
+                .orElseThrow();
         disk = copy.disk().durableCopy();
         whileDown = null;
+        restored = copy;
         if (!world.isPlanted(Plant.OLD_DISK_VOTES)) {
             incarnation = copy.incarnation();
-            onOldCopy = true;
+            confirmed = copy.confirmed();
         }
-        return true;
+    }
+
+    private boolean isRecognizable(Image image) {
+        return isBelowWatermark(image)
+                || Incarnation.isLater(world.controllers().decided().incarnationOf(member()), image.incarnation());
+    }
+
+    /** Whether the snapshot is outside the window that the manual describes: it lacks something that was recorded. */
+    private boolean isBelowWatermark(Image image) {
+        Watermark recorded = world.controllers().decided().watermarkOf(member());
+        return image.confirmed() < recorded.confirmed() || image.disk().lastSequence() < recorded.sequence();
     }
 
     /**
-     * Whether there is a copy of its disk that is known to be old by its incarnation: one that was made since the last
-     * registered start looks like the disk itself, and nothing can tell.
+     * Whether a restart is within the assumptions. Before the feature level has watermarks, an old copy is recognized
+     * by its count of starts alone, which a restart raises.
      */
-    public boolean hasOldImage() {
-        return image != null
-                && image.diskId().equals(diskId)
-                && Incarnation.isLater(world.controllers().decided().incarnationOf(member()), image.incarnation());
+    public boolean mayRestart() {
+        return restored == null || isBelowWatermark(restored);
+    }
+
+    /** Whether a controller has confirmed the registration of this start. */
+    boolean isConfirmed() {
+        return confirmed == incarnation;
+    }
+
+    /** What the next heartbeat says of the disk. */
+    Watermark watermark(WorkerCore running) {
+        return world.releases().of(id).level() < Level.V0_3
+                ? Watermark.NONE
+                : new Watermark(confirmed, running.durableSequence());
     }
 
     /** Every write to its disk takes up to so long; 0 for as long as usual. */
@@ -300,6 +345,11 @@ public final class SimulatedWorker {
     }
 
     void registered() {
+        confirmed = incarnation;
+        if (restored != null) {
+            restored = null;
+            world.observer().oldCopyRegistered(this);
+        }
         act(running -> running.registered(now()));
     }
 

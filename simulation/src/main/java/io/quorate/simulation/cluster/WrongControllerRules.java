@@ -3,6 +3,7 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.KeptConfiguration;
@@ -39,6 +40,14 @@ record WrongControllerRules(Optional<Plant> plant) implements ControllerRules {
         }
         Configuration last = partition.kept().getLast().configuration();
         return ControllerRules.count(last, answered) >= last.fenceQuorum();
+    }
+
+    @Override
+    public boolean isOldCopy(Watermark started, Watermark reported) {
+        Watermark compared = new Watermark(
+                is(Plant.WATERMARK_IGNORES_START) ? 0 : reported.confirmed(),
+                is(Plant.WATERMARK_IGNORES_SEQUENCE) ? 0 : reported.sequence());
+        return !is(Plant.OLD_DISK_VOTES) && STANDARD.isOldCopy(started, compared);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
 /** Makes what is planned go wrong, each at its time. */
 public final class Faults {
     private static final int MOST_REPLICAS = 5;
+    private static final int MAX_CRASH_LOOP = 4;
     private static final long DECISION_MICROS = 20_000;
     private static final long AT_ONCE_MICROS = 60_000;
     private static final long SHORT_MICROS = 1_500_000;
@@ -181,9 +182,8 @@ public final class Faults {
         }
     }
 
-    /** An old copy that is started as often as the disk was is not to be told from it: it is left alone. */
     private void crash(SimulatedWorker worker, long shortestMicros, long longestMicros, RandomGenerator random) {
-        if (worker.isUp() && !worker.isOnOldCopy()) {
+        if (worker.isUp() && worker.mayRestart()) {
             worker.crash();
             later(random, shortestMicros, longestMicros, () -> startIfDown(worker));
         }
@@ -286,17 +286,47 @@ public final class Faults {
                                 other == worker || other.disk().damaged().isEmpty());
     }
 
+    /**
+     * Takes a snapshot of the disk, at times during a restart. Then rolls the disk back: to any earlier snapshot, or to
+     * this one at the first moment at which it is outside the window that cannot be detected.
+     */
     private void oldCopy(SimulatedWorker worker, RandomGenerator random) {
-        if (!worker.isUp()) {
-            return;
+        if (random.nextInt(3) == 0) {
+            crash(worker, 1_000, AT_ONCE_MICROS, random);
         }
-        if (!worker.hasOldImage() || !mayLose(worker)) {
-            worker.takeImage();
-            return;
+        int older = worker.oldImages();
+        worker.takeImage();
+        if (older > 0 && random.nextBoolean()) {
+            rollBack(worker, random.nextInt(older), random);
+        } else if (random.nextBoolean()) {
+            rollBackWhenRecorded(worker, time.nanos() + PATIENCE_NANOS, random);
         }
-        worker.crash();
-        worker.restoreImage();
-        later(random, 1_000, SHORT_MICROS, () -> startIfDown(worker));
+    }
+
+    private void rollBackWhenRecorded(SimulatedWorker worker, long untilNanos, RandomGenerator random) {
+        if (worker.isLastImageOld()) {
+            rollBack(worker, 0, random);
+        } else if (time.nanos() < untilNanos) {
+            later(random, 1_000, DECISION_MICROS, () -> rollBackWhenRecorded(worker, untilNanos, random));
+        }
+    }
+
+    private void rollBack(SimulatedWorker worker, int image, RandomGenerator random) {
+        if (!over && image < worker.oldImages() && worker.isUp() && !worker.isOnOldCopy() && mayLose(worker)) {
+            worker.crash();
+            worker.restoreImage(image);
+            durability.checkAll();
+            later(random, 1_000, SHORT_MICROS, () -> crashLoop(worker, random.nextInt(MAX_CRASH_LOOP)));
+        }
+    }
+
+    /** Starts the worker, after some starts that end before any controller hears of them. */
+    private static void crashLoop(SimulatedWorker worker, int failedStarts) {
+        for (int i = 0; i < failedStarts && !worker.isUp() && worker.mayRestart(); i++) {
+            worker.start();
+            worker.crash();
+        }
+        startIfDown(worker);
     }
 
     private void later(RandomGenerator random, long fromMicros, long toMicros, Runnable action) {

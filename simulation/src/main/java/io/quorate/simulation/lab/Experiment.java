@@ -146,7 +146,7 @@ public final class Experiment {
     private void restart(Click click) {
         String worker = click.target();
         if (click.kind() == Click.Kind.OLD_DISK && !model.hasBackup(worker)) {
-            reel.say(worker, "", worker + " has no backup of this disk from before its last registered start.");
+            reel.say(worker, "", worker + " has no backup of this disk that the controller could recognize as old.");
             return;
         }
         reel.fault(worker, click.sentence());

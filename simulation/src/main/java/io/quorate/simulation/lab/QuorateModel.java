@@ -73,7 +73,7 @@ final class QuorateModel implements Model, Observer {
 
     @Override
     public boolean hasBackup(String worker) {
-        return world.worker(worker).hasOldImage();
+        return world.worker(worker).oldImages() > 0;
     }
 
     @Override
@@ -94,7 +94,7 @@ final class QuorateModel implements Model, Observer {
             }
             case COPY_DISK -> worker.takeImage();
             case OLD_DISK -> {
-                worker.restoreImage();
+                worker.restoreImage(0);
                 restored.remove(id);
             }
             case FULL_DISK -> worker.fullDisk(true);
@@ -111,14 +111,12 @@ final class QuorateModel implements Model, Observer {
         if (unplugged.remove(worker.id)) {
             worker.refuseConnections();
         }
-        if (restored.contains(worker.id)) {
-            wires.reel()
-                    .say(
-                            worker.id,
-                            "Register",
-                            "A limit of Quorate: an old disk that is started again before it is found out may pass for the real one.");
-        }
         worker.start();
+    }
+
+    @Override
+    public void oldCopyRegistered(SimulatedWorker worker) {
+        restored.remove(worker.id);
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.quorate.simulation.machine;
 public enum Promise {
     ONE_LEADER_PER_TERM("at most one leader leads a partition in a term"),
     TERMS_ONLY_GROW("a replica's term never falls while its disk is the same"),
+    OLD_COPY_NEVER_VOTES("a disk that was rolled back below its recorded watermark is never registered"),
     COMMITTED_IS_FINAL("what one replica applied at an index is what all apply there"),
     COMMITTED_BY_OWN_TERM("a leader commits what an older term left only together with an entry of its own term"),
     STATE_FOLLOWS_FROM_LOG("a replica's state is what the committed log makes of it up to its applied index"),

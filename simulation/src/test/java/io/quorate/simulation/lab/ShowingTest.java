@@ -113,15 +113,14 @@ class ShowingTest {
                 .containsExactly(false, true);
     }
 
-    /** The limit that docs/testing.md names among its assumptions. */
     @Test
-    void anOldDiskThatOutcountsItsOriginalBreaksQuorateAndTheLabSaysWhy() throws BadLinkException {
+    void restartingAnOldDiskDoesNotGetItAccepted() throws BadLinkException {
         Film quorate = films(
                         "clicks=0.copy-disk.w3,0.cut.w1.w2,0.write.w1,900.kill.w1,900.old-disk.w3,900.restart.w3,5000.read.w2")
                 .getFirst();
 
-        assertThat(quorate.verdict().breach()).isPresent();
-        assertThat(quorate.remarks()).anyMatch(remark -> remark.text().startsWith("A limit of Quorate"));
+        assertThat(quorate.verdict().breach()).isEmpty();
+        assertThat(quorate.remarks()).anyMatch(remark -> remark.text().contains("restarts on the backup"));
     }
 
     @Test
@@ -161,21 +160,21 @@ class ShowingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-      cluster=localhost:8000|no part of a link
-      seed=x|not a whole number
-      seed=%e|wrongly encoded
-      clicks=5.kill.w9|not a click
-      clicks=5.kill.c1|not a click
-      clicks=5.cut.w1.w1|not a click
-      clicks=5.kill.w1,|not a click
-      clicks=600001.kill.w1|not from 0 to 600000
-      until=600001|not from 0 to 600000
-      stop=5|A stop is
-      beside=raft|neither the prototype
-      lesson=../x|no lesson
-      simulate=0|not from 1
-      simulate=9&partition=4|not from 0 to 3
-      """)
+        cluster=localhost:8000|no part of a link
+        seed=x|not a whole number
+        seed=%e|wrongly encoded
+        clicks=5.kill.w9|not a click
+        clicks=5.kill.c1|not a click
+        clicks=5.cut.w1.w1|not a click
+        clicks=5.kill.w1,|not a click
+        clicks=600001.kill.w1|not from 0 to 600000
+        until=600001|not from 0 to 600000
+        stop=5|A stop is
+        beside=raft|neither the prototype
+        lesson=../x|no lesson
+        simulate=0|not from 1
+        simulate=9&partition=4|not from 0 to 3
+        """)
     void aWrongLinkIsRefusedWithItsCause(String link, String cause) {
         assertThatThrownBy(() -> films(link))
                 .isInstanceOf(BadLinkException.class)

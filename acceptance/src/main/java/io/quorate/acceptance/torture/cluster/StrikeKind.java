@@ -18,6 +18,8 @@ public enum StrikeKind {
     PAUSE_CONTROLLER,
     /** A worker is killed and started again on an empty data folder. */
     LOSE_DISK,
+    /** A worker comes back on a snapshot of its disk, while the only other copy of the writes since then is away. */
+    OLD_DISK,
     /** A worker is stopped in order and started again. */
     RESTART,
     /** Packets between some of the processes get lost, in one direction or both. */

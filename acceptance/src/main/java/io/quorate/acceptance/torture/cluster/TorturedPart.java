@@ -24,6 +24,7 @@ public final class TorturedPart {
     /** A process that cannot go on has this long to close what it has open. */
     private static final Duration ENDING_LIMIT = Duration.ofSeconds(15);
 
+    private static final String SNAPSHOT = "snapshot";
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final String id;
@@ -194,6 +195,29 @@ public final class TorturedPart {
     public void loseDisk() {
         try {
             Leftovers.deleteAllIn(data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Copies the data folder while the process is stopped, as a volume snapshot would see it. */
+    public void snapshotDisk() {
+        pause();
+        try {
+            Leftovers.copyAllIn(data, Files.createDirectories(folder.resolve(SNAPSHOT)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            resume();
+        }
+    }
+
+    /** Replaces the data folder with the snapshot, which is used up; the process has ended. */
+    public void restoreDisk() {
+        loseDisk();
+        try {
+            Leftovers.copyAllIn(folder.resolve(SNAPSHOT), data);
+            Leftovers.deleteAllIn(folder.resolve(SNAPSHOT));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -151,4 +151,13 @@ public final class Leftovers {
             return children.sorted().toList();
         }
     }
+
+    /** Copies everything in a folder into another one, which is empty. */
+    public static void copyAllIn(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
 }

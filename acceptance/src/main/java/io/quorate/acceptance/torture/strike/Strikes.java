@@ -58,6 +58,7 @@ public final class Strikes {
             case PAUSE -> pause(kind, random, worker(random, spared));
             case PAUSE_CONTROLLER -> pause(kind, random, controller(random, spared));
             case LOSE_DISK -> loseDisk(random, worker(random, spared));
+            case OLD_DISK -> oldDisk(random);
             case RESTART -> restart(random, worker(random, spared));
             case CUT -> cuts.begin(random, worker(random, spared), activeController(random, spared));
             case FILL_DISK -> fillDisk(random, smallDisk.orElseThrow());
@@ -156,6 +157,39 @@ public final class Strikes {
                 from,
                 lasting(millis),
                 worker::start);
+    }
+
+    /**
+     * Takes a snapshot of one worker's disk and kills a second worker, so that writes reach only the first and a third.
+     * Then kills those two, and starts the first on its snapshot together with the second.
+     */
+    private Strike oldDisk(SplittableRandom random) {
+        TorturedPart restored = worker(random, Set.of());
+        TorturedPart behind = worker(random, Set.of(restored.id()));
+        TorturedPart current = worker(random, Set.of(restored.id(), behind.id()));
+        long writingMillis = random.nextLong(1_500, 2_500);
+        long millis = random.nextLong(3_000, 6_000);
+        long from = System.nanoTime();
+        Runnable hold = () -> {
+            restored.snapshotDisk();
+            behind.kill();
+            Pause.millis(writingMillis);
+            current.kill();
+            restored.kill();
+            restored.restoreDisk();
+            restored.start();
+            behind.start();
+            Pause.millis(millis);
+        };
+        String what = "%s on a snapshot of its disk, with %s behind and %s away"
+                .formatted(restored.id(), behind.id(), current.id());
+        return new Strike(
+                StrikeKind.OLD_DISK,
+                what + lasts(millis),
+                Set.of(restored.id(), behind.id(), current.id()),
+                from,
+                hold,
+                current::start);
     }
 
     private Strike restart(SplittableRandom random, TorturedPart worker) {

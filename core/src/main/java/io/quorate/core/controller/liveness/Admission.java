@@ -43,11 +43,18 @@ public final class Admission {
     private final ClusterState state;
     private final Workers workers;
     private final ControllerSettings settings;
+    private final OldCopies oldCopies;
     private final BooleanSupplier stale;
     private final Doubts doubts = new Doubts();
 
     /** @param stale whether the state may lack decisions, so that a worker is not refused for contradicting it */
-    public Admission(ClusterState state, Workers workers, ControllerSettings settings, BooleanSupplier stale) {
+    public Admission(
+            ClusterState state,
+            Workers workers,
+            ControllerSettings settings,
+            OldCopies oldCopies,
+            BooleanSupplier stale) {
+        this.oldCopies = oldCopies;
         this.stale = stale;
         this.state = state;
         this.workers = workers;
@@ -81,6 +88,7 @@ public final class Admission {
                 .orElseGet(() -> fresh(heartbeat, now));
         if (verdict instanceof Known || verdict instanceof Register) {
             doubts.settled(heartbeat);
+            oldCopies.release(heartbeat.worker());
         }
         return verdict;
     }
@@ -89,7 +97,8 @@ public final class Admission {
     private boolean isGivenUp(Heartbeat heartbeat) {
         boolean hasPast = !heartbeat.full() || !heartbeat.reports().isEmpty();
         boolean salvaged = !state.salvages().isEmpty() && !stale.getAsBoolean();
-        return state.gaveUp(member(heartbeat)) || (salvaged && hasPast && state.incarnationOf(member(heartbeat)) == 0);
+        return state.gaveUp(heartbeat.member())
+                || (salvaged && hasPast && state.incarnationOf(heartbeat.member()) == 0);
     }
 
     /** Whether another process claims to be the one that is registered with this incarnation. */
@@ -102,8 +111,8 @@ public final class Admission {
         if (state.workers().size() >= MAX_WORKERS) {
             return new Wait("the cluster has " + MAX_WORKERS + " workers, the most that it takes");
         }
-        boolean later = Incarnation.isLater(heartbeat.incarnation(), state.incarnationOf(member(heartbeat)));
-        return later ? register(heartbeat) : seenBefore(heartbeat, now);
+        boolean later = Incarnation.isLater(heartbeat.incarnation(), state.incarnationOf(heartbeat.member()));
+        return later ? register(heartbeat, now) : seenBefore(heartbeat, now);
     }
 
     private Verdict sameDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
@@ -111,7 +120,7 @@ public final class Admission {
         if (Incarnation.isLater(heartbeat.incarnation(), known.incarnation())) {
             boolean gone = sameAddress || heartbeat.stopped() == known.incarnation();
             return gone || silent(known, settings.heartbeatTimeoutMillis(), now)
-                    ? register(heartbeat)
+                    ? register(heartbeat, now)
                     : contested(heartbeat, known, now);
         }
         WorkerWatch watch = workers.watch(known.id(), now);
@@ -123,13 +132,37 @@ public final class Admission {
     }
 
     private Verdict seenBefore(Heartbeat heartbeat, Now now) {
-        return doubts.surely(heartbeat, now)
-                ? new Refuse(oldCopy(heartbeat))
-                : new Wait("its disk may be an old copy, or in use by another process, which is being found out");
+        Verdict undecided =
+                new Wait("its disk may be an old copy, or in use by another process, which is being found out");
+        if (!doubts.surely(heartbeat, now)) {
+            return undecided;
+        }
+        long firstNanos = doubts.firstNanos(heartbeat, now);
+        if (heardSince(heartbeat.worker(), firstNanos)) {
+            // The original runs, so this is a clone.
+            return new Refuse(oldCopy(heartbeat));
+        }
+        if (oldCopies.hold(heartbeat, stale.getAsBoolean(), now)) {
+            return new Wait("the disk of " + heartbeat.worker() + " is an old copy, and some partitions have too few"
+                    + " other replicas running. Start the missing workers,"
+                    + " or put the original disk back. If that is not"
+                    + " possible, 'quorate salvage' shows what is lost by"
+                    + " continuing from the copy");
+        }
+        // Workers that still count as up may have been stopped together with this one.
+        return oldCopies.isNeeded(heartbeat.member(), other -> heardSince(other, firstNanos))
+                ? undecided
+                : new Refuse(oldCopy(heartbeat));
+    }
+
+    private boolean heardSince(String worker, long nanos) {
+        return workers.known(worker)
+                .filter(watch -> watch.up() && watch.silentSinceNanos - nanos > 0)
+                .isPresent();
     }
 
     private Verdict otherDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
-        long last = state.incarnationOf(member(heartbeat));
+        long last = state.incarnationOf(heartbeat.member());
         boolean usedUp = last > 0 && !Incarnation.isLater(heartbeat.incarnation(), last);
         if (usedUp) {
             return doubts.surely(heartbeat, now)
@@ -139,15 +172,13 @@ public final class Admission {
         long silence = heartbeat.address().equals(known.address())
                 ? SAME_ADDRESS_SILENCE_MILLIS
                 : settings.heartbeatTimeoutMillis();
-        return silent(known, silence, now) ? register(heartbeat) : contested(heartbeat, known, now);
+        return silent(known, silence, now) ? register(heartbeat, now) : contested(heartbeat, known, now);
     }
 
     /** Refused once the first was heard after the second; until then the first may just have ended. */
     private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         doubts.surely(heartbeat, now);
-        WorkerWatch first = workers.watch(known.id(), now);
-        boolean heardSince = first.up() && first.silentSinceNanos - doubts.firstNanos(heartbeat, now) > 0;
-        return heardSince
+        return heardSince(known.id(), doubts.firstNanos(heartbeat, now))
                 ? new Refuse(duplicate(heartbeat, known))
                 : new Wait("a worker " + known.id() + " at " + known.address().http()
                         + " was heard a moment ago: waiting until it is surely gone");
@@ -158,8 +189,11 @@ public final class Admission {
         return watch.down() || watch.silentFor(millis, now);
     }
 
-    /** Registers a new process, unless its WRITE_QUORUM contradicts the cluster's. */
-    private Verdict register(Heartbeat heartbeat) {
+    /** Registers a new process, unless its disk is an old copy or its WRITE_QUORUM contradicts the cluster's. */
+    private Verdict register(Heartbeat heartbeat, Now now) {
+        if (oldCopies.isBehind(heartbeat)) {
+            return seenBefore(heartbeat, now);
+        }
         ClusterSettings cluster = state.settings().orElseThrow();
         Optional<Integer> wanted = heartbeat.writeQuorum();
         if (wanted.isPresent() && !stale.getAsBoolean()) {
@@ -177,8 +211,7 @@ public final class Admission {
                         + Math.max(1, wanted.get()) + "\""));
             }
         }
-        return new Register(new RegisteredWorker(
-                heartbeat.worker(), heartbeat.disk(), heartbeat.incarnation(), heartbeat.address(), heartbeat.zone()));
+        return new Register(RegisteredWorker.of(heartbeat));
     }
 
     private Refused otherCluster(Heartbeat heartbeat) {
@@ -197,9 +230,9 @@ public final class Admission {
     private static Refused oldCopy(Heartbeat heartbeat) {
         return new Refused(
                 Kind.OLD_COPY,
-                "the disk of " + heartbeat.worker() + " is an old copy or was forgotten: its start "
-                        + Incarnation.starts(heartbeat.incarnation())
-                        + " was seen before; what it holds has no vote any more");
+                "the disk of " + heartbeat.worker()
+                        + " is an old copy or was forgotten: the cluster has seen a later state of it, so it cannot"
+                        + " vote.");
     }
 
     private static Refused duplicate(Heartbeat heartbeat, RegisteredWorker known) {
@@ -211,9 +244,5 @@ public final class Admission {
 
     private static Refused otherSettings(String line) {
         return new Refused(Kind.OTHER_SETTINGS, line);
-    }
-
-    private static Member member(Heartbeat heartbeat) {
-        return new Member(heartbeat.worker(), heartbeat.disk());
     }
 }

@@ -1,6 +1,9 @@
 package io.quorate.core.controller.state;
 
+import io.quorate.core.cluster.Member;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -8,6 +11,8 @@ import java.util.TreeSet;
 public final class Changes {
     private final BitSet partitions = new BitSet();
     private final SortedSet<String> workers = new TreeSet<>();
+    private final List<Member> acceptedCopies = new ArrayList<>();
+    private boolean watermarks;
     private boolean settings;
     private boolean map;
     private boolean access;
@@ -29,6 +34,20 @@ public final class Changes {
 
     void access() {
         access = true;
+    }
+
+    void watermarks() {
+        watermarks = true;
+    }
+
+    /** The disks whose old copies were accepted by a salvage. */
+    public List<Member> acceptedCopies() {
+        return acceptedCopies;
+    }
+
+    /** Whether watermarks were recorded, on which no other decision depends. */
+    public boolean watermarksChanged() {
+        return watermarks;
     }
 
     /** The partitions of which something changed. */
@@ -56,7 +75,7 @@ public final class Changes {
         return map;
     }
 
-    /** Whether nothing changed. */
+    /** Whether nothing changed, apart from watermarks. */
     public boolean isEmpty() {
         return partitions.isEmpty() && workers.isEmpty() && !settings && !access;
     }

@@ -6,6 +6,7 @@ import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
 import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
@@ -37,7 +38,8 @@ import java.util.UUID;
 public final class ClusterState {
     /** What a person is told who asks for something above the cluster's level. */
     public static final String LEVEL_TOO_LOW =
-            "some process runs an older release, or was not heard of late: upgrade all of them, and try again in some seconds";
+            "some process runs an older release, or was not heard of late: upgrade all of them, and try again in some"
+                    + " seconds";
 
     /** How many marks of each kind are kept: the latest ones. */
     static final int MAX_MARKS_OF_KIND = 8;
@@ -49,6 +51,7 @@ public final class ClusterState {
     private Optional<ClusterSettings> settings = Optional.empty();
     private final SortedMap<String, RegisteredWorker> workers = new TreeMap<>();
     private final SortedMap<Member, Long> incarnations = new TreeMap<>(Members.ORDER);
+    private final SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
     private final SortedMap<Integer, PartitionState> partitions = new TreeMap<>();
     private long mapVersion;
     private int level = Level.FIRST;
@@ -84,6 +87,8 @@ public final class ClusterState {
         contents.workers().forEach(worker -> workers.put(worker.id(), worker));
         incarnations.clear();
         incarnations.putAll(contents.incarnations());
+        watermarks.clear();
+        watermarks.putAll(contents.watermarks());
         partitions.clear();
         contents.partitions().forEach(partition -> partitions.put(partition.partition(), partition));
     }
@@ -100,7 +105,8 @@ public final class ClusterState {
             AccessRules access,
             SortedSet<String> drained,
             List<SalvageMark> salvages,
-            BackupState backup) {}
+            BackupState backup,
+            SortedMap<Member, Watermark> watermarks) {}
 
     Contents contents() {
         return new Contents(
@@ -114,7 +120,8 @@ public final class ClusterState {
                 access,
                 new TreeSet<>(drained),
                 salvages,
-                backup);
+                backup,
+                watermarks);
     }
 
     /** The cluster's UUID, empty before it was created. */
@@ -140,6 +147,11 @@ public final class ClusterState {
     /** The greatest incarnation that registered from this disk, 0 for none. */
     public long incarnationOf(Member member) {
         return incarnations.getOrDefault(member, 0L);
+    }
+
+    /** The highest watermark of the disk that the metadata log has recorded. */
+    public Watermark watermarkOf(Member member) {
+        return watermarks.getOrDefault(member, Watermark.NONE);
     }
 
     /** What was decided about the partition; empty before its first configuration. */
@@ -225,6 +237,11 @@ public final class ClusterState {
             case WorkersDrained wanted -> drain(wanted, changes);
             case MetadataRecord.BackupChanged changed -> change(changed.next(), changes);
             case Salvaged salvaged -> salvage(salvaged, changes);
+            case MetadataRecord.WatermarksRaised raised -> {
+                raised.watermarks().forEach((member, watermark) -> watermarks.merge(member, watermark, Watermark::max));
+                changes.watermarks();
+            }
+            case MetadataRecord.CopiesAccepted accepted -> accept(accepted, changes);
         }
     }
 
@@ -275,6 +292,20 @@ public final class ClusterState {
                 || (known && !Incarnation.isLater(worker.incarnation(), incarnationOf(worker.member())))) {
             return;
         }
+        put(worker, changes);
+    }
+
+    private void accept(MetadataRecord.CopiesAccepted accepted, Changes changes) {
+        if (accepted.basedOn() == mapVersion) {
+            for (RegisteredWorker worker : accepted.workers()) {
+                watermarks.remove(worker.member());
+                changes.acceptedCopies().add(worker.member());
+                put(worker, changes);
+            }
+        }
+    }
+
+    private void put(RegisteredWorker worker, Changes changes) {
         Optional<RegisteredWorker> before = worker(worker.id());
         incarnations.put(worker.member(), worker.incarnation());
         workers.put(worker.id(), worker);

@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.Collection;
 import java.util.List;
@@ -34,6 +35,11 @@ public interface ControllerRules {
                 || kept.stream()
                         .map(KeptConfiguration::configuration)
                         .allMatch(each -> count(each, answered) >= each.fenceQuorum());
+    }
+
+    /** Whether a disk that starts with this watermark is an old copy. Action {@code Register}. */
+    default boolean isOldCopy(Watermark started, Watermark reported) {
+        return started.isBehind(reported);
     }
 
     /** Whether the configuration is what the settings ask for, whoever its members are. */

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * CRC32C of all that.
  *
  * <p>Version 1 is that of the first release. Version 2 has further records, and the cluster's {@link Level} at the end of
- * a state. Version 3 has rules of access, version 4 salvages.
+ * a state. Version 3 has rules of access, version 4 salvages, version 5 watermarks.
  * Each is written only for what the one before cannot say, which nobody decides
  * before every process reads it.
  *

@@ -6,8 +6,12 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Watermark;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -139,6 +143,33 @@ public sealed interface MetadataRecord {
         @Override
         public int level() {
             return LEVEL;
+        }
+    }
+
+    /** Disks have reported these watermarks. A watermark that is already higher stays. */
+    record WatermarksRaised(SortedMap<Member, Watermark> watermarks) implements MetadataRecord {
+        public WatermarksRaised {
+            watermarks = Collections.unmodifiableSortedMap(new TreeMap<>(watermarks));
+        }
+
+        @Override
+        public int level() {
+            return Level.V0_3;
+        }
+    }
+
+    /**
+     * These workers are registered although they run on old copies of their disks. It precedes the {@link Salvaged}
+     * that restarts all their partitions, and counts under the same condition.
+     */
+    record CopiesAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {
+        public CopiesAccepted {
+            workers = List.copyOf(workers);
+        }
+
+        @Override
+        public int level() {
+            return Level.V0_3;
         }
     }
 

@@ -51,6 +51,9 @@ final class RecordReader {
                         in.nonNegative(),
                         in.nonNegative());
             case RecordWriter.WORKERS_DRAINED -> new WorkersDrained(pieces.workers(), in.flag());
+            case RecordWriter.WATERMARKS_RAISED -> new MetadataRecord.WatermarksRaised(pieces.watermarks());
+            case RecordWriter.COPIES_ACCEPTED ->
+                new MetadataRecord.CopiesAccepted(in.nonNegative(), pieces.registered());
             default -> throw in.unknown("kind of record", code);
         };
     }

@@ -32,6 +32,8 @@ final class RecordWriter {
     static final int SALVAGED = 12;
 
     static final int BACKUP_CHANGED = 20;
+    static final int WATERMARKS_RAISED = 21;
+    static final int COPIES_ACCEPTED = 22;
 
     private final StateWriter pieces;
     private final ByteWriter out;
@@ -90,12 +92,25 @@ final class RecordWriter {
                 AccessRulesCodec.write(out, changed.rules());
             }
             case Salvaged salvaged -> salvage(salvaged);
+            case MetadataRecord.WatermarksRaised raised -> watermarks(raised);
+            case MetadataRecord.CopiesAccepted accepted -> copies(accepted);
             case WorkersDrained drained -> {
                 out.u8(WORKERS_DRAINED);
                 pieces.workers(drained.workers());
                 out.flag(drained.leave());
             }
         }
+    }
+
+    private void watermarks(MetadataRecord.WatermarksRaised raised) {
+        out.u8(WATERMARKS_RAISED);
+        pieces.watermarks(raised.watermarks());
+    }
+
+    private void copies(MetadataRecord.CopiesAccepted accepted) {
+        out.u8(COPIES_ACCEPTED);
+        out.nonNegative(accepted.basedOn());
+        pieces.registered(accepted.workers());
     }
 
     private void salvage(Salvaged salvaged) {

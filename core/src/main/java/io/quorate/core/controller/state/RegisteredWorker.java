@@ -2,6 +2,7 @@ package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.Heartbeat;
 import java.util.UUID;
 
 /**
@@ -14,6 +15,12 @@ import java.util.UUID;
  * @param zone placement keeps replicas in different zones; may be empty
  */
 public record RegisteredWorker(String id, UUID disk, long incarnation, WorkerAddress address, String zone) {
+    /** The process that sent the heartbeat. */
+    public static RegisteredWorker of(Heartbeat heartbeat) {
+        return new RegisteredWorker(
+                heartbeat.worker(), heartbeat.disk(), heartbeat.incarnation(), heartbeat.address(), heartbeat.zone());
+    }
+
     /** The member that it is on its present disk. */
     public Member member() {
         return new Member(id, disk);

@@ -7,6 +7,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.wire.BackupCodecV1;
@@ -103,7 +104,7 @@ final class StateReader {
         long mapVersion = in.nonNegative();
         Optional<UUID> cluster = optional(in::uuid);
         Optional<ClusterSettings> settings = optional(this::settings);
-        List<RegisteredWorker> workers = in.list(StateWriter.MAX_WORKERS, MIN_WORKER_BYTES, from -> worker());
+        List<RegisteredWorker> workers = registered();
         SortedMap<Member, Long> incarnations = new TreeMap<>(Members.ORDER);
         in.list(MemberTable.MAX_MEMBERS, 2, from -> incarnations.put(member(), in.nonNegative()) == null);
         List<PartitionState> partitions = in.list(Limits.MAX_PARTITIONS, 1, from -> partition());
@@ -124,7 +125,21 @@ final class StateReader {
                 access,
                 drained,
                 salvages,
-                backup);
+                backup,
+                level >= Level.V0_3 ? watermarks() : new TreeMap<>(Members.ORDER));
+    }
+
+    List<RegisteredWorker> registered() {
+        return in.list(StateWriter.MAX_WORKERS, MIN_WORKER_BYTES, from -> worker());
+    }
+
+    SortedMap<Member, Watermark> watermarks() {
+        SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
+        in.list(
+                MemberTable.MAX_MEMBERS,
+                3,
+                from -> watermarks.put(member(), new Watermark(in.nonNegative(), in.nonNegative())) == null);
+        return watermarks;
     }
 
     <T> Optional<T> optional(Supplier<T> reader) {

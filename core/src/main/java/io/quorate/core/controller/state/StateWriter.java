@@ -5,6 +5,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteWriter;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Writes the pieces that commands and states have in common. */
@@ -102,7 +104,7 @@ final class StateWriter {
         out.nonNegative(state.mapVersion());
         optional(state.cluster(), out::uuid);
         optional(state.settings(), this::settings);
-        out.list(state.workers(), MAX_WORKERS, (to, worker) -> worker(worker));
+        registered(state.workers());
         out.list(state.incarnations().entrySet(), MemberTable.MAX_MEMBERS, (to, entry) -> incarnation(entry));
         out.list(state.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> partition(partition));
         if (state.level() > Level.FIRST) {
@@ -116,6 +118,21 @@ final class StateWriter {
             out.list(state.salvages(), MAX_MARKS, (to, mark) -> mark(mark));
             BackupCodecV1.writeState(out, state.backup());
         }
+        if (state.level() >= Level.V0_3) {
+            watermarks(state.watermarks());
+        }
+    }
+
+    void registered(List<RegisteredWorker> workers) {
+        out.list(workers, MAX_WORKERS, (to, worker) -> worker(worker));
+    }
+
+    void watermarks(SortedMap<Member, Watermark> watermarks) {
+        out.list(watermarks.entrySet(), MemberTable.MAX_MEMBERS, (to, entry) -> {
+            member(entry.getKey());
+            to.nonNegative(entry.getValue().confirmed());
+            to.nonNegative(entry.getValue().sequence());
+        });
     }
 
     private void incarnation(Map.Entry<Member, Long> entry) {

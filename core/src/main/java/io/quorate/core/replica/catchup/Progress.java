@@ -31,7 +31,8 @@ public final class Progress {
     public long grantedNanos = Rules.NEVER;
     public long leaseSentNanos = Rules.NEVER;
 
-    @Nullable public SnapshotSender snapshot;
+    @Nullable
+    public SnapshotSender snapshot;
     /** The entries that are kept for the replica while it is sent a snapshot or lags. */
     public Retention.@Nullable Hold hold;
     /** How much should be kept while the next snapshot is sent, because less was not enough. */
@@ -121,17 +122,6 @@ public final class Progress {
     void probeFrom(long index) {
         mode = Mode.PROBE;
         next = Math.max(index, match + 1);
-    }
-
-    /**
-     * Like {@link #probeFrom}, but allows for a learner that was deleted and created again since it acknowledged
-     * something.
-     */
-    void probeAgainFrom(long index) {
-        if (learner && index <= match) {
-            match = -1;
-        }
-        probeFrom(index);
     }
 
     public PartitionReport.PeerProgress report(long lastIndex, long closeEntries) {

@@ -106,7 +106,13 @@ public final class Replicator {
         context.emit(new Effect.SendRequest(
                 progress.member.worker(),
                 new Replication.Append(
-                        replica.partition, term.number(), context.self, previous, replica.commitIndex(), entries)));
+                        replica.partition,
+                        term.number(),
+                        context.self,
+                        previous,
+                        replica.commitIndex(),
+                        entries,
+                        replica.clock().announced())));
     }
 
     public void appended(Progress progress, Replication.Appended reply) {
@@ -144,15 +150,20 @@ public final class Replicator {
         }
     }
 
+    /**
+     * Steps back to where the logs may agree. A hint below what the replica has acknowledged is either late, or the
+     * replica has lost entries. Either way its acknowledgements stop counting until it confirms them again.
+     */
     public void mismatch(Progress progress, long hint) {
         progress.heard(context.nanos());
         if (progress.mode == Progress.Mode.SNAPSHOT || hint + 1 >= progress.next) {
             return;
         }
-        if (hint < progress.match && !progress.learner) {
-            return;
+        progress.probeFrom(hint + 1);
+        if (hint < progress.match) {
+            progress.match = -1;
+            progress.applied = Math.min(progress.applied, hint);
         }
-        progress.probeAgainFrom(hint + 1);
         sendOne(progress);
         context.wakeBy(progress.resendAtNanos(context.settings));
     }

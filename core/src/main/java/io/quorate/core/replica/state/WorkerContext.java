@@ -74,6 +74,12 @@ public final class WorkerContext {
     /** Whether a replica was deleted since the last full report. */
     public boolean fullReportDue;
 
+    /**
+     * Whether a controller has registered this start. Until then the disk may be an old copy, so the worker obeys no
+     * order, answers no leader and adds nothing to its log.
+     */
+    public boolean registered;
+
     /** Up to where a backup has the partitions, as far as that is known; null while none runs. */
     public @Nullable Map<Integer, LogPosition> backedUp;
 

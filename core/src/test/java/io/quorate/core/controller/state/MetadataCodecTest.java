@@ -13,6 +13,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
@@ -31,8 +32,11 @@ import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -58,12 +62,12 @@ class MetadataCodecTest {
 
     private static final String GOLDEN_COMMAND =
             "010103027731000000000000000100000000000000020277320000000000000003000000000000000402773300000000000000050000000000000006"
-                    + "070701000000000000000a000000000000000b4003000203020302773100000000000000010000000000000002090a687474703a2f2f683a31"
-                    + "03683a32017a04010500010200010205010501000906010501070105010102010202000201d1bc5ebc";
+                + "070701000000000000000a000000000000000b4003000203020302773100000000000000010000000000000002090a687474703a2f2f683a31"
+                + "03683a32017a04010500010200010205010501000906010501070105010102010202000201d1bc5ebc";
     private static final String GOLDEN_STATE =
             "010203027731000000000000000100000000000000020277320000000000000003000000000000000402773300000000000000050000000000000006"
-                    + "0101000000000000000a000000000000000b01400301020102773100000000000000010000000000000002090a687474703a2f2f683a310368"
-                    + "3a32017a0100090105010200010201000901010102000102000901020102020002013d7e395d";
+                + "0101000000000000000a000000000000000b01400301020102773100000000000000010000000000000002090a687474703a2f2f683a310368"
+                + "3a32017a0100090105010200010201000901010102000102000901020102020002013d7e395d";
 
     private static final String GOLDEN_UPGRADE = "0201000802080109010277313d043f97";
     private static final String GOLDEN_RAISED_STATE = "020200010000000000010764047a";
@@ -169,6 +173,32 @@ class MetadataCodecTest {
         assertThat(state.salvages()).as("the second was overtaken").containsExactly(mark);
         assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).contents())
                 .isEqualTo(state.contents());
+    }
+
+    @Test
+    void theBytesOfVersionFiveNeverChange() {
+        RegisteredWorker copy = new RegisteredWorker("w2", B.disk(), 9, new WorkerAddress("http://h:1", "h:2"), "");
+        SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
+        watermarks.putAll(Map.of(A, new Watermark(9, 300), B, new Watermark(8, 200)));
+        MetadataCommand command = new MetadataCommand(
+                8,
+                List.of(
+                        new LevelRaised(4),
+                        new MetadataRecord.WatermarksRaised(watermarks),
+                        new MetadataRecord.CopiesAccepted(0, List.of(copy))));
+        ClusterState state = new ClusterState();
+        state.apply(command, 8);
+        String goldenCommand =
+                "05010202773100000000000000010000000000000002027732000000000000000300000000000000040803080415020009ac020108c80116000102773200000000000000030000000000000004090a687474703a2f2f683a3103683a320054be358c";
+        String goldenState =
+                "05020202773200000000000000030000000000000004027731000000000000000100000000000000020100000102773200000000000000030000000000000004090a687474703a2f2f683a3103683a320001000900040000010561646d696e030677726974653a076d6f6e69746f720561646d696e0000000000000000010109ac027ed31ba6";
+
+        assertThat(List.of(hex(MetadataCodec.encode(command)), hex(MetadataCodec.encode(state))))
+                .containsExactly(goldenCommand, goldenState);
+        assertThat(MetadataCodec.decodeCommand(bytes(goldenCommand))).isEqualTo(command);
+        ClusterState read = MetadataCodec.decodeState(bytes(goldenState));
+        assertThat(List.of(read.watermarkOf(A), read.watermarkOf(B)))
+                .containsExactly(new Watermark(9, 300), Watermark.NONE);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class HeartbeatJson {
             .put("accessVersion", 0)
             .put("level", 0)
             .putNull("access")
+            .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
     /** A member of a replica's report that the first release does not send; it means false. */

@@ -20,9 +20,12 @@ public final class RestingWorkers {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenDone);
     }
 
+    /** A complete heartbeat, and the feature level in its answer. */
+    private record Exchange(Heartbeat heartbeat, int level) {}
+
     private final Listener listener;
     private final BiConsumer<String, Message> link;
-    private final Map<String, Heartbeat> last = new HashMap<>();
+    private final Map<String, Exchange> last = new HashMap<>();
 
     /**
      * @param link sends a message to a worker
@@ -34,8 +37,8 @@ public final class RestingWorkers {
 
     /** Notes a full heartbeat and its answer. If the worker is about to rest, short ones will do from now on. */
     public void answered(Heartbeat heartbeat, HeartbeatAnswer answer) {
-        if (answer instanceof HeartbeatAnswer.Heard) {
-            last.put(heartbeat.worker(), heartbeat);
+        if (answer instanceof HeartbeatAnswer.Heard heard) {
+            last.put(heartbeat.worker(), new Exchange(heartbeat, heard.level()));
             if (heartbeat.quietMillis() > 0) {
                 link.accept(heartbeat.worker(), new Message.Heard(heartbeat.sequence(), true));
             }
@@ -46,21 +49,23 @@ public final class RestingWorkers {
 
     /** Takes a short heartbeat: the worker has no news. */
     public void rests(PeerIdentity worker, Message.Resting resting) {
-        Heartbeat before = last.get(worker.id());
+        Exchange before = last.get(worker.id());
         if (before == null
-                || !before.disk().equals(worker.diskUuid())
-                || before.incarnation() != worker.incarnation()) {
+                || !before.heartbeat().disk().equals(worker.diskUuid())
+                || before.heartbeat().incarnation() != worker.incarnation()) {
             link.accept(worker.id(), new Message.Heard(resting.sequence(), false));
             return;
         }
         listener.heartbeat(
-                again(before, resting),
-                answer -> link.accept(worker.id(), new Message.Heard(resting.sequence(), isAllThereIs(answer))));
+                again(before.heartbeat(), resting),
+                answer -> link.accept(
+                        worker.id(), new Message.Heard(resting.sequence(), isAllThereIs(answer, before.level()))));
     }
 
-    private static boolean isAllThereIs(HeartbeatAnswer answer) {
+    private static boolean isAllThereIs(HeartbeatAnswer answer, int knownLevel) {
         return answer instanceof HeartbeatAnswer.Heard heard
                 && !heard.fullReportWanted()
+                && heard.level() == knownLevel
                 && heard.map().isEmpty()
                 && heard.access().isEmpty();
     }
@@ -86,6 +91,7 @@ public final class RestingWorkers {
                 before.software(),
                 before.stopped(),
                 false,
-                before.accessVersion());
+                before.accessVersion(),
+                before.watermark());
     }
 }

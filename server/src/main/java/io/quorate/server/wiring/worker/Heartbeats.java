@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatAnswer;
@@ -28,8 +29,8 @@ final class Heartbeats {
 
     /** Hears the answers that are about the worker itself. */
     interface Listener {
-        /** The worker has become a member of this cluster. */
-        void joined(java.util.UUID cluster);
+        /** A controller of this cluster has registered this start; returns whether that was recorded on disk. */
+        boolean registered(java.util.UUID cluster);
 
         /** These are the rules of access from now on. */
         void accessChanged(AccessRules rules);
@@ -59,6 +60,10 @@ final class Heartbeats {
     private boolean silent;
     private long duplicateSinceNanos;
     private boolean stopped;
+    private String loggedReason = "";
+
+    /** The watermark of the last complete heartbeat, unless that was lost. A short heartbeat cannot carry another. */
+    private Watermark reported = Watermark.NONE;
 
     Heartbeats(
             Vertx vertx,
@@ -139,7 +144,9 @@ final class Heartbeats {
             underWay = true;
             again = false;
             Heartbeat heartbeat = heartbeat();
-            if (!resting.send(heartbeat, loop.now().monotonicNanos())) {
+            boolean known = heartbeat.watermark().equals(reported);
+            if (!known || !resting.send(heartbeat, loop.now().monotonicNanos())) {
+                reported = heartbeat.watermark();
                 client.send(heartbeat, this::answered);
             }
         }
@@ -194,7 +201,8 @@ final class Heartbeats {
                 software.get(),
                 self.stopped(),
                 condition.diskLow(),
-                entrance.rules().version());
+                entrance.rules().version(),
+                new Watermark(self.confirmed(), loop.core().durableSequence()));
     }
 
     private void answered(HeartbeatClient.Reply reply) {
@@ -204,6 +212,13 @@ final class Heartbeats {
         }
         if (!(reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatAnswer.Heard _))) {
             loop.core().reportsLost();
+            reported = Watermark.NONE;
+        }
+        if (reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatAnswer.NotYet(String reason))
+                && !reason.equals(loggedReason)) {
+            // A new reason may be the one that needs an operator.
+            loggedReason = reason;
+            silent = false;
         }
         trouble(reply).ifPresent(this::say);
         if (reply instanceof HeartbeatClient.Reply.Answered(String controller, HeartbeatAnswer answer)) {
@@ -228,7 +243,8 @@ final class Heartbeats {
             case HeartbeatClient.Reply.Unanswered(String detail) ->
                 Optional.of("no controller answers (" + detail + "); it serves on and keeps trying");
             case HeartbeatClient.Reply.Answered(String _, HeartbeatAnswer.NotActive _) ->
-                Optional.of("no controller is active; it serves on and keeps trying");
+                Optional.of("no controller is active; it serves on and keeps trying. If this persists, 'quorate status'"
+                        + " names the missing controllers and what to do");
             case HeartbeatClient.Reply.Answered(String controller, HeartbeatAnswer.NotYet(String reason)) ->
                 Optional.of(
                         "the controller at " + controller + " does not take it yet: " + reason + "; it keeps trying");
@@ -263,8 +279,12 @@ final class Heartbeats {
         }
         heard.access().ifPresent(listener::accessChanged);
         entrance.confirm(options.accessLifetimeMillis());
-        if (identity.get().cluster().isEmpty()) {
-            listener.joined(heard.cluster());
+        if (identity.get().confirmed() != identity.get().incarnation()) {
+            if (!listener.registered(heard.cluster())) {
+                return;
+            }
+            // The controller repeats its orders when it receives the confirmation.
+            again = true;
         }
         loop.input(core -> {
             core.level(heard.level());

@@ -60,7 +60,9 @@ final class IdentityFile {
                 Long.parseLong(required(values, "incarnation")),
                 Optional.ofNullable(values.get("cluster")).map(UUID::fromString),
                 StorageKind.valueOf(required(values, "storage").toUpperCase(Locale.ROOT)),
-                Long.parseLong(values.getOrDefault("stopped", "0")));
+                Long.parseLong(values.getOrDefault("stopped", "0")),
+                // Earlier releases ignore this line and drop it. Their last start is assumed to be confirmed.
+                Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))));
     }
 
     private static String required(Map<String, String> values, String name) {
@@ -88,6 +90,7 @@ final class IdentityFile {
         identity.cluster().ifPresent(cluster -> lines.add("cluster=" + cluster));
         lines.add("storage=" + identity.storage().name().toLowerCase(Locale.ROOT));
         lines.add("stopped=" + identity.stopped());
+        lines.add("confirmed=" + identity.confirmed());
         lines.add("checksum=" + checksum(lines));
         DurableFiles.replace(file, Bytes.utf8(String.join("\n", lines) + "\n"));
         DurableFiles.syncFolder(file.resolveSibling("."));

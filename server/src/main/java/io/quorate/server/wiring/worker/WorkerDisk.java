@@ -238,10 +238,11 @@ final class WorkerDisk {
         return log.append(record);
     }
 
-    /** Remembers the cluster; durable on return. */
-    void join(UUID cluster) throws IOException {
-        identity = identity.joined(cluster);
-        identityFile.write(identity);
+    /** Records the cluster, and that it has registered this start; durable on return. */
+    void registered(UUID cluster) throws IOException {
+        Identity registered = identity.registered(cluster);
+        identityFile.write(registered);
+        identity = registered;
     }
 
     /** Remembers that nothing runs from this start any more; durable on return. */

@@ -242,12 +242,17 @@ public final class WorkerNode {
         }
 
         @Override
-        public void joined(UUID cluster) {
+        public boolean registered(UUID cluster) {
             try {
-                disk.join(cluster);
-                LOG.info("Joined cluster {}", cluster);
+                boolean joins = disk.identity().cluster().isEmpty();
+                disk.registered(cluster);
+                if (joins) {
+                    LOG.info("Joined cluster {}", cluster);
+                }
+                return true;
             } catch (IOException e) {
                 broken(e);
+                return false;
             }
         }
 

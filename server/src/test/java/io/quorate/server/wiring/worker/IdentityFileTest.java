@@ -11,13 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IdentityFileTest {
     private static final String OF_THE_FIRST_RELEASE = """
-            format=1
-            worker=w1
-            disk=00000000-0000-0007-0000-000000000001
-            incarnation=4863963
-            storage=rocksdb
-            checksum=aefbf6c2
-            """;
+        format=1
+        worker=w1
+        disk=00000000-0000-0007-0000-000000000001
+        incarnation=4863963
+        storage=rocksdb
+        checksum=aefbf6c2
+        """;
 
     @TempDir
     private Path folder;
@@ -27,7 +27,19 @@ class IdentityFileTest {
         Path path = Files.writeString(folder.resolve("identity"), OF_THE_FIRST_RELEASE);
 
         assertThat(new IdentityFile(path).read())
-                .contains(new Identity("w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB));
+                .contains(new Identity(
+                        "w1", new UUID(7, 1), 4_863_963, Optional.empty(), StorageKind.ROCKSDB, 0, 4_863_963));
+    }
+
+    @Test
+    void onlyARegistrationAdvancesTheConfirmedStart() throws Exception {
+        IdentityFile file = new IdentityFile(folder.resolve("identity"));
+        Identity registered = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
+                .startedAgain(17)
+                .registered(new UUID(1, 1));
+        file.write(registered.startedAgain(18).startedAgain(19));
+
+        assertThat(file.read().orElseThrow().confirmed()).isEqualTo(registered.incarnation());
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.quorate.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.Answer;
+import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.torture.machine.Leftovers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Workers are started on snapshots of their data folders, which were taken while they ran. */
+class RestoredDiskIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final ClusterUnderTest cluster = ClusterUnderTest.up("restored-disk", "--workers=3", "--partitions=1");
+
+    @AfterEach
+    void stopCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void one_restored_disk_loses_no_write_and_restoring_all_of_them_needs_a_salvage() throws IOException {
+        restoreOneFollower();
+        restoreEveryWorker();
+    }
+
+    private void restoreOneFollower() throws IOException {
+        cluster.awaitWhole(LIMIT);
+        String leader = partition().path("leader").asString();
+        List<String> followers =
+                cluster.workers().stream().filter(id -> !id.equals(leader)).toList();
+        String restored = followers.getFirst();
+        String behind = followers.getLast();
+        write(leader, "old", cluster.workers());
+        snapshot(restored);
+        cluster.kill(behind);
+        write(leader, "new", List.of(restored));
+        cluster.kill(leader);
+        cluster.kill(restored);
+        restore(restored);
+        cluster.start(restored);
+        cluster.start(behind);
+
+        await("the copy is held")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(partition().path("detail").asString())
+                        .contains(restored + " with its original disk (it runs on an old copy)"));
+        assertThat(cluster.read(behind, "key").isSuccess())
+                .as("the old value is not served")
+                .isFalse();
+
+        cluster.start(leader);
+        awaitValue("new");
+        assertThat(data(restored).resolve(".quorate")).isDirectoryContaining("glob:**/aside-*");
+    }
+
+    private void restoreEveryWorker() throws IOException {
+        for (String id : cluster.workers()) {
+            snapshot(id);
+        }
+        write("w1", "after the snapshots", cluster.workers());
+        cluster.workers().forEach(cluster::kill);
+        for (String id : cluster.workers()) {
+            restore(id);
+        }
+        cluster.workers().forEach(cluster::start);
+
+        await("a salvage can use all copies").atMost(LIMIT).untilAsserted(() -> {
+            JsonNode plan = cluster.get("c1", "/admin/salvage").json();
+            assertThat(plan.path("problem").isNull()).as("%s", plan).isTrue();
+            assertThat(plan.path("warnings")).hasSize(3);
+        });
+        Quorate.Ended salvage =
+                Quorate.run(Map.of(), List.of("salvage", "--yes", "--controller", cluster.address("c1")));
+        assertThat(salvage.exitCode()).as(salvage.output()).isZero();
+        awaitValue("new");
+    }
+
+    /** Writes the key, and waits until the heartbeats of these workers have reported the write. */
+    private void write(String through, String value, List<String> reporters) throws IOException {
+        Answer answer = cluster.put(through, "key", value);
+        assertThat(answer.isSuccess()).as("%s", answer).isTrue();
+        String revision = answer.text("revision");
+        long index = Long.parseLong(revision.substring(revision.indexOf('-') + 1));
+        await("the write is reported")
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(ClusterUnderTest.stream(
+                                        partition().path("replicas"))
+                                .filter(replica -> replica.path("commitIndex").asLong() >= index)
+                                .map(replica -> replica.path("worker").asString()))
+                        .containsAll(reporters));
+    }
+
+    private void awaitValue(String value) {
+        for (String id : cluster.workers()) {
+            await(id + " serves reads")
+                    .atMost(LIMIT)
+                    .until(() -> cluster.tryGet(id, "/kv/key").isSuccess());
+            assertThat(cluster.read(id, "key").text("value")).isEqualTo(value);
+        }
+        cluster.awaitWhole(LIMIT);
+    }
+
+    private JsonNode partition() {
+        return cluster.partitions().path("partitions").path(0);
+    }
+
+    private Path data(String id) {
+        return cluster.folder().resolve(id).resolve("data");
+    }
+
+    private void snapshot(String id) throws IOException {
+        Path snapshot = Files.createDirectories(data(id).resolveSibling("snapshot"));
+        Leftovers.deleteAllIn(snapshot);
+        cluster.pause(id);
+        Leftovers.copyAllIn(data(id), snapshot);
+        cluster.resume(id);
+    }
+
+    private void restore(String id) throws IOException {
+        Leftovers.deleteAllIn(data(id));
+        Leftovers.copyAllIn(data(id).resolveSibling("snapshot"), data(id));
+    }
+}

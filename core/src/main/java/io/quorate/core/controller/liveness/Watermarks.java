@@ -1,0 +1,71 @@
+package io.quorate.core.controller.liveness;
+
+import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Watermark;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.MetadataRecord.WatermarksRaised;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The highest watermark that each disk has reported. It counts as soon as the active controller receives it, and is
+ * written to the metadata log soon afterwards, so that it survives a failover or a restart of the controllers.
+ */
+public final class Watermarks {
+    /** Under continuous writes, the interval between two commands that record sequence numbers. */
+    static final long PERSIST_INTERVAL_MILLIS = 1_000;
+
+    private final ClusterState state;
+
+    /** Reported, and higher than what the metadata log has. */
+    private final SortedMap<Member, Watermark> pending = new TreeMap<>(Members.ORDER);
+
+    private OptionalLong persistedNanos = OptionalLong.empty();
+    private boolean startConfirmed;
+
+    public Watermarks(ClusterState state) {
+        this.state = state;
+    }
+
+    /** The highest watermark known of the disk. */
+    Watermark of(Member member) {
+        return state.watermarkOf(member).max(pending.getOrDefault(member, Watermark.NONE));
+    }
+
+    /** Records the watermark of a registered process; returns whether it has just confirmed its start. */
+    public boolean reported(Member member, Watermark watermark) {
+        Watermark known = of(member);
+        if (known.isBehind(watermark)) {
+            pending.put(member, known.max(watermark));
+        }
+        boolean confirmed = watermark.confirmed() > known.confirmed();
+        startConfirmed |= confirmed;
+        return confirmed;
+    }
+
+    /** Forgets what the original of an accepted copy reported. */
+    public void forget(Member member) {
+        pending.remove(member);
+    }
+
+    /** Adds the pending watermarks to the batch if they are due. A confirmed start is due at once. */
+    public void decide(Now now, DecisionBatch batch) {
+        boolean due = startConfirmed
+                || persistedNanos.isEmpty()
+                || now.isPast(persistedNanos.getAsLong(), PERSIST_INTERVAL_MILLIS);
+        if (!due || state.level() < Level.V0_3) {
+            return;
+        }
+        pending.entrySet().removeIf(each -> !state.watermarkOf(each.getKey()).isBehind(each.getValue()));
+        if (!pending.isEmpty()) {
+            batch.add(new WatermarksRaised(pending));
+            persistedNanos = OptionalLong.of(now.monotonicNanos());
+            startConfirmed = false;
+        }
+    }
+}
