@@ -18,6 +18,7 @@ import io.quorate.server.backup.Moments;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
+import io.quorate.server.fault.Staged;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,7 @@ class DrillTest implements RunningCluster.Events {
 
     @Test
     void theRestoredClusterServesNobodyButTheDrill() throws Exception {
-        String target = backupOfOneKey();
+        String target = backupUnderAFastClock();
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
         Moments.Moment newest = new Moments(catalog).at(Optional.empty(), OptionalInt.empty());
 
@@ -66,6 +67,16 @@ class DrillTest implements RunningCluster.Events {
         }
     }
 
+    /** The drill compares expiry times, which must not depend on the clock of the cluster that was backed up. */
+    private String backupUnderAFastClock() throws Exception {
+        Staged.ahead(Duration.ofHours(1).toMillis());
+        try {
+            return backupOfOneKey();
+        } finally {
+            Staged.ahead(0);
+        }
+    }
+
     private String backupOfOneKey() throws Exception {
         Map<String, String> variables =
                 Map.of("PARTITIONS", "1", "REPLICAS", "1", "WRITE_QUORUM", "1", "REDIS_PORT", "off");
@@ -79,7 +90,8 @@ class DrillTest implements RunningCluster.Events {
         try (ClusterClient client = new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, Trust.PLAIN)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             client.worker(
-                    client.workersFor("k"), new Http.Asked("PUT", "/kv/k", Optional.of(ClusterClient.valueBody("v"))));
+                    client.workersFor("k"),
+                    new Http.Asked("PUT", "/kv/k?ttl=10h", Optional.of(ClusterClient.valueBody("v"))));
             String target = root.resolve("backup").toString();
             new BackupCalls(client, _ -> {}).start(Map.of("target", target));
             return target;
