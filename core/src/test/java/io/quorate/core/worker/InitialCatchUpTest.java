@@ -14,24 +14,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Worker w3 was down while w1 and w2 committed more entries, and has started again. */
 class InitialCatchUpTest {
+    private static final String ONE_ENTRY_AT_A_TIME = "append 1 flight 1";
     private static final long LONG_NANOS = 2 * InitialCatchUp.LEADERLESS_WAIT_NANOS;
 
     private final ScenarioWorld world = new ScenarioWorld();
     private final ScenarioScript script = new ScenarioScript(world);
     private final InitialCatchUp catchUp = new InitialCatchUp();
 
-    @BeforeEach
-    void w3MissesWritesAndRestarts() {
-        run("workers w1 w2 w3 quorum 2 append 1 flight 1", "create term 1", "sync", "lead w1 term 1", "settle");
+    private void w3MissesWritesAndRestarts(String settings, long pauseNanos) {
+        run("workers w1 w2 w3 quorum 2 " + settings, "create term 1", "sync", "lead w1 term 1", "settle");
         run("crash w3");
         for (int i = 0; i < 5; i++) {
             Command put = new Command.Put(Bytes.utf8("k"), Value.json(Integer.toString(i)));
             world.write("k=" + i, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
+            world.settle();
+            world.pass(pauseNanos);
             world.settle();
         }
         run("restart w3");
@@ -39,6 +40,7 @@ class InitialCatchUpTest {
 
     @Test
     void itIsCompleteOnlyWithTheLastCommittedEntry() {
+        w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         for (int round = 0; round < 100 && lastIndex("w3") < lastIndex("w1"); round++) {
             assertThat(isComplete()).isFalse();
             run("deliver w1 w3", "sync w3", "deliver w3 w1");
@@ -48,7 +50,19 @@ class InitialCatchUpTest {
     }
 
     @Test
+    void aSnapshotThatNoEntryFollowsCompletesIt() {
+        w3MissesWritesAndRestarts("retain 0", LONG_NANOS);
+        assertThat(isComplete()).isFalse();
+
+        world.settle();
+
+        assertThat(lastIndex("w3")).isEqualTo(lastIndex("w1"));
+        assertThat(isComplete()).isTrue();
+    }
+
+    @Test
     void aWorkerThatTheLeaderCannotReachNeverCompletes() {
+        w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         run("cut w1 w3");
         assertThat(isComplete()).isFalse();
 
@@ -59,6 +73,7 @@ class InitialCatchUpTest {
 
     @Test
     void anOutageDoesNotUndoIt() {
+        w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         world.settle();
         assertThat(isComplete()).isTrue();
 
@@ -70,6 +85,7 @@ class InitialCatchUpTest {
 
     @Test
     void aPartitionWithoutALeaderIsWaitedForOnlyForAWhile() {
+        w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         world.route(2, Optional.empty(), 1, configuration());
         world.settle();
         assertThat(isComplete()).as("it follows the leader of an older term").isFalse();
@@ -81,6 +97,7 @@ class InitialCatchUpTest {
 
     @Test
     void aWorkerOnANewDiskWaitsUntilTheOldOneIsReplaced() {
+        w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
         Member leader = world.worker("w1").member;
         Member second = world.worker("w2").member;
         Member oldDisk = new Member("w3", new UUID(9, 9));

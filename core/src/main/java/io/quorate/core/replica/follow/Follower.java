@@ -43,9 +43,12 @@ public final class Follower {
         return Optional.ofNullable(leader);
     }
 
-    /** Whether this replica has received every entry that the leader of its term last reported as committed. */
+    /**
+     * Whether this replica has received everything that the leader of its term last reported as committed. A snapshot
+     * counts as such a report, because an idle leader sends nothing after it.
+     */
     public boolean isCaughtUp() {
-        return leaderCommit > 0 && confirmed >= leaderCommit;
+        return confirmed > 0 && confirmed >= leaderCommit;
     }
 
     public void termRaised() {
