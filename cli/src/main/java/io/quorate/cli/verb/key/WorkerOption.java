@@ -61,6 +61,6 @@ final class WorkerOption {
                 String.valueOf(refused.getMessage()).contains(Directory.NO_MAP)
                         ? "If no controller runs there, start one or name another with --controller or CONTROLLER."
                                 + " Running workers serve without a controller: name one with --worker."
-                        : "'quorate status' shows which workers are down and what to do.");
+                        : "If that worker is down, 'quorate status' shows what to do.");
     }
 }

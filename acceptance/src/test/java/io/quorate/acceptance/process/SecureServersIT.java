@@ -1,0 +1,102 @@
+package io.quorate.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.Quorate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The section "On servers" of {@code docs/security.md}, run as it is written, on free ports. */
+class SecureServersIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Pattern BLOCK = Pattern.compile("(?s)```bash\n(.*?)```");
+
+    private final Path folder = Quorate.freshFolder("servers");
+    private final int port = PortBlock.free();
+    private final List<Process> started = new ArrayList<>();
+
+    @AfterEach
+    void end() {
+        for (Process shell : started) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+        }
+    }
+
+    @Test
+    void the_steps_give_a_cluster_that_is_reached_and_a_certificate_for_another_host_is_reported()
+            throws IOException, InterruptedException {
+        Files.writeString(
+                folder.resolve("quorate"),
+                "#!/bin/sh\nexec '" + System.getProperty("quorate.dist") + "/bin/quorate' \"$@\"\n");
+        assertThat(folder.resolve("quorate").toFile().setExecutable(true)).isTrue();
+        List<String> steps = steps();
+        assertThat(steps).hasSize(3);
+
+        run(steps.getFirst());
+        for (String line : steps.get(1).strip().lines().map(String::strip).toList()) {
+            if (line.startsWith("ID=")) {
+                String id = line.substring("ID=".length(), line.indexOf(' '));
+                start("PORT=" + (id.equals("c1") ? port : port + 1) + " " + line, id);
+            } else {
+                run(line);
+            }
+        }
+        awaitOutput("c1", "The user admin has the password");
+        awaitOutput("w1", "Joined cluster");
+
+        assertThat(run(steps.getLast())).contains("SECURITY=required", "written", "hello");
+        assertThat(folder.resolve("w1.txt")).content().doesNotContain("Clients will refuse");
+
+        run("./quorate cert worker w2 w2-tls --authority ca --name localhost");
+        start(
+                "ID=w2 TLS_DIR=w2-tls PORT=" + (port + 2) + " CONTROLLER=https://localhost:" + port
+                        + " ./quorate worker",
+                "w2");
+        awaitOutput("w2", "is not for 127.0.0.1");
+    }
+
+    private List<String> steps() throws IOException {
+        String section = Files.readString(Path.of("../docs/security.md"))
+                .split("\n## On servers\n", 2)[1]
+                .split("\n## ", 2)[0];
+        return BLOCK.matcher(section.replace(":8000", ":" + port))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    private Process start(String script, String name) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(name + ".txt").toFile());
+        shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        started.add(shell.start());
+        return started.getLast();
+    }
+
+    private String run(String script) throws IOException, InterruptedException {
+        Process shell = start(script, "step");
+        boolean succeeded = shell.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && shell.exitValue() == 0;
+        String printed = Files.readString(folder.resolve("step.txt"));
+        assertThat(succeeded).as("%s printed: %s", script, printed).isTrue();
+        return printed;
+    }
+
+    private void awaitOutput(String id, String text) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(folder.resolve(id + ".txt")).content().contains(text));
+    }
+}
