@@ -24,8 +24,10 @@ public enum FaultKind {
     SLOW_LINK(6),
     /** A worker does nothing for a while, longer than a lease at times. */
     PAUSE(8),
-    /** A worker's wall clock jumps, and its monotonic clock goes at another rate from then on. */
+    /** A worker's wall clock jumps, by up to hours, and its monotonic clock goes at another rate from then on. */
     CLOCK(4),
+    /** The wall clocks of all nodes and clients are stepped together by hours, or corrected. */
+    ALL_CLOCKS(2),
     /** A worker's disk takes long for every write. */
     SLOW_DISK(5),
     /** A worker's disk is nearly full. */
@@ -82,6 +84,7 @@ public enum FaultKind {
                     JOIN,
                     SPLIT,
                     CRASH_ALL,
+                    ALL_CLOCKS,
                     GROUP,
                     RELEASE,
                     LOST_CONTROLLERS -> true;

@@ -22,6 +22,8 @@ import java.util.random.RandomGenerator;
 public final class Faults {
     private static final int MOST_REPLICAS = 5;
     private static final int MAX_CRASH_LOOP = 4;
+    private static final long HOURS_MILLIS = 6 * 3_600_000;
+    private static final List<Long> CLOCK_ERRORS_MILLIS = List.of(60L, 60L, 5_000L, HOURS_MILLIS);
     private static final long DECISION_MICROS = 20_000;
     private static final long AT_ONCE_MICROS = 60_000;
     private static final long SHORT_MICROS = 1_500_000;
@@ -123,6 +125,8 @@ public final class Faults {
             case RELEASE -> operator.upgrade(random, process -> restart(process, random));
             case LOST_CONTROLLERS -> loseControllers(random);
             case JOIN -> world.join();
+            case ALL_CLOCKS ->
+                time.wallOffset(random.nextInt(3) == 0 ? 0 : random.nextLong(-HOURS_MILLIS, HOURS_MILLIS));
             case SPLIT -> links.split(random);
             default -> world.workers().forEach(each -> crash(each, 1_000, SHORT_MICROS, random));
         }
@@ -235,7 +239,8 @@ public final class Faults {
     }
 
     private static void clock(SimulatedWorker worker, RandomGenerator random) {
-        worker.clock.wallOffset(random.nextBoolean() ? random.nextLong(-5_000, 5_000) : random.nextLong(-60, 60));
+        long mostMillis = CLOCK_ERRORS_MILLIS.get(random.nextInt(CLOCK_ERRORS_MILLIS.size()));
+        worker.clock.wallOffset(random.nextLong(-mostMillis, mostMillis));
         worker.clock.drift(random.nextLong(-SimulatedClock.MAX_DRIFT_PPM, SimulatedClock.MAX_DRIFT_PPM + 1));
     }
 

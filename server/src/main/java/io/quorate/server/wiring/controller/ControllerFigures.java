@@ -39,34 +39,6 @@ public record ControllerFigures(
     public static final ControllerFigures STANDBY = new ControllerFigures(
             false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Upkeep.NONE, BackupService.Standing.NONE);
 
-    /** The figures of a cluster whose clocks agree. */
-    public ControllerFigures(
-            boolean active,
-            int workersRegistered,
-            int workersUp,
-            int partitions,
-            int underReplicated,
-            int leaderless,
-            int moving,
-            int controllers,
-            int controllersUp,
-            ControllerService.Upkeep upkeep,
-            BackupService.Standing backup) {
-        this(
-                active,
-                workersRegistered,
-                workersUp,
-                partitions,
-                underReplicated,
-                leaderless,
-                moving,
-                controllers,
-                controllersUp,
-                0,
-                upkeep,
-                backup);
-    }
-
     /**
      * The figures that the controller also answers at {@code /health} and {@code /partitions}. Called on its event
      * loop.
