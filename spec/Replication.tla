@@ -40,7 +40,8 @@ Rules == {
     "LeadOnce", "AckConfirmed", "AckOfTerm", "HigherTermEndsOlder", "DiskIsNamed",
     "LostDiskRemains", "CreatedWithFloor", "KeptAreFenced", "EstablishPresent",
     "ElectPresent", "DropUnneeded", "LeaderDiskCounts", "LeaderIsMember", "BarrierFirst",
-    "HeldSnapshotIgnored", "AckAfterSync", "TermSurvives", "FenceQuorum"}
+    "HeldSnapshotIgnored", "AckAfterSync", "TermSurvives", "FenceQuorum",
+    "SequenceIsReported", "StartIsConfirmed"}   \* these two are rules of Restores.tla
 
 ASSUME Broken \subseteq Rules
 ASSUME WriteQuorum \in 1..Cardinality(Initial)
@@ -477,17 +478,20 @@ LoseDisk(w) ==
     /\ dropTerm' = [dropTerm EXCEPT ![w] = 0]
     /\ UNCHANGED <<decided, incarnation, led, committed>>
 
-Next ==
+Decide ==
     \/ StartTerm
     \/ \E m \in terms[started].members, w \in Worker : Replace(m, w)
     \/ \E t \in Term, w \in Worker : Elect(t, w)
     \/ \E t \in Term : Establish(t)
-    \/ \E w \in Worker :
-        \/ OrderDrop(w) \/ Create(w) \/ Drop(w)
-        \/ AnswerFence(w) \/ Lead(w) \/ AppendWrite(w) \/ Sync(w) \/ Acknowledge(w)
-        \/ Crash(w) \/ LoseDisk(w)
-        \/ \E t \in Term, n \in 1..MaxIndex : Accept(w, t, n) \/ InstallSnapshot(w, t, n)
-        \/ \E i \in 1..MaxIndex : Commit(w, i)
+
+Act(w) ==
+    \/ OrderDrop(w) \/ Create(w) \/ Drop(w)
+    \/ AnswerFence(w) \/ Lead(w) \/ AppendWrite(w) \/ Sync(w) \/ Acknowledge(w)
+    \/ Crash(w) \/ LoseDisk(w)
+    \/ \E t \in Term, n \in 1..MaxIndex : Accept(w, t, n) \/ InstallSnapshot(w, t, n)
+    \/ \E i \in 1..MaxIndex : Commit(w, i)
+
+Next == Decide \/ \E w \in Worker : Act(w)
 
 Spec == Init /\ [][Next]_vars
 
