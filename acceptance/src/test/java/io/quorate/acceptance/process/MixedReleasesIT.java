@@ -26,12 +26,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The first release and the present one in one cluster, whose processes are replaced one by one, and back, under load. Those
- * of the present one have certificates.
+ * An earlier release and the present one in one cluster, whose processes are replaced one by one, and back, under load.
+ * All processes have certificates, which release 0.1.0 ignores.
  */
 class MixedReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -53,10 +54,11 @@ class MixedReleasesIT {
         goesOn.set(false);
     }
 
-    @Test
-    void processes_of_both_releases_form_a_cluster_until_the_last_one_is_replaced(TestReporter reporter)
-            throws Exception {
-        Path first = released("59aea36");
+    @ParameterizedTest
+    @CsvSource({"0.1.0, 59aea36, 0", "0.2.0, 767935b0, 3"})
+    void processes_of_both_releases_form_a_cluster_until_the_last_one_is_replaced(
+            String version, String commit, int level, TestReporter reporter) throws Exception {
+        Path earlier = released(commit);
         Path present = Path.of(System.getProperty("quorate.dist"));
         Path certificates = Quorate.freshFolder("mixed-tls");
         Issuer authority = Issuer.create("Test", Duration.ofDays(60));
@@ -64,13 +66,14 @@ class MixedReleasesIT {
             Parts.certify(certificates, id, authority, authority);
         }
         Parts.certify(certificates, Parts.JOINER, authority, authority);
-        try (Parts parts = new Parts(first, certificates);
+        try (Parts parts = new Parts(earlier, certificates);
                 QuorateClient client = QuorateClient.builder()
                         .address(parts.address("c1"))
                         .address(parts.address("c2"))
                         .deadline(Duration.ofSeconds(30))
                         .build()) {
             parts.awaitWhole();
+            await("the level of the earlier release").atMost(PATIENCE).until(() -> parts.level() == level);
 
             List<Thread> load = new ArrayList<>();
             for (int i = 0; i < COUNTERS; i++) {
@@ -80,14 +83,18 @@ class MixedReleasesIT {
             load.add(Thread.ofVirtual().start(() -> curl(parts.address("w1"))));
 
             List.of("w1", "c1", "w2", "c2", "w3").forEach(id -> parts.replace(id, present));
-            // Its successor is of the present release, and what that decides is read by the first.
-            parts.replace("c3", first);
-            assertThat(parts.level()).isEqualTo(Level.FIRST);
+            // Its successor is of the present release, and what that decides is read by the earlier one.
+            parts.replace("c3", earlier);
+            assertThat(parts.level()).isEqualTo(level);
             List<String> back = List.of("c1", "w1");
-            back.forEach(id -> parts.replace(id, first));
+            back.forEach(id -> parts.replace(id, earlier));
             back.forEach(id -> parts.replace(id, present));
             parts.replace("c3", present);
-            replaceTheLast(parts, present);
+            if (level == Level.FIRST) {
+                replaceTheLast(parts, present);
+            } else {
+                replaceTheLastDuringABackup(parts, present);
+            }
 
             goesOn.set(false);
             for (Thread each : load) {
@@ -97,7 +104,7 @@ class MixedReleasesIT {
             assertThat(failures).isEmpty();
             assertThat(List.of(byClient, byCurl)).allMatch(count -> count.get() > 0);
             assertThat(sum(client)).isEqualTo(byClient.get() + byCurl.get());
-            assertThat(parts.endOfStart("w1", first)).contains("w1 runs release 0.1.0");
+            assertThat(parts.endOfStart("w1", earlier)).contains("w1 runs release " + version);
         }
     }
 
@@ -114,12 +121,32 @@ class MixedReleasesIT {
         await("the level of the present release")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
-        for (String feature : features) {
-            Quorate.Ended done = run(parts, feature);
-            assertThat(done.exitCode()).as("%s: %s", feature, done.output()).isZero();
-        }
+        features.forEach(feature -> succeed(parts, feature));
         assertThat(run(parts, "user list").output()).contains("ann");
         assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);
+    }
+
+    /** Both releases write to one backup, which continues in the formats of the new level. */
+    private static void replaceTheLastDuringABackup(Parts parts, Path present) {
+        Path backup = relative(Quorate.freshFolder("mixed-backup"));
+        succeed(parts, "backup start " + backup);
+        finishUpgrade(parts, present);
+        succeed(parts, "backup stop");
+        assertThat(Quorate.run(Map.of(), List.of("backup", "verify", backup.toString())))
+                .satisfies(verified ->
+                        assertThat(verified.exitCode()).as(verified.output()).isZero());
+    }
+
+    private static void finishUpgrade(Parts parts, Path present) {
+        parts.replace("w4", present);
+        await("the level of the present release")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
+    }
+
+    private static void succeed(Parts parts, String command) {
+        Quorate.Ended done = run(parts, command);
+        assertThat(done.exitCode()).as("%s: %s", command, done.output()).isZero();
     }
 
     /** Commands that need a higher level than that of the first release. */

@@ -10,13 +10,15 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Folders of the first release, commit 59aea36, open with the present one.
+ * Folders of earlier releases open with the present one: {@code rocksdb} and {@code json} are of 0.1.0 (commit 59aea36),
+ * {@code 0.2.0} is of commit 767935b0.
  *
  * <p>Each was stopped in order once and killed later, so that the store and the log both hold something. The clock of
  * that release stood in the year 2100: names and sessions are remembered for minutes, and log time does not go back.
@@ -24,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class ReleasedFolderIT {
     @ParameterizedTest
-    @ValueSource(strings = {"rocksdb", "json"})
-    void what_the_first_release_kept_is_there_and_can_be_changed(String storage) throws Exception {
+    @ValueSource(strings = {"rocksdb", "json", "0.2.0"})
+    void what_a_release_kept_is_there_and_can_be_changed(String storage) throws Exception {
         Path folder = unpacked(storage);
         JsonNode told = JsonMapper.shared().readTree(folder.resolve("told.json"));
         try (ClusterUnderTest cluster = ClusterUnderTest.of(folder)) {
@@ -50,6 +52,50 @@ class ReleasedFolderIT {
             assertThat(cluster.put("w1", "n1", "new").isSuccess()).isTrue();
             assertThat(cluster.read("w1", "n1").text("value")).isEqualTo("new");
         }
+    }
+
+    /** Release 0.2.0 also left a user, an encrypted backup, and the ledger of a mirror to the cluster in "other". */
+    @Test
+    void the_users_the_backup_and_the_mirror_ledger_of_0_2_0_are_usable() throws Exception {
+        Path folder = unpacked("0.2.0");
+        try (ClusterUnderTest cluster = ClusterUnderTest.of(folder);
+                ClusterUnderTest other = ClusterUnderTest.of(folder.resolve("other"))) {
+            Map<String, String> settings = Map.of(
+                    "CONTROLLER",
+                    cluster.address("c1"),
+                    "BACKUP_KEY_FILE",
+                    folder.resolve("backup.key").toString());
+            assertThat(run(settings, "user", "list")).contains("ann", "app");
+            assertThat(run(
+                            settings,
+                            "history",
+                            "n2",
+                            "--from",
+                            folder.resolve("backup").toString()))
+                    .contains("life 2");
+            run(settings, "backup", "verify", folder.resolve("backup").toString());
+
+            // Without the ledger, the key would be copied back.
+            assertThat(cluster.ask("w1", "DELETE", "mirrored/removed", Map.of(), "")
+                            .statusCode())
+                    .isEqualTo(200);
+            run(
+                    settings,
+                    "mirror",
+                    "--to",
+                    other.address("c1"),
+                    "--both-ways",
+                    "--prefix=mirrored/",
+                    "--once",
+                    "--state=" + folder.resolve("ledger"));
+            assertThat(other.get("w1", "/kv").json().findValuesAsString("key")).containsExactly("mirrored/kept");
+        }
+    }
+
+    private static String run(Map<String, String> settings, String... arguments) {
+        Quorate.Ended ended = Quorate.run(settings, List.of(arguments));
+        assertThat(ended.exitCode()).as(ended.output()).isZero();
+        return ended.output();
     }
 
     private static Path unpacked(String storage) throws IOException, InterruptedException {
