@@ -306,7 +306,7 @@ public final class ControllerCore {
     }
 
     /**
-     * Why the group of controllers may not change so; empty if it may. A controller that leaves does not hold the feature
+     * Why the group of controllers may not change so; empty if it may. A silent controller that leaves does not hold the feature
      * level back, or one that was never started could not be removed.
      *
      * @param heard what the controllers run, the new one included
@@ -316,7 +316,9 @@ public final class ControllerCore {
             return Optional.of(hearing() ? HEARING : NOT_ACTIVE);
         }
         Map<String, Software> staying = new TreeMap<>(heard);
-        staying.keySet().retainAll(change.after());
+        staying.entrySet()
+                .removeIf(each -> !change.after().contains(each.getKey())
+                        && each.getValue().equals(Software.UNKNOWN));
         return change.problem(state.level(), heard)
                 .or(() -> active.get().upgrades().heldBack(GroupChange.LEVEL, staying, List.of()));
     }

@@ -155,6 +155,10 @@ class DrainScenarioTest {
         GroupChange removal = new GroupChange(heard.keySet(), Set.of("c1", "c2"));
         assertThat(stage.controller.groupProblem(removal, heard)).isEmpty();
 
+        Map<String, Software> oldLeaver = Map.of("c1", current, "c2", current, "c3", Software.FIRST_RELEASE);
+        assertThat(stage.controller.groupProblem(removal, oldLeaver).orElseThrow())
+                .contains("c3 runs an older release");
+
         stage.worker("w1").software = Software.FIRST_RELEASE;
         assertThat(stage.run(400).controller.groupProblem(removal, heard).orElseThrow())
                 .contains("worker w1 runs an older release, 0.1.0");

@@ -207,9 +207,10 @@ public final class SimulatedControllers {
                         : answer(each));
         boolean atOnce = world.isPlanted(Plant.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce
-                && new GroupChange(ids(), heard.keySet())
-                        .problem(decided().level(), heard)
-                        .isPresent()) {
+                && (decided().level() < GroupChange.LEVEL
+                        || new GroupChange(ids(), heard.keySet())
+                                .problem(decided().level(), heard)
+                                .isPresent())) {
             fresh.forEach(SimulatedController::crash);
             return;
         }
