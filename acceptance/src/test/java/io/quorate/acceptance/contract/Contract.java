@@ -21,7 +21,7 @@ public final class Contract {
 
     /** What HTTP itself needs is not described. */
     private static final Set<String> OF_HTTP =
-            Set.of("cache-control", "content-length", "content-type", "connection", "transfer-encoding");
+            Set.of("cache-control", "content-length", "content-type", "connection", "date", "transfer-encoding");
 
     private final Document document;
     private final Schemas schemas;

@@ -15,6 +15,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,7 +94,9 @@ class KvHttpTest {
         ReceivedAnswer get = send(port, "GET", "/kv/k");
         ReceivedAnswer head = send(port, "HEAD", "/kv/k");
         assertThat(head.status()).isEqualTo(200);
-        assertThat(head.headers()).isEqualTo(get.headers());
+        Map<String, String> expected = new HashMap<>(get.headers());
+        expected.put("date", head.header("Date").orElseThrow());
+        assertThat(head.headers()).isEqualTo(expected);
         assertThat(send(port, "HEAD", "/kv/none").status()).isEqualTo(404);
     }
 
