@@ -11,6 +11,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
+import io.quorate.server.files.Folders;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreDamagedException;
 import io.quorate.server.store.StoreRefusedException;
@@ -86,7 +87,7 @@ public final class RocksStore implements KeyValueStore {
             }
         }
         DatabaseStore opened = DatabaseStore.open(folder, memory, true);
-        Files.createDirectories(folderOfNext);
+        Folders.create(folderOfNext);
         return opened;
     }
 
@@ -272,7 +273,7 @@ public final class RocksStore implements KeyValueStore {
         use.writeLock().lock();
         try {
             if (first.isDamaged()) {
-                Files.createDirectories(folderOfNext);
+                Folders.create(folderOfNext);
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be made, so that the next start finds the damage anew", folderOfNext, e);
