@@ -67,7 +67,8 @@ class UnderscoredHostsIT {
         quorate("put k underscored", controller, "tls/c1");
         assertThat(quorate("get k", controller, "tls/c1")).startsWith("underscored");
 
-        assertThat(quorate("status", "https://stack_other:" + port, "tls/c1")).contains("name matching stack_other");
+        assertThat(quorate("status", "https://stack_other:" + port, "tls/c1"))
+                .contains("name matching stack_other", "quorate cert");
         assertThat(quorate("status", controller, "other")).contains("is not from an authority that is trusted");
     }
 

@@ -116,11 +116,7 @@ class MixedReleasesIT {
             assertThat(refused.exitCode()).as(feature).isNotZero();
             assertThat(refused.output()).as(feature).contains("older release");
         }
-        parts.replace("w4", present);
-
-        await("the level of the present release")
-                .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
+        finishUpgrade(parts, present);
         features.forEach(feature -> succeed(parts, feature));
         assertThat(run(parts, "user list").output()).contains("ann");
         assertThat(run(parts, "controller list").output()).contains(Parts.JOINER);

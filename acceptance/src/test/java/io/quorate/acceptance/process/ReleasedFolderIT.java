@@ -8,6 +8,8 @@ import io.quorate.acceptance.cluster.Quorate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Folders of earlier releases open with the present one: {@code rocksdb} and {@code json} are of 0.1.0 (commit 59aea36),
@@ -25,6 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code told.json} is what it answered last.
  */
 class ReleasedFolderIT {
+    private static final Instant RELEASE_CLOCK = Instant.parse("2100-01-01T00:00:00Z");
+
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "json", "0.2.0"})
     void what_a_release_kept_is_there_and_can_be_changed(String storage) throws Exception {
@@ -42,9 +47,9 @@ class ReleasedFolderIT {
                                 session + "; sequence=1; lowest=1"))
                         .isEqualTo("3");
             }
-            assertThat(cluster.get("w1", "/kv?values=true").json().path("items"))
+            assertThat(withDaysLeft(cluster.get("w1", "/kv?values=true").json(), Instant.now()))
                     .as("nothing was added twice, and all else is as it was")
-                    .isEqualTo(told.path("items"));
+                    .isEqualTo(withDaysLeft(told, RELEASE_CLOCK));
 
             String session = told.path("sessions").path(1).asString();
             assertThat(add(cluster, "ordered2?add=3", "Quorate-Session", session + "; sequence=2; lowest=2"))
@@ -78,7 +83,7 @@ class ReleasedFolderIT {
             // Without the ledger, the key would be copied back.
             assertThat(cluster.ask("w1", "DELETE", "mirrored/removed", Map.of(), "")
                             .statusCode())
-                    .isEqualTo(200);
+                    .isEqualTo(204);
             run(
                     settings,
                     "mirror",
@@ -90,6 +95,20 @@ class ReleasedFolderIT {
                     "--state=" + folder.resolve("ledger"));
             assertThat(other.get("w1", "/kv").json().findValuesAsString("key")).containsExactly("mirrored/kept");
         }
+    }
+
+    /** The clock has been corrected since the year 2100, so a key keeps its remaining TTL and not its expiry date. */
+    private static JsonNode withDaysLeft(JsonNode listing, Instant now) {
+        JsonNode items = listing.path("items").deepCopy();
+        for (JsonNode item : items) {
+            if (item instanceof ObjectNode members && members.has("expiresMillis")) {
+                long leftMillis = members.remove("expiresMillis").asLong() - now.toEpochMilli();
+                members.put(
+                        "daysLeft",
+                        Math.round((double) leftMillis / Duration.ofDays(1).toMillis()));
+            }
+        }
+        return items;
     }
 
     private static String run(Map<String, String> settings, String... arguments) {

@@ -33,6 +33,11 @@ public final class Authority {
     /** Why TLS did not begin, in words for who has to change that. */
     public static String reason(SSLHandshakeException failure) {
         String message = String.valueOf(failure.getMessage());
+        if (message.contains("No subject alternative") || message.contains("No name matching")) {
+            return "its certificate is not for this host (" + message
+                    + "). Add the host with 'quorate cert ... --name', or set the node's ADDRESS to a name in the"
+                    + " certificate";
+        }
         return message.contains("PKIX") ? "its certificate is not from an authority that is trusted here" : message;
     }
 }

@@ -218,6 +218,9 @@ class UiHttpTest {
         ReceivedAnswer partial = send(port, "GET", "/ui/api/keys");
         assertThat(partial.text()).isEqualTo("{\"keys\":[\"k\"],\"count\":1,\"withoutAnswerOf\":[\"w1\"]}");
         assertThat(send(port, "GET", "/ui/api/keys?worker=w1").status()).isEqualTo(503);
+
+        lose(0, WorkerView.Status.DOWN);
+        assertThat(send(port, "GET", "/ui/api/keys").text()).isEqualTo(partial.text());
     }
 
     @Test

@@ -115,6 +115,12 @@ final class UiKeys {
                         Problem.NOT_READY, "No list of keys from " + String.join(", ", silent) + ": try again."));
                 return;
             }
+            if (exchange.query(PARAMETERS).text("worker").isEmpty()) {
+                // Workers that are not up were not asked, so their keys may be missing too.
+                service.workers().stream()
+                        .filter(worker -> worker.status() != WorkerView.Status.UP && !silent.contains(worker.worker()))
+                        .forEach(worker -> silent.add(worker.worker()));
+            }
             List<Bytes> merged = keys.stream()
                     .filter(key -> completeTo.isEmpty() || key.compareTo(completeTo.get()) <= 0)
                     .limit(query.limit())
