@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -156,6 +157,8 @@ class KeyVerbsTest {
         answers(200, REVISION, "a\0\n");
         assertThat(run("get", "k", "--file", out.toString())).isZero();
         assertThat(out).hasSameBinaryContentAs(in);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out)))
+                .isEqualTo("rw-------");
         assertThat(printed.toString()).contains("3 bytes written to " + out);
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
-import io.quorate.server.store.DurableFiles;
+import io.quorate.server.files.Folders;
 import io.quorate.server.store.json.RecordFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -38,8 +38,7 @@ public final class FolderTarget implements ExportTarget {
         if (begin.cursor().isEmpty()) {
             removeFiles(part);
         }
-        Files.createDirectories(part);
-        DurableFiles.syncFolder(TransferFile.folderOf(part));
+        Folders.ensurePrivate(part);
         if (takesLettersForTheSame(part)) {
             throw new TransferRefusedException("The file system of " + part
                     + " does not tell capital letters from small ones, so one key's file would replace another's:"

@@ -1,6 +1,7 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.server.files.Folders;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A file with one JSON object per line, which is whole or not there. Not thread-safe. */
@@ -29,7 +31,8 @@ public final class LinesTarget implements ExportTarget {
     @Override
     public ExportProgress begin(String prefix, boolean resume) throws IOException, TransferRefusedException {
         ExportProgress begin = export.begin(prefix, resume);
-        FileChannel opened = FileChannel.open(export.part(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel opened = FileChannel.open(
+                export.part(), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), Folders.PRIVATE_FILE);
         file = opened;
         if (opened.size() < begin.bytes()) {
             throw new TransferRefusedException(export.part() + " is shorter than it was: begin without --resume.");

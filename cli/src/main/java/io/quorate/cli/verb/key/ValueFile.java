@@ -4,16 +4,21 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.FileFailure;
+import io.quorate.server.files.Folders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /** A file that holds a value, {@code -} for what the shell connects the process to. */
 record ValueFile(String path) {
@@ -94,7 +99,12 @@ record ValueFile(String path) {
                 System.out.write(bytes.toArray());
                 System.out.flush();
             } else {
-                Files.write(Path.of(path), bytes.toArray());
+                Set<StandardOpenOption> options = Set.of(
+                        StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+                try (OutputStream out =
+                        Channels.newOutputStream(Files.newByteChannel(Path.of(path), options, Folders.PRIVATE_FILE))) {
+                    out.write(bytes.toArray());
+                }
             }
         } catch (IOException | InvalidPathException e) {
             throw new CommandRefusedException(shown("standard output") + " cannot be written: " + reason(e));
