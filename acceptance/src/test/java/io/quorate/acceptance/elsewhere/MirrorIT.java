@@ -54,6 +54,13 @@ class MirrorIT {
 
             assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
+
+            here.kill("w1");
+            Process waiting = programs.start("once", Map.of(), Programs.words(mirror + " --once"));
+            Programs.eventually(() -> assertThat(programs.printed("once")).contains("behind"));
+            waiting.destroy();
+            assertThat(waiting.onExit().join().exitValue()).isNotZero();
+            assertThat(programs.printed("once")).contains("Interrupted");
         }
     }
 }

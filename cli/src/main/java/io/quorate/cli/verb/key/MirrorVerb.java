@@ -93,7 +93,11 @@ public final class MirrorVerb extends AskingVerb {
         if (metrics != null) {
             serve(metrics, mirror);
         }
-        OrderlyEnd signal = OrderlyEnd.onSignal(() -> {});
+        // A signal is the normal end of a continuous mirror, but leaves the copy of --once incomplete.
+        OrderlyEnd signal = once
+                ? OrderlyEnd.telling(
+                        () -> out.note("Interrupted before the copy was complete. Run it again to continue."))
+                : OrderlyEnd.onSignal(() -> {});
         try {
             follow(mirror, out);
         } finally {
