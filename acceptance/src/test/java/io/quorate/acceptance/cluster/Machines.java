@@ -34,8 +34,13 @@ public final class Machines implements AutoCloseable {
 
     /** Starts three controllers and four workers. */
     public Machines() {
+        this(List.of("c1", "c2", "c3", "w1", "w2", "w3", "w4"));
+    }
+
+    /** Starts only these. */
+    public Machines(List<String> ids) {
         Runtime.getRuntime().addShutdownHook(atExit);
-        start("c1", "c2", "c3", "w1", "w2", "w3", "w4");
+        start(ids.toArray(String[]::new));
     }
 
     /** Workers are told of the controllers that run at that moment; the first controllers always of each other. */

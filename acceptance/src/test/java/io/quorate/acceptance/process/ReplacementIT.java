@@ -35,6 +35,19 @@ class ReplacementIT {
         }
     }
 
+    @Test
+    void a_founding_controller_that_never_started_is_named_and_replaced_before_there_is_a_worker() {
+        try (Machines machines = new Machines(List.of("c1", "c2", "c4"))) {
+            machines.awaitAnswer("c1", "/health", "\"id\":\"c3\"");
+            machines.awaitAnswer("c4", "/health", "\"id\":\"c4\"");
+
+            assertThat(machines.run(2, "drain", "w1")).contains("c3 does not answer", "quorate controller remove c3");
+            assertThat(machines.run(0, "controller", "replace", "c3", machines.address("c4")))
+                    .contains("c4")
+                    .doesNotContain("c3");
+        }
+    }
+
     /** The workers are not told: they have to follow the group to be drained. */
     private static void replaceControllers(Machines machines) throws IOException {
         machines.start("c4", "c5", "c6");

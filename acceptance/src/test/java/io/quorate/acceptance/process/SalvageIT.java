@@ -3,6 +3,7 @@ package io.quorate.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.Machines;
+import io.quorate.test.TestCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -10,14 +11,25 @@ import org.junit.jupiter.api.Test;
 class SalvageIT {
     @Test
     void a_cluster_goes_on_without_most_controllers_and_then_without_most_replicas() throws IOException {
-        try (Machines machines = new Machines()) {
+        try (Machines machines = new Machines();
+                TestCluster copy = TestCluster.launch(1)) {
             machines.awaitWhole("c1");
             try (NewKeys load = new NewKeys(machines.address("w1"))) {
                 load.awaitMore(50);
                 loseControllers(machines, load);
                 assertThat(load.missing()).isEmpty();
 
+                String[] mirror = {
+                    "mirror",
+                    "--once",
+                    "--to",
+                    copy.address("c1"),
+                    "--state",
+                    machines.folder("mirror").toString()
+                };
+                machines.run(0, mirror);
                 loseReplicas(machines);
+                assertThat(machines.run(1, mirror)).contains("The source cluster was salvaged at");
                 assertThat(load.missing()).isEmpty();
             }
             assertThat(machines.run(0, "status"))
@@ -52,6 +64,7 @@ class SalvageIT {
     private static void loseReplicas(Machines machines) throws IOException {
         machines.kill("w3", "w4");
         machines.awaitAnswer("c1", "/admin/salvage", "\"problem\":null");
+        assertThat(machines.run(0, "status")).contains("(stuck)", "an election needs", "'quorate salvage'");
         assertThat(machines.run(0, "salvage")).contains("any write after revision", "quorate salvage --yes w3 w4");
         machines.run(0, "salvage", "--yes", "w3", "w4");
         machines.awaitAnswer("c1", "/partitions", "\"leaderless\":0");
