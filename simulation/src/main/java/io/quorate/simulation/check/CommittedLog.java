@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The committed entries of one partition, as the first replica to apply each showed them, and what they make of keys. */
 public final class CommittedLog {
@@ -29,6 +30,8 @@ public final class CommittedLog {
     private final List<KeyPlace> keys = new ArrayList<>();
     private final Set<KeyPlace> remembered = new TreeSet<>();
     private final Set<Bytes> decided = new HashSet<>();
+    private final Set<Bytes> decidedAgain = new HashSet<>();
+    private final Set<Bytes> keysDecidedAgain = new TreeSet<>();
     private final TreeSet<Long> cleared = new TreeSet<>();
 
     public CommittedLog(int partition) {
@@ -73,7 +76,9 @@ public final class CommittedLog {
                             "partition %d: %s is at %d and again at %d"
                                     .formatted(partition, place, versions(place).lastKey(), index));
                 }
-                decided.add(remember.id());
+                if (!decided.add(remember.id())) {
+                    decidedAgain(remember.id(), versions(place).firstKey(), index);
+                }
                 note(index, place, Optional.of(remember.record()));
             }
             case Change.Renew renew -> {
@@ -87,6 +92,26 @@ public final class CommittedLog {
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
         }
+    }
+
+    private void decidedAgain(Bytes id, long firstIndex, long index) {
+        decidedAgain.add(id);
+        Stream.of(firstIndex, index)
+                .flatMap(each -> at(each).orElseThrow().changes().stream())
+                .forEach(change -> change.clientKey().ifPresent(keysDecidedAgain::add));
+    }
+
+    /**
+     * Whether a write was decided again after its idempotency key had expired. Clients retry for a short time only, so
+     * that takes a leader that has started with a clock set forward; {@link TimeChecks} allows no other jump.
+     */
+    public boolean wasDecidedAgain(Bytes named) {
+        return decidedAgain.contains(named);
+    }
+
+    /** The keys that such writes may have changed. One call with two effects has no place in a linear history. */
+    public Set<Bytes> keysDecidedAgain() {
+        return keysDecidedAgain;
     }
 
     /** A session that is written in has not ended, and decides each of its writes once. */

@@ -178,6 +178,11 @@ public final class CallRecorder {
         return value.bytes().toString();
     }
 
+    /** Leaves a key to the check against the log. */
+    void exclude(Bytes key) {
+        unsayable.add(key.toString());
+    }
+
     public void check() {
         History history = new History(operations.stream()
                 .filter(operation -> !unsayable.contains(operation.key()))

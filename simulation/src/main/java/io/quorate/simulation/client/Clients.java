@@ -264,6 +264,9 @@ public final class Clients {
         });
         scans.check(TIMEOUT_NANOS + GRACE_NANOS);
         answers.checkRefused();
+        for (int partition = 0; partition < world.shape().partitions(); partition++) {
+            invariants.committed(partition).keysDecidedAgain().forEach(recorder::exclude);
+        }
         recorder.check();
     }
 }

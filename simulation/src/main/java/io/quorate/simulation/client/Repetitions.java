@@ -81,7 +81,10 @@ final class Repetitions {
             case Outcome.ConditionFailed again -> again.equals(first);
             case Outcome.NotApplied _, Outcome.Unknown _ -> true;
         };
-        if (!same) {
+        if (!same
+                && !invariants
+                        .committed(asked.partition())
+                        .wasDecidedAgain(id(asked).named())) {
             throw new Violation(
                     Promise.REPEATED_IS_DONE_ONCE,
                     "%s was answered %s first and %s when it was repeated".formatted(asked, first, outcome));
