@@ -18,7 +18,15 @@ class SeedRunTest {
         List<String> lines = new ArrayList<>();
 
         assertThat(run.run(lines::add).traceHash()).isEqualTo(run.run().traceHash());
-        assertThat(lines).anyMatch(line -> line.contains("fault 0: ")).anyMatch(line -> line.contains("client: call"));
+        // An aimed fault may never strike.
+        int first = run.plan().faults().stream()
+                .filter(fault -> fault.aim().isEmpty())
+                .findFirst()
+                .orElseThrow()
+                .number();
+        assertThat(lines)
+                .anyMatch(line -> line.contains("fault " + first + ": "))
+                .anyMatch(line -> line.contains("client: call"));
     }
 
     @Test
