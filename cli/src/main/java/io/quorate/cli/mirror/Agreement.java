@@ -8,8 +8,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The versions that a key had when both sides were last equal: the base of a three-way merge. */
-record Agreement(Half from, Half to) {
+/**
+ * The versions that a key had when both sides were last equal: the base of a three-way merge.
+ *
+ * @param expiresMillis when the first of the two may expire, by the mirror's clock; {@link Record#NEVER} without a TTL
+ */
+record Agreement(Half from, Half to, long expiresMillis) {
     /** Of a key that neither side had. */
     static final Agreement NONE = of(Revision.NONE, Revision.NONE);
 
@@ -31,7 +35,11 @@ record Agreement(Half from, Half to) {
     }
 
     static Agreement of(Revision from, Revision to) {
-        return new Agreement(new Half(from, List.of()), new Half(to, List.of()));
+        return new Agreement(new Half(from, List.of()), new Half(to, List.of()), Record.NEVER);
+    }
+
+    Agreement expiring(long millis) {
+        return new Agreement(from, to, millis);
     }
 
     static Revision revisionOf(Optional<Record> record) {
@@ -70,7 +78,7 @@ record Agreement(Half from, Half to) {
                         .distinct()
                         .limit(MAX_SENT)
                         .toList());
-        return new Agreement(target.pick(noted, from), target.pick(to, noted));
+        return new Agreement(target.pick(noted, from), target.pick(to, noted), expiresMillis);
     }
 
     /** Whether value and expiry are the same. */

@@ -45,6 +45,12 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
     }
 
     @Override
+    public long aheadMillis() throws AnswerRefusedException {
+        JsonNode clock = health(http).path("wallMillis");
+        return clock.isNumber() ? clock.asLong() - System.currentTimeMillis() : 0;
+    }
+
+    @Override
     public List<String> rollbacks() throws AnswerRefusedException {
         JsonNode health = health(http);
         if (!health.path("cluster").asString("").equals(id)) {

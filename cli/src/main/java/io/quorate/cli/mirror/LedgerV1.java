@@ -1,6 +1,7 @@
 package io.quorate.cli.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.client.ListedKey;
@@ -162,12 +163,16 @@ public final class LedgerV1 implements AutoCloseable {
             writer.nonNegative(half.revision().index());
             writer.list(half.sent(), Agreement.MAX_SENT, ByteWriter::fixed64);
         }
+        if (agreement.expiresMillis() != Record.NEVER) {
+            // Release 0.2.0 ignores what follows the two halves.
+            writer.fixed64(agreement.expiresMillis());
+        }
         return writer.toBytes();
     }
 
     static Agreement decode(Bytes row) {
         ByteReader reader = new ByteReader(row);
-        return new Agreement(half(reader), half(reader));
+        return new Agreement(half(reader), half(reader), reader.remaining() > 0 ? reader.fixed64() : Record.NEVER);
     }
 
     private static Agreement.Half half(ByteReader reader) {

@@ -51,7 +51,7 @@ public final class Mirror {
         this.to = to;
         this.prefix = prefix;
         this.ledger = ledger;
-        this.reconciler = new Reconciler(from, to, ledger, bothWays);
+        this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis);
     }
 
     public Standing standing() {

@@ -12,19 +12,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Makes keys equal on both sides. It may be broken off anywhere and repeated. Thread-safe for different keys. */
 final class Reconciler {
+    /** Covers the error of comparing clocks, and the difference between the nodes of one cluster. */
+    private static final long CLOCK_SLACK_MILLIS = 2_000;
+
     final AtomicLong copied = new AtomicLong();
 
     private final Site from;
     private final Site to;
     private final LedgerV1 ledger;
     private final boolean bothWays;
+    private final LongSupplier clock;
 
-    private record Step(Side target, Site.Copy copy, Agreement before) {}
+    private record Step(Side target, Site.Copy copy, Agreement before, long expiresMillis) {}
 
-    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays) {
+    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
+        this.clock = clock;
         this.from = from;
         this.to = to;
         this.ledger = ledger;
@@ -35,6 +42,7 @@ final class Reconciler {
     List<Bytes> reconcile(List<Bytes> keys) throws AnswerRefusedException {
         List<Optional<Record>> allFrom = from.read(keys);
         List<Optional<Record>> allTo = to.read(keys);
+        long aheadMillis = aheadMillis(allFrom, allTo);
         Map<Bytes, Agreement> noted = new HashMap<>();
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
@@ -45,14 +53,30 @@ final class Reconciler {
             expectNoOlder(Side.FROM, before, atFrom);
             expectNoOlder(Side.TO, before, atTo);
             if (Agreement.areEqual(atFrom, atTo)) {
-                noted.put(key, Agreement.of(Agreement.revisionOf(atFrom), Agreement.revisionOf(atTo)));
-                noted.remove(key, before);
-            } else if (bothWays || atFrom.isPresent() || !before.equals(Agreement.NONE)) {
+                Agreement equal = Agreement.of(Agreement.revisionOf(atFrom), Agreement.revisionOf(atTo));
+                if (!equal.expiring(before.expiresMillis()).equals(before)) {
+                    noted.put(key, equal.expiring(expiry(atFrom, aheadMillis)));
+                }
+                continue;
+            }
+            if (bothWays && (atFrom.isEmpty() || atTo.isEmpty()) && isDue(before.expiresMillis())) {
+                // The missing one may have expired by a wrong clock, which is no reason to delete the other.
+                before = Agreement.NONE;
+                if (isDue(expiry(atFrom.or(() -> atTo), aheadMillis))) {
+                    noted.put(key, before);
+                    continue;
+                }
+            }
+            if (bothWays || atFrom.isPresent() || !before.equals(Agreement.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
                 Optional<Record> replaced = target.pick(atFrom, atTo);
                 noted.put(key, before.sending(target, version, replaced));
-                steps.add(new Step(target, new Site.Copy(key, version, Agreement.revisionOf(replaced)), before));
+                steps.add(new Step(
+                        target,
+                        new Site.Copy(key, version, Agreement.revisionOf(replaced)),
+                        before,
+                        expiry(version, aheadMillis)));
             }
         }
         ledger.keep(noted);
@@ -63,6 +87,25 @@ final class Reconciler {
                     steps.stream().filter(step -> step.target() == target).toList()));
         }
         return again;
+    }
+
+    /** How far the foremost of the two clusters' clocks is ahead of the mirror's, if that matters for these records. */
+    private long aheadMillis(List<Optional<Record>> allFrom, List<Optional<Record>> allTo)
+            throws AnswerRefusedException {
+        boolean expires =
+                Stream.concat(allFrom.stream(), allTo.stream()).anyMatch(record -> expiry(record, 0) != Record.NEVER);
+        return bothWays && expires ? Math.max(0, Math.max(from.aheadMillis(), to.aheadMillis())) : 0;
+    }
+
+    private static long expiry(Optional<Record> record, long aheadMillis) {
+        return record.map(Record::expiresMillis)
+                .filter(millis -> millis != Record.NEVER)
+                .map(millis -> millis - aheadMillis)
+                .orElse(Record.NEVER);
+    }
+
+    private boolean isDue(long expiresMillis) {
+        return expiresMillis != Record.NEVER && expiresMillis <= clock.getAsLong() + CLOCK_SLACK_MILLIS;
     }
 
     /**
@@ -116,7 +159,8 @@ final class Reconciler {
             Optional<Revision> copy = written.next();
             agreed.put(
                     step.copy().key(),
-                    copy.map(now -> target.pick(Agreement.of(now, source), Agreement.of(source, now)))
+                    copy.map(now -> target.pick(Agreement.of(now, source), Agreement.of(source, now))
+                                    .expiring(step.expiresMillis()))
                             .orElse(step.before()));
             if (copy.isEmpty()) {
                 again.add(step.copy().key());

@@ -12,6 +12,9 @@ interface Site {
     /** A version, or the lack of one, that is to replace exactly that revision. */
     record Copy(Bytes key, Optional<Record> version, Revision over) {}
 
+    /** How far the cluster's clock is ahead of this process's; negative if it is behind. */
+    long aheadMillis() throws AnswerRefusedException;
+
     List<Optional<Record>> read(List<Bytes> keys) throws AnswerRefusedException;
 
     /**

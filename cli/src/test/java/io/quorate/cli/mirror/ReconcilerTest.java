@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init")
 class ReconcilerTest {
     private static final Bytes KEY = Bytes.utf8("k");
+    private static final long MINUTE = 60_000;
 
     @TempDir
     Path folder;
@@ -48,12 +49,13 @@ class ReconcilerTest {
         final SortedMap<Bytes, Record> records = new TreeMap<>();
         Runnable beforeWrite = () -> {};
         List<String> rollbacks = List.of();
+        long aheadMillis;
         boolean losesRequests;
         boolean losesAnswers;
 
         /** An empty text deletes. */
         void set(Bytes key, String text) {
-            store(key, Optional.of(Value.json(text)).filter(_ -> !text.isEmpty()));
+            store(key, Optional.of(Value.json(text)).filter(_ -> !text.isEmpty()), Record.NEVER);
         }
 
         String text(Bytes key) {
@@ -64,11 +66,11 @@ class ReconcilerTest {
             return Optional.ofNullable(records.get(key));
         }
 
-        private Revision store(Bytes key, Optional<Value> value) {
+        private Revision store(Bytes key, Optional<Value> value, long expiresMillis) {
             clock++;
             records.remove(key);
             value.ifPresent(
-                    given -> records.put(key, new Record(given, new Revision(1, clock), clock, Record.NEVER, "")));
+                    given -> records.put(key, new Record(given, new Revision(1, clock), clock, expiresMillis, "")));
             return Agreement.revisionOf(at(key));
         }
 
@@ -83,12 +85,20 @@ class ReconcilerTest {
             var revisions = copies.stream()
                     .map(copy -> Optional.of(copy.key())
                             .filter(key -> !losesRequests && copy.over().equals(Agreement.revisionOf(at(key))))
-                            .map(key -> store(key, copy.version().map(Record::value))))
+                            .map(key -> store(
+                                    key,
+                                    copy.version().map(Record::value),
+                                    copy.version().map(Record::expiresMillis).orElse(Record.NEVER))))
                     .toList();
             if (losesRequests || losesAnswers) {
                 throw AnswerRefusedException.undecided("lost");
             }
             return revisions;
+        }
+
+        @Override
+        public long aheadMillis() {
+            return aheadMillis;
         }
 
         @Override
@@ -123,7 +133,7 @@ class ReconcilerTest {
                     differing::add);
         }
         try {
-            return new Reconciler(from, to, ledger, bothWays)
+            return new Reconciler(from, to, ledger, bothWays, () -> clock)
                             .reconcile(List.copyOf(differing))
                             .isEmpty()
                     && differing.isEmpty();
@@ -154,6 +164,50 @@ class ReconcilerTest {
             }
         }
         assertThat(List.of(from.text(KEY), to.text(KEY))).containsExactly(atFrom, atTo);
+    }
+
+    /** The key has a TTL of 90 minutes. One clock is wrong by an hour while it is copied, so the copy lives for 30. */
+    @ParameterizedTest
+    @CsvSource({"-60, 0", "0, 60"})
+    void aCopyThatExpiredEarlyByAWrongClockIsCopiedAgain(long fromAheadMinutes, long toAheadMinutes) {
+        from.aheadMillis = fromAheadMinutes * MINUTE;
+        to.aheadMillis = toAheadMinutes * MINUTE;
+        from.store(KEY, Optional.of(Value.json("a")), 90 * MINUTE + from.aheadMillis);
+        pass(true);
+        Record source = from.at(KEY).orElseThrow();
+        from.records.put(KEY, new Record(source.value(), source.revision(), 0, 90 * MINUTE, ""));
+        from.aheadMillis = 0;
+        to.aheadMillis = 0;
+        clock = 30 * MINUTE;
+        to.records.clear();
+
+        pass(true);
+
+        assertThat(List.of(from.text(KEY), to.text(KEY))).containsOnly("a");
+        assertThat(to.at(KEY).map(Record::expiresMillis)).contains(90 * MINUTE);
+    }
+
+    @Test
+    void aKeyThatTheOtherClockCallsExpiredStaysAtItsSource() {
+        to.aheadMillis = 60 * MINUTE;
+        from.store(KEY, Optional.of(Value.json("a")), 10 * MINUTE);
+        pass(true);
+        to.records.clear();
+
+        pass(true);
+
+        assertThat(List.of(from.text(KEY), to.text(KEY))).containsExactly("a", "");
+    }
+
+    @Test
+    void aDeletionBeforeTheExpiryIsMirrored() {
+        from.store(KEY, Optional.of(Value.json("a")), 10 * MINUTE);
+        pass(true);
+        to.set(KEY, "");
+
+        pass(true);
+
+        assertThat(from.records).isEmpty();
     }
 
     @Test
@@ -205,10 +259,15 @@ class ReconcilerTest {
     void aRowKeepsItsForm() {
         Agreement row = new Agreement(
                 new Agreement.Half(new Revision(1, 2), List.of()),
-                new Agreement.Half(new Revision(3, 300), List.of(-1L)));
+                new Agreement.Half(new Revision(3, 300), List.of(-1L)),
+                Record.NEVER);
         Bytes golden = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff"));
         assertThat(LedgerV1.encode(row)).isEqualTo(golden);
         assertThat(LedgerV1.decode(golden)).isEqualTo(row);
+
+        Bytes withExpiry = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff0000000000000102"));
+        assertThat(LedgerV1.encode(row.expiring(258))).isEqualTo(withExpiry);
+        assertThat(LedgerV1.decode(withExpiry)).isEqualTo(row.expiring(258));
     }
 
     @Test
@@ -221,7 +280,7 @@ class ReconcilerTest {
     }
 
     private void reconcile(boolean bothWays) throws AnswerRefusedException {
-        new Reconciler(from, to, ledger, bothWays).reconcile(List.of(KEY));
+        new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY));
     }
 
     private void reopen(Path state) throws CommandRefusedException {
@@ -255,7 +314,7 @@ class ReconcilerTest {
         to.records.clear();
         to.rollbacks = List.of("salvaged at noon");
 
-        new Reconciler(from, to, ledger, false).confirm(Side.TO);
+        new Reconciler(from, to, ledger, false, () -> clock).confirm(Side.TO);
         reconcile(false);
         assertThat(to.text(KEY)).isEqualTo("a");
     }

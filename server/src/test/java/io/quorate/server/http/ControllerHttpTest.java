@@ -231,8 +231,9 @@ class ControllerHttpTest {
                 "/ui/api/cluster",
                 "/ui/api/events",
                 "/admin/settings")) {
-            assertThat(send(other, "GET", path).text())
-                    .isEqualTo(send(port, "GET", path).text());
+            String clock = "\"wallMillis\":\\d+";
+            assertThat(send(other, "GET", path).text().replaceAll(clock, ""))
+                    .isEqualTo(send(port, "GET", path).text().replaceAll(clock, ""));
         }
         assertThat(send(other, "HEAD", "/workers").status()).isEqualTo(200);
         ReceivedAnswer tagged = send(other, "GET", "/ui/api/cluster");

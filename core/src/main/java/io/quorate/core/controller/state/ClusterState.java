@@ -36,11 +36,6 @@ import java.util.UUID;
  * it: a decision that came too late changes nothing. Not thread-safe.
  */
 public final class ClusterState {
-    /** What a person is told who asks for something above the cluster's level. */
-    public static final String LEVEL_TOO_LOW =
-            "some process runs an older release, or was not heard of late: upgrade all of them, and try again in some"
-                    + " seconds";
-
     /** How many marks of each kind are kept: the latest ones. */
     static final int MAX_MARKS_OF_KIND = 8;
 

@@ -45,6 +45,7 @@ final class ClusterHandlers {
             AnswerJson.software(json, status.software());
             json.writeNumberProperty("clusterLevel", status.clusterLevel());
             AnswerJson.strings(json, "rollbacks", service.upkeep().rollbacks());
+            json.writeNumberProperty("wallMillis", System.currentTimeMillis());
             json.writeBooleanProperty("open", status.open());
             AnswerJson.objects(json, "controllers", status.controllers().entrySet(), controller -> {
                 json.writeStringProperty("id", controller.getKey());
