@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** Whether a cluster does what it is there for, asked of its controllers. */
@@ -13,16 +14,26 @@ final class Readiness {
 
     private final Http http;
     private final ClusterPlan plan;
-    private final FirstAdministrator administrator;
+    private final Supplier<List<String>> securing;
 
-    Readiness(Http http, ClusterPlan plan, FirstAdministrator administrator) {
+    /** Set once the cluster has served. Securing it makes the controllers refuse the anonymous checks of this class. */
+    private boolean served;
+
+    /** @param securing takes the next steps of securing a cluster that serves, and says what is left to do */
+    Readiness(Http http, ClusterPlan plan, Supplier<List<String>> securing) {
         this.http = http;
         this.plan = plan;
-        this.administrator = administrator;
+        this.securing = securing;
     }
 
     /** What the cluster still lacks, in words; empty when it is ready. */
     List<String> missing() {
+        List<String> missing = served ? List.of() : missingToServe();
+        served = missing.isEmpty();
+        return served ? securing.get() : missing;
+    }
+
+    private List<String> missingToServe() {
         List<String> missing = new ArrayList<>();
         Optional<String> active = Optional.empty();
         for (PartPlan controller : plan.controllerParts()) {
@@ -39,7 +50,7 @@ final class Readiness {
             addWorkers(active.get(), missing);
             addPartitions(active.get(), missing);
         }
-        return missing.isEmpty() ? administrator.missing() : missing;
+        return missing;
     }
 
     private void addWorkers(String controller, List<String> missing) {

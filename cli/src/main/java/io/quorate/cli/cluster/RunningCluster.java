@@ -226,7 +226,7 @@ public final class RunningCluster {
      */
     public List<String> awaitReady(Duration limit) {
         try (Http http = new Http(trust)) {
-            Readiness readiness = new Readiness(http, plan, administrator);
+            Readiness readiness = new Readiness(http, plan, administrator::missing);
             long deadlineNanos = System.nanoTime() + limit.toNanos();
             long askedNanos = System.nanoTime();
             List<String> missing = readiness.missing();
