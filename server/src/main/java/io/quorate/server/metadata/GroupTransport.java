@@ -36,6 +36,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
@@ -63,17 +67,26 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private final GroupCalls calls;
     private final VoteGuard guard;
 
+    /** What this controller, as a leader, knows of each follower. */
+    private final Map<RaftPeerId, FollowerInfo> followers;
+
     /** Why a controller does not answer, for those that do not. */
     private final Map<RaftPeerId, String> away = new ConcurrentHashMap<>();
 
     private GroupTransport(
-            RaftServer server, Whereabouts whereabouts, GroupTls tls, VoteGuard guard, GroupCalls calls) {
+            RaftServer server,
+            Whereabouts whereabouts,
+            GroupTls tls,
+            VoteGuard guard,
+            Map<RaftPeerId, FollowerInfo> followers,
+            GroupCalls calls) {
         super(server::getId, id -> new PeerProxyMap<>(id.toString(), calls::open));
         RaftProperties properties = server.getProperties();
         InetSocketAddress address =
                 new InetSocketAddress(NettyConfigKeys.Server.host(properties), NettyConfigKeys.Server.port(properties));
         this.listener = new GroupListener(server, tls, guard, address, this::hear);
         this.guard = guard;
+        this.followers = followers;
         this.whereabouts = whereabouts;
         this.calls = calls;
         this.server = server;
@@ -92,11 +105,17 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
                     this,
                     parameters.getNonNull(WHEREABOUTS, Whereabouts.class),
                     parameters.getNonNull(TLS, GroupTls.class),
-                    parameters.getNonNull(GUARD, VoteGuard.class));
+                    parameters.getNonNull(GUARD, VoteGuard.class),
+                    new ConcurrentHashMap<>());
         }
     }
 
-    private record Factory(RpcType type, Whereabouts whereabouts, GroupTls tls, VoteGuard guard)
+    private record Factory(
+            RpcType type,
+            Whereabouts whereabouts,
+            GroupTls tls,
+            VoteGuard guard,
+            Map<RaftPeerId, FollowerInfo> followers)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
@@ -104,9 +123,20 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         }
 
         @Override
+        public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
+            followers.put(follower.getId(), follower);
+            return ServerFactory.super.newLogAppender(division, state, follower);
+        }
+
+        @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new GroupTransport(
-                    server, whereabouts, tls, guard, new GroupCalls(server.getProperties(), whereabouts, tls));
+                    server,
+                    whereabouts,
+                    tls,
+                    guard,
+                    followers,
+                    new GroupCalls(server.getProperties(), whereabouts, tls));
         }
     }
 
@@ -194,12 +224,23 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
         RaftRpcRequestProto head = withAddress(request.getServerRequest());
-        return ask(
+        AppendEntriesReplyProto answer = ask(
                         head,
                         message -> message.setAppendEntriesRequest(
                                 request.toBuilder().setServerRequest(head)),
                         reply -> reply.getAppendEntriesReply().getServerReply())
                 .getAppendEntriesReply();
+        FollowerInfo follower = followers.get(RaftPeerId.valueOf(head.getReplyId()));
+        if (answer.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY
+                && answer.getNextIndex() == RaftLog.LEAST_VALID_LOG_INDEX
+                && follower != null
+                && follower.getMatchIndex() != RaftLog.INVALID_LOG_INDEX) {
+            // It has lost its folder. Ratis would keep counting the lost entries, and resend none while the log is
+            // idle.
+            // This is the only call that lowers the match index.
+            follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
+        }
+        return answer;
     }
 
     @Override

@@ -20,6 +20,8 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** A controller on an empty folder does not help to undo what it once acknowledged. */
@@ -59,6 +61,37 @@ class VoteGuardTest {
             group.awaitCommands(List.of("first", "second", "third"));
         } finally {
             logger.detachAppender(logged);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1000000", "true, 2"})
+    void anIdleLeaderRefillsAFollowerThatLostItsFolder(boolean joins, long snapshotEveryEntries) throws IOException {
+        List<ControllerPeer> peers = RatisGroups.peers(3);
+        Path lost = folder.resolve("lost");
+        GroupUnderTest.Opener opener = (id, listener) -> {
+            MetadataLogSettings settings = new MetadataLogSettings(
+                    id,
+                    peers,
+                    "test",
+                    folder.resolve(id),
+                    "127.0.0.1",
+                    snapshotEveryEntries,
+                    1_500,
+                    joins && Files.exists(lost));
+            return RatisGroups.open(settings, listener);
+        };
+        try (GroupUnderTest group = new GroupUnderTest(3, opener)) {
+            group.commit("command", 5);
+            group.awaitCommands(GroupUnderTest.numbered("command", 5));
+            String emptied = group.passive();
+            group.stop(emptied);
+            Files.move(folder.resolve(emptied), lost);
+            group.start(emptied);
+
+            group.awaitCommands(GroupUnderTest.numbered("command", 5));
+            Eventually.holds(
+                    "it may vote", () -> !Files.exists(folder.resolve(emptied).resolve(MetadataFolder.NO_VOTE)));
         }
     }
 
