@@ -124,7 +124,8 @@ public final class TimeChecks {
 
     /**
      * Whether a client was shown the stored record with the wall-clock times that follow from the applied entry. If a
-     * clock was stepped after that entry was made, the leader may have used an offset that is not logged yet.
+     * clock was stepped after that entry was made, the leader may have used an offset that is not logged yet. A leader
+     * of a later term uses its own offset, even before its barrier is applied.
      */
     public boolean shows(Optional<Entry> applied, Record stored, Record shown) {
         boolean isCurrent = applied.map(entry -> entries.get(entry.position()))
@@ -133,8 +134,13 @@ public final class TimeChecks {
         return withoutOffset(stored).equals(withoutOffset(shown))
                 && (!isCurrent
                         || stored.expiresMillis() == Record.NEVER
-                        || stored.expiresMillis() - shown.expiresMillis()
-                                == applied.orElseThrow().clockOffset().millis());
+                        || isOffsetSince(applied.orElseThrow(), stored.expiresMillis() - shown.expiresMillis()));
+    }
+
+    private boolean isOffsetSince(Entry applied, long offsetMillis) {
+        return offsetMillis == applied.clockOffset().millis()
+                || barriers.tailMap(applied.term(), false).values().stream()
+                        .anyMatch(barrier -> barrier.offsetMillis() == offsetMillis);
     }
 
     /** What remains of a record whatever the clock offset is: its times are replaced by its TTL. */
