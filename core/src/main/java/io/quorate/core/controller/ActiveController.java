@@ -380,6 +380,7 @@ final class ActiveController {
         } else if (salvage.hearing()) {
             registration.decide(now, batch, effects);
             settingRequests.decide(batch, effects);
+            drains.request().decide(batch);
         } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
         } else {

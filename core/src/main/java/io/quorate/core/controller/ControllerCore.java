@@ -135,8 +135,7 @@ public final class ControllerCore {
             case ForgetRequested requested ->
                 ofActive(
                         requested.ticket(), effects, on -> on.forget(requested.ticket(), requested.workers(), effects));
-            case DrainRequested requested ->
-                ofActive(requested.ticket(), effects, on -> on.drain(requested.ticket(), requested.wanted(), effects));
+            case DrainRequested requested -> drain(requested, effects);
             case ControllerInput.BackupRequested requested ->
                 ofActive(requested.ticket(), effects, on -> on.backup(requested.ticket(), requested.next(), effects));
             case AccessRequested requested ->
@@ -241,6 +240,16 @@ public final class ControllerCore {
     private void link(LinkChanged changed, Now now, Consumer<ControllerEffect> effects) {
         links.put(changed.worker(), changed.link());
         active.ifPresent(on -> on.linkChanged(changed, now, effects));
+    }
+
+    /** A recovered controller may remember a drain that was cancelled since, and its salvage may need that worker. */
+    private void drain(DrainRequested requested, Consumer<ControllerEffect> effects) {
+        Consumer<ActiveController> request = on -> on.drain(requested.ticket(), requested.wanted(), effects);
+        if (requested.wanted().leave()) {
+            ofActive(requested.ticket(), effects, request);
+        } else {
+            evenWhileHearing(requested.ticket(), effects, request);
+        }
     }
 
     private void ofActive(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {

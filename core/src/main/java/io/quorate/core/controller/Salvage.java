@@ -169,8 +169,13 @@ final class Salvage {
         String lower = left == 0 || left >= writeQuorum()
                 ? ""
                 : ", or lower the quorum with \"quorate config set write-quorum " + left + "\"";
+        String cancel = heard().map(watch -> watch.id)
+                .filter(id -> state.drained().contains(id))
+                .findFirst()
+                .map(id -> ", or cancel a drain with \"quorate drain " + id + " --cancel\"")
+                .orElse("");
         return Optional.of("too few workers are left for a write quorum of " + writeQuorum() + ": start "
-                + Math.max(1, writeQuorum() - left) + " more with a new ID" + lower
+                + Math.max(1, writeQuorum() - left) + " more with a new ID" + cancel + lower
                 + "; then run \"quorate salvage\" again");
     }
 

@@ -62,6 +62,21 @@ class SalvageScenarioTest {
     }
 
     @Test
+    void aRecoveredControllerLetsADrainBeCancelledIfItsSalvageNeedsTheWorker() {
+        List<String> spares = stage.workers.keySet().stream()
+                .filter(id -> !first.contains(id))
+                .toList();
+        spares.forEach(id -> assertThat(stage.drain(true, id)).isEmpty());
+        survive(MetadataCodec.encode(stage.state()));
+        lose(first.subList(0, 2));
+        assertThat(plan().problem().orElseThrow()).contains("quorate drain " + spares.getFirst() + " --cancel");
+
+        assertThat(stage.drain(false, spares.getFirst())).isEmpty();
+
+        assertThat(plan().problem()).isEmpty();
+    }
+
+    @Test
     void theSurvivorLeadsOnceTheLostAreNamed() {
         writeUpTo(40);
         stage.worker(first.get(2)).running = false;

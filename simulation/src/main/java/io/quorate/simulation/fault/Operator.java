@@ -133,7 +133,9 @@ public final class Operator {
         lookUntil(() -> {
             List<String> drained = List.copyOf(controllers.decided().drained());
             controllers.active().ifPresent(active -> drained.forEach(id -> active.drain(id, false)));
-            return drained.isEmpty();
+            // A forgotten worker that returns is drained when it registers.
+            return drained.isEmpty()
+                    && controllers.decided().workers().size() == world.workers().size();
         });
     }
 
