@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many seeds of the whole cluster, and what they have to cover to mean something. */
 class SimulationTest {
-    static final int SEEDS = 200;
+    static final int SEEDS = 210;
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
     @Test
