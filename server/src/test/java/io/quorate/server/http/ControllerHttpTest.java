@@ -131,9 +131,9 @@ class ControllerHttpTest {
         ReceivedAnswer partitions = send(port, "GET", "/partitions");
         assertThat(partitions.json().path("summary").toString())
                 .isEqualTo("{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
-                               + "\"moving\":1,\"mapVersion\":9,"
-                               + "\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":1}],\"behind\":0,\"waitsFor\":\"\","
-                               + "\"draining\":[],\"drained\":[],\"warnings\":[],\"awaitsSalvage\":false,\"salvages\":[]}");
+                        + "\"moving\":1,\"mapVersion\":9,"
+                        + "\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":1}],\"behind\":0,\"waitsFor\":\"\","
+                        + "\"draining\":[],\"drained\":[],\"warnings\":[],\"awaitsSalvage\":false,\"salvages\":[]}");
         assertThat(partitions
                         .json()
                         .path("partitions")

@@ -63,16 +63,16 @@ class HeartbeatHttpTest {
     void theFormatOfAHeartbeatStays() {
         assertThat(json(ClusterSamples.heartbeat("w1")))
                 .isEqualTo("{\"version\":1,\"worker\":\"w1\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
-                               + "\"disk\":\"00000000-0000-0007-0000-000000000001\",\"incarnation\":2,"
-                               + "\"address\":{\"http\":\"http://127.0.0.1:8001\",\"peer\":\"127.0.0.1:9001\"},"
-                               + "\"zone\":\"east\",\"draining\":false,\"writeQuorum\":2,\"wallMillis\":1700000000000,"
-                               + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
-                               + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
-                               + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
-                               + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
-                               + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
-                               + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
-                               + "\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}}");
+                        + "\"disk\":\"00000000-0000-0007-0000-000000000001\",\"incarnation\":2,"
+                        + "\"address\":{\"http\":\"http://127.0.0.1:8001\",\"peer\":\"127.0.0.1:9001\"},"
+                        + "\"zone\":\"east\",\"draining\":false,\"writeQuorum\":2,\"wallMillis\":1700000000000,"
+                        + "\"mapVersion\":9,\"quietMillis\":800,\"sequence\":41,\"full\":false,\"reports\":[{\"partition\":3,\"term\":5,"
+                        + "\"role\":\"LEADER\",\"established\":true,\"last\":{\"term\":5,\"index\":120},"
+                        + "\"commitIndex\":118,\"appliedIndex\":117,\"sizeBytes\":4096,\"damaged\":true,\"peers\":[{\"member\":"
+                        + "{\"worker\":\"w2\",\"disk\":\"00000000-0000-0007-0000-000000000002\"},\"matchIndex\":119,"
+                        + "\"learner\":false,\"snapshotPercent\":-1,\"close\":true}]}],\"unreachable\":[\"w3\"],"
+                        + "\"stalled\":[12],\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false,"
+                        + "\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}}");
     }
 
     @Test

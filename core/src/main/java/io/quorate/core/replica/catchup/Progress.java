@@ -31,8 +31,7 @@ public final class Progress {
     public long grantedNanos = Rules.NEVER;
     public long leaseSentNanos = Rules.NEVER;
 
-    @Nullable
-    public SnapshotSender snapshot;
+    @Nullable public SnapshotSender snapshot;
     /** The entries that are kept for the replica while it is sent a snapshot or lags. */
     public Retention.@Nullable Hold hold;
     /** How much should be kept while the next snapshot is sent, because less was not enough. */
