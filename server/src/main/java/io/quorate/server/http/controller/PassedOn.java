@@ -11,7 +11,7 @@ import java.util.Map;
 /** Passes the answer of another process on to the client. */
 final class PassedOn {
     private static final List<String> KEPT =
-            List.of("etag", "cache-control", "vary", "retry-after", "allow", "date", "set-cookie", "www-authenticate");
+            List.of("etag", "cache-control", "vary", "retry-after", "allow", "set-cookie", "www-authenticate");
 
     private PassedOn() {}
 

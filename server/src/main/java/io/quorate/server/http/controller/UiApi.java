@@ -1,6 +1,5 @@
 package io.quorate.server.http.controller;
 
-import io.netty.handler.codec.DateFormatter;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.port.ControllerService;
@@ -18,9 +17,6 @@ import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.ValueForms;
 import io.quorate.server.http.kv.WriteTerms;
 import io.quorate.server.http.outgoing.Upstream;
-import io.vertx.core.http.HttpHeaders;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,14 +43,10 @@ final class UiApi {
         this.settings = settings;
     }
 
-    /**
-     * The keys of the whole cluster, as a worker lists them; with the time, by which a page tells how long they still live
-     * whatever the clock of its own machine shows.
-     */
+    /** The keys of the whole cluster, as a worker lists them. */
     void list(Exchange exchange) {
         RequestKeys.prefix(exchange.query(KvCollection.LIST_PARAMETERS));
         List<WorkerView> up = candidates(service, Optional.empty());
-        exchange.with(HttpHeaders.DATE, DateFormatter.format(Date.from(Instant.now())));
         ask(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
     }
 

@@ -173,7 +173,7 @@ public final class HttpFront {
     /** The date is that of the response, which may be sent long after the request arrived. */
     private static void addDate(HttpServerResponse response) {
         response.headersEndHandler(
-                _ -> response.headers().add(HttpHeaders.DATE, HttpDate.at(System.currentTimeMillis())));
+                _ -> response.headers().set(HttpHeaders.DATE, HttpDate.at(System.currentTimeMillis())));
     }
 
     private static void malformed(HttpServerRequest request) {
