@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the browser draws of another process's run is compared with cores that run here, and are asked directly. */
 class LabTruthIT {
-    private static final int MOMENTS = 100;
+    private static final int MOMENTS = 200;
     private static final long SEED = 5;
     private static final Bytes KEY = Bytes.utf8("a");
     private static final String LINK =

@@ -27,7 +27,7 @@ public final class Camera implements Consumer<Event> {
     private final Scenes scenes;
     private final Narrator narrator;
     private final IdentityHashMap<Event.Sent, Integer> underWay = new IdentityHashMap<>();
-    /** A reply does not name its partition: it is known by the worker and ticket of its request. */
+    /** A reply does not name its partition: it is known by the worker and ticket of its request, which may be forwarded and answered more than once. */
     private final Set<String> forwarded = new HashSet<>();
 
     /** @param key whose value is shown */
@@ -85,7 +85,7 @@ public final class Camera implements Consumer<Event> {
 
     private Optional<String> label(String from, String to, Message message) {
         if (message instanceof Message.ForwardReply(ForwardedReply reply)
-                && !forwarded.remove(to + "#" + reply.ticket())) {
+                && !forwarded.contains(to + "#" + reply.ticket())) {
             return Optional.empty();
         }
         Optional<String> label = Captions.message(message, partition);
