@@ -62,6 +62,7 @@ final class ActiveController {
 
     private final ControllerSettings settings;
     private final ClusterState state;
+    private final ControllerRules rules;
     private final UUID newCluster;
     private final long epoch;
     private final Workers workers;
@@ -108,6 +109,7 @@ final class ActiveController {
             Now now) {
         this.settings = settings;
         this.state = state;
+        this.rules = rules;
         this.newCluster = newCluster;
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
@@ -179,6 +181,9 @@ final class ActiveController {
     }
 
     void heartbeat(long ticket, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
+        if (knowsLaterDecisions(heartbeat)) {
+            salvage.fellBehind(heartbeat.worker(), now, effects);
+        }
         boolean wasHeld = oldCopies.holds(heartbeat.worker(), now);
         switch (admission.judge(heartbeat, now)) {
             case Verdict.Known known -> heard(ticket, heartbeat, now, effects);
@@ -194,6 +199,22 @@ final class ActiveController {
                 effects.accept(new AnswerHeartbeat(ticket, refuse.answer()));
             }
         }
+    }
+
+    /** Map versions and terms come only from the metadata log, so a later one proves that the log was rolled back. */
+    private boolean knowsLaterDecisions(Heartbeat heartbeat) {
+        return heartbeat.cluster().isPresent()
+                && heartbeat.cluster().equals(state.cluster())
+                && !state.gaveUp(heartbeat.member())
+                && (rules.provesLostDecisions(state.mapVersion(), heartbeat.mapVersion())
+                        || heartbeat.reports().stream()
+                                .anyMatch(report -> isUnknownTerm(report.partition(), report.term())));
+    }
+
+    private boolean isUnknownTerm(int partition, long term) {
+        return state.partition(partition)
+                .filter(known -> rules.provesLostDecisions(known.term(), term))
+                .isPresent();
     }
 
     private void heard(long ticket, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
@@ -230,8 +251,15 @@ final class ActiveController {
                 : Optional.of(rules.security() == Security.OFF ? rules.withoutSecrets() : rules);
     }
 
-    void answers(List<OrderAnswer> answers) {
-        answers.forEach(reports::answer);
+    void answers(List<OrderAnswer> answers, Now now, Consumer<ControllerEffect> effects) {
+        for (OrderAnswer answer : answers) {
+            if (answer instanceof OrderAnswer.TermTooOld refusal
+                    && workers.onItsDisk(refusal.from())
+                    && isUnknownTerm(refusal.partition(), refusal.term())) {
+                salvage.fellBehind(refusal.from().worker(), now, effects);
+            }
+            reports.answer(answer);
+        }
     }
 
     void tick(Now now, Consumer<ControllerEffect> effects) {

@@ -63,7 +63,8 @@ public final class ControllerCore {
 
     /** What a person is told who asks for a change while the controller is {@link #hearing}. */
     public static final String HEARING =
-            "this controller has outlived its group and only listens: run \"quorate salvage\" first";
+            "this controller was recovered or restored from an old copy, and decides nothing: run \"quorate salvage\""
+                    + " first";
 
     private static final String NOT_ACTIVE = "this controller is not active: ask the one that is";
 
@@ -118,7 +119,7 @@ public final class ControllerCore {
         noticeLateness(now, effects);
         switch (input) {
             case HeartbeatArrived arrived -> heartbeat(arrived, now, effects);
-            case AnswersArrived arrived -> active.ifPresent(on -> on.answers(arrived.answers()));
+            case AnswersArrived arrived -> active.ifPresent(on -> on.answers(arrived.answers(), now, effects));
             case Tick tick -> tick(now, effects);
             case Committed committed -> committed(committed, now, effects);
             case CaughtUp _ -> caughtUp = true;

@@ -43,9 +43,11 @@ final class Salvage {
     private final Partitions partitions;
     private final Upgrades upgrades;
     private final OldCopies oldCopies;
-    private final OptionalLong survivedMillis;
     private final long everybodyHeardNanos;
     private final Request request = new Request();
+
+    /** When the state was last found to lack decisions, by a recovery or by {@link #fellBehind}. */
+    private OptionalLong survivedMillis;
 
     /** The old copies that the open request continues from. */
     private CopiesAccepted accepted = new CopiesAccepted(0, List.of());
@@ -75,6 +77,19 @@ final class Salvage {
                 && state.salvages().stream()
                         .noneMatch(mark -> mark.kind() == SalvageMark.Kind.CONTROLLERS
                                 && mark.atMillis() == survivedMillis.getAsLong());
+    }
+
+    /** Stops deciding until a salvage, because a worker knows a decision that the state lacks. */
+    void fellBehind(String worker, Now now, Consumer<ControllerEffect> effects) {
+        if (!hearing() && state.level() >= Salvaged.LEVEL) {
+            survivedMillis = OptionalLong.of(now.wallMillis());
+            effects.accept(new ControllerEffect.Note(
+                    ControllerEffect.Note.Weight.WARNING,
+                    "worker " + worker
+                            + " knows later decisions than this controller, which stops deciding. Unless another"
+                            + " controller has just become active, this one runs on an old copy of its folder: put the"
+                            + " original back, or run \"quorate salvage\""));
+        }
     }
 
     SalvagePlan plan(Now now) {

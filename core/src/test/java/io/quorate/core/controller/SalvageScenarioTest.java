@@ -9,12 +9,15 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.SalvageMark;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.HeartbeatAnswer.Refused;
+import io.quorate.core.message.Order;
 import io.quorate.core.port.SalvagePlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster goes on after it has lost too many replicas, or the majority of its controllers. */
 class SalvageScenarioTest {
@@ -74,6 +77,37 @@ class SalvageScenarioTest {
         assertThat(stage.drain(false, spares.getFirst())).isEmpty();
 
         assertThat(plan().problem()).isEmpty();
+    }
+
+    /** Without the check, the two former members would be given empty replicas and elect a leader. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aControllerOnAnOldCopyOfItsFolderWaitsForASalvage(boolean workersKeepTheirMaps) {
+        Bytes snapshot = MetadataCodec.encode(stage.state());
+        assertThat(stage.drain(true, first.get(0), first.get(1))).isEmpty();
+        stage.until(
+                60_000,
+                _ -> stage.allHealthy()
+                        && !stage.state().needs(first.get(0))
+                        && !stage.state().needs(first.get(1)));
+        writeUpTo(500);
+        stage.workers.values().forEach(worker -> worker.mapVersion = workersKeepTheirMaps ? worker.mapVersion : 0);
+        stage.worker(first.get(2)).stop();
+
+        stage.controller = new ControllerCore(stage.settings, new UUID(9, 9));
+        stage.input(new ControllerInput.Restored(1, snapshot));
+        stage.given.clear();
+        stage.activate();
+        stage.upgraded().run(20_000);
+
+        assertThat(stage.controller.hearing()).isTrue();
+        assertThat(stage.given).noneMatch(order -> order instanceof Order.Fence || order instanceof Order.Drop);
+        assertThat(stage.notes)
+                .filteredOn(note -> note.contains("old copy of its folder"))
+                .hasSize(1);
+        assertThat(stage.salvage(plan().gone())).isEmpty();
+        stage.until(10_000, Stage::allWritable);
+        assertThat(leader().last.index()).isGreaterThan(500);
     }
 
     @Test

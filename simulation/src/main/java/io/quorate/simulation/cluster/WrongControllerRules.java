@@ -51,6 +51,13 @@ record WrongControllerRules(Optional<Plant> plant) implements ControllerRules {
     }
 
     @Override
+    public boolean provesLostDecisions(long decided, long reported) {
+        return !is(Plant.SURVIVOR_DOES_NOT_LISTEN)
+                && !is(Plant.TWO_CONTROLLERS_DECIDE)
+                && STANDARD.provesLostDecisions(decided, reported);
+    }
+
+    @Override
     public boolean meets(Configuration configuration, ClusterSettings settings) {
         return is(Plant.QUORUM_STAYS)
                 ? configuration.members().size() == settings.replicas()

@@ -95,7 +95,8 @@ public final class Salvage extends ClientVerb {
                                     + PlanText.partitions(PlanText.texts(mark.path("partitions")))));
         }
         if (summary.path("awaitsSalvage").asBoolean(false)) {
-            lines.add("the controller was recovered and decides nothing yet: run 'quorate salvage'");
+            lines.add("the controller was recovered or restored from an old copy, and decides nothing yet: run 'quorate"
+                    + " salvage'");
         }
         lines.addAll(PlanText.texts(summary.path("warnings")));
         return lines;

@@ -42,6 +42,11 @@ public interface ControllerRules {
         return started.isBehind(reported);
     }
 
+    /** Whether a term or map version that a worker has shows that the controller's state lacks decisions. */
+    default boolean provesLostDecisions(long decided, long reported) {
+        return reported > decided;
+    }
+
     /** Whether the configuration is what the settings ask for, whoever its members are. */
     default boolean meets(Configuration configuration, ClusterSettings settings) {
         return configuration.members().size() == settings.replicas()
