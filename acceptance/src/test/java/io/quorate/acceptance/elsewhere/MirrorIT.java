@@ -23,9 +23,9 @@ class MirrorIT {
     void changesGoBothWaysAndThoseOfABreakAreFound() throws IOException {
         try (TestCluster here = TestCluster.launch(1);
                 TestCluster there = TestCluster.launch(1);
+                QuorateClient a = client(here);
+                QuorateClient b = client(there);
                 Programs programs = new Programs()) {
-            QuorateClient a = here.client();
-            QuorateClient b = there.client();
             String mirror =
                     "quorate mirror --both-ways --controller " + here.address("c1") + " --to " + there.address("c1");
             String metrics = "127.0.0.1:" + PortBlock.free();
@@ -62,5 +62,13 @@ class MirrorIT {
             assertThat(waiting.onExit().join().exitValue()).isNotZero();
             assertThat(programs.printed("once")).contains("Interrupted");
         }
+    }
+
+    /** On a busy machine, a page of several megabytes can take longer than the default deadline. */
+    private static QuorateClient client(TestCluster cluster) {
+        return QuorateClient.builder()
+                .address(cluster.address("c1"))
+                .deadline(Programs.PATIENCE)
+                .build();
     }
 }

@@ -140,8 +140,11 @@ class MixedReleasesIT {
                 .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
     }
 
+    /** Waits out an election of the controllers, which a busy machine can cause at any time. */
     private static void succeed(Parts parts, String command) {
-        Quorate.Ended done = run(parts, command);
+        Quorate.Ended done = await("an active controller")
+                .atMost(PATIENCE.multipliedBy(2))
+                .until(() -> run(parts, command), ended -> !ended.output().contains("No controller is active"));
         assertThat(done.exitCode()).as("%s: %s", command, done.output()).isZero();
     }
 
