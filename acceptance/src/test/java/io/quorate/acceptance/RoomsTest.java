@@ -40,9 +40,9 @@ class RoomsTest {
             Map.entry("server.store", ". json rocksdb"),
             Map.entry("server.log", "disk block ."),
             Map.entry("server.wiring", ". controller worker"),
-            Map.entry("simulation", "history machine cluster check client fault . film lab"),
-            Map.entry("cli.verb", ". key backup look run trust"),
-            Map.entry("acceptance.torture", "machine cluster client strike ."));
+            Map.entry("simulation", "history machine cluster check client fault . recording lab"),
+            Map.entry("cli.command", ". key backup admin run access"),
+            Map.entry("acceptance.torture", "machine cluster client fault ."));
 
     private static final Map<String, Set<String>> USES = uses();
 

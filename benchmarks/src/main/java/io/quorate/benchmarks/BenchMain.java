@@ -1,12 +1,12 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.command.IdleVerb;
+import io.quorate.benchmarks.command.LoadVerb;
+import io.quorate.benchmarks.command.PeersVerb;
+import io.quorate.benchmarks.command.RecoveryVerb;
+import io.quorate.benchmarks.command.SizeVerb;
+import io.quorate.benchmarks.command.UpkeepVerb;
 import io.quorate.benchmarks.load.LostWriteException;
-import io.quorate.benchmarks.verb.IdleVerb;
-import io.quorate.benchmarks.verb.LoadVerb;
-import io.quorate.benchmarks.verb.PeersVerb;
-import io.quorate.benchmarks.verb.RecoveryVerb;
-import io.quorate.benchmarks.verb.SizeVerb;
-import io.quorate.benchmarks.verb.UpkeepVerb;
 import io.quorate.cli.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

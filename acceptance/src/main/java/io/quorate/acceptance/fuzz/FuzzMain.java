@@ -2,7 +2,7 @@ package io.quorate.acceptance.fuzz;
 
 import io.quorate.acceptance.CannotRun;
 import io.quorate.cli.LogSetup;
-import io.quorate.cli.verb.Output;
+import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture;
 
 import io.quorate.acceptance.torture.client.HistoryVerdict;
-import io.quorate.acceptance.torture.strike.StrikeReport;
+import io.quorate.acceptance.torture.fault.StrikeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.acceptance.torture.client.HistoryVerdict;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.StrikeKind;
-import io.quorate.cli.verb.Output;
+import io.quorate.cli.command.Output;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.part.Part;
-import io.quorate.cli.part.PartListener;
+import io.quorate.cli.node.Part;
+import io.quorate.cli.node.PartListener;
 import io.quorate.server.config.Setting;
 import io.quorate.server.text.Urls;
 import io.quorate.server.wiring.StartRefusedException;

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.part.Part;
-import io.quorate.cli.part.PartListener;
+import io.quorate.cli.node.Part;
+import io.quorate.cli.node.PartListener;
 
 /** Makes each part a process of its own. */
 final class ChildParts implements PartFactory {

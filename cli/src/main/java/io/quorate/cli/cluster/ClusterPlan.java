@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quorate.cli.part.PartOptions;
+import io.quorate.cli.node.PartOptions;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;

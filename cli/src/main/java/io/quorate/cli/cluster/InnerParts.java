@@ -1,12 +1,12 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.part.ControllerPart;
-import io.quorate.cli.part.EventLoops;
-import io.quorate.cli.part.OldObjects;
-import io.quorate.cli.part.Part;
-import io.quorate.cli.part.PartListener;
-import io.quorate.cli.part.PartOptions;
-import io.quorate.cli.part.WorkerPart;
+import io.quorate.cli.node.ControllerPart;
+import io.quorate.cli.node.EventLoops;
+import io.quorate.cli.node.OldObjects;
+import io.quorate.cli.node.Part;
+import io.quorate.cli.node.PartListener;
+import io.quorate.cli.node.PartOptions;
+import io.quorate.cli.node.WorkerPart;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Settings;
 import io.quorate.server.config.SettingsRefusedException;

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.part.Part;
-import io.quorate.cli.part.PartListener;
+import io.quorate.cli.node.Part;
+import io.quorate.cli.node.PartListener;
 import io.quorate.server.config.SettingsRefusedException;
 
 /** Makes the parts of a cluster, within this process or as processes of their own. */

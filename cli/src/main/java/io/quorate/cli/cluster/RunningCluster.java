@@ -2,7 +2,7 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.CommandRefusedException;
 import io.quorate.cli.client.Http;
-import io.quorate.cli.part.Part;
+import io.quorate.cli.node.Part;
 import io.quorate.client.http.Trust;
 import io.quorate.server.config.SettingsRefusedException;
 import io.quorate.server.wiring.StartRefusedException;

@@ -1,6 +1,6 @@
 package io.quorate.simulation.lab;
 
-import io.quorate.simulation.film.Film;
+import io.quorate.simulation.recording.Film;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

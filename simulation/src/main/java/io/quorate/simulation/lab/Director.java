@@ -1,9 +1,9 @@
 package io.quorate.simulation.lab;
 
-import io.quorate.simulation.film.ClusterScene;
-import io.quorate.simulation.film.Reel;
-import io.quorate.simulation.film.WorkerScene;
-import io.quorate.simulation.film.WorkerScene.Role;
+import io.quorate.simulation.recording.ClusterScene;
+import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.WorkerScene;
+import io.quorate.simulation.recording.WorkerScene.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.simulation.film.Captions;
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.Reel;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
+import io.quorate.simulation.recording.Captions;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Reel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.quorate.simulation.lab;
 
 import io.quorate.simulation.SeedRun;
 import io.quorate.simulation.cluster.Plant;
-import io.quorate.simulation.film.Reel;
+import io.quorate.simulation.recording.Reel;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

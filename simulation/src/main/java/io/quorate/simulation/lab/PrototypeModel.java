@@ -1,13 +1,13 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.simulation.film.ClusterScene;
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.Reel;
 import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.recording.ClusterScene;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Reel;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

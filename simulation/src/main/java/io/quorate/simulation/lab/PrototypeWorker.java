@@ -1,9 +1,9 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.simulation.cluster.Conditions;
-import io.quorate.simulation.film.WorkerScene;
-import io.quorate.simulation.film.WorkerScene.Role;
-import io.quorate.simulation.film.WorkerScene.State;
+import io.quorate.simulation.recording.WorkerScene;
+import io.quorate.simulation.recording.WorkerScene.Role;
+import io.quorate.simulation.recording.WorkerScene.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.quorate.simulation.lab;
 
 import io.quorate.simulation.cluster.Plant;
 import io.quorate.simulation.cluster.SimulatedCluster;
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.Reel;
-import io.quorate.simulation.film.SeedFilm;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.SeedFilm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

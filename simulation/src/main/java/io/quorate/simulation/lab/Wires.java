@@ -1,11 +1,11 @@
 package io.quorate.simulation.lab;
 
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.Film.Flight.Fate;
-import io.quorate.simulation.film.Reel;
-import io.quorate.simulation.film.WorkerScene;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Film.Flight.Fate;
+import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.WorkerScene;
 import java.util.Random;
 
 /**

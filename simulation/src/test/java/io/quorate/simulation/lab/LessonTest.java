@@ -2,9 +2,9 @@ package io.quorate.simulation.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.WorkerScene;
-import io.quorate.simulation.film.WorkerScene.Role;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.WorkerScene;
+import io.quorate.simulation.recording.WorkerScene.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

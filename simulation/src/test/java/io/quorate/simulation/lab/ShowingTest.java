@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.simulation.SeedRun;
 import io.quorate.simulation.cluster.Plant;
-import io.quorate.simulation.film.Film;
-import io.quorate.simulation.film.Reel;
+import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Reel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,259 @@
+package io.quorate.acceptance.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ReducedMotion;
+import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.simulation.lab.BadLinkException;
+import io.quorate.simulation.lab.Click;
+import io.quorate.simulation.lab.LabLink;
+import io.quorate.simulation.lab.Lesson;
+import io.quorate.simulation.lab.Showing;
+import io.quorate.simulation.lab.Stop;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The lab in a real browser. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LabPageIT {
+    /** Where to click, what to choose, and what both stages then show. */
+    private static final String CLICKS = """
+      client | Write | a=1 at w1
+      client | Add 100 | add 100 at w1
+      w2 | Read here | read a at w2
+      client | Keep writing and reading | write a=2
+      client | Stop writing and reading | write a=2
+      client | Watch | watch
+      w2 | Back it up | backed up
+      w4 | Kill | w4 down
+      w4 | Start | w4 spare
+      w4 | Cut the power | w4 down
+      w3 | Pause | paused, 0 waiting
+      w3 | Resume | w3 resumes
+      w3 | Restart | w3 restarts
+      w1 | Fill the disk | disk full
+      w1 | Slow the disk | disk full, disk slow
+      w1 | Repair the disk | has room again
+      w2 | Restore backup | restarts on the backup
+      w4 | Lose the disk | w4 spare
+      w1.w2 | Cut w2 → w1 | w2↛w1
+      w1.w2 | Cut both ways | ✕
+      w1.w2 | Repair | works again
+      w3.c1 | Slow down | slow
+      c1 | Cut all lines | ✕✕✕✕
+      c1 | Repair all lines | work again
+      """;
+
+    private final RunningLab lab = new RunningLab("");
+    private final PageBrowser browser = new PageBrowser();
+    private final List<String> troubles = new ArrayList<>();
+    private final Page page = browser.blank();
+
+    @BeforeEach
+    void reset() {
+        troubles.clear();
+        page.setViewportSize(1_280, 720);
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.NO_PREFERENCE));
+    }
+
+    @BeforeAll
+    void listen() {
+        page.onPageError(troubles::add);
+        page.onRequest(request -> {
+            if (!request.url().startsWith("http://localhost:")) {
+                troubles.add(request.url());
+            }
+        });
+    }
+
+    @AfterEach
+    void nothingFailedOrCameFromOutside() {
+
+        assertThat(troubles).isEmpty();
+    }
+
+    @AfterAll
+    void close() {
+        browser.close();
+        lab.close();
+    }
+
+    private void press(String name) {
+        PageBrowser.button(page.locator("body"), name).click();
+    }
+
+    /** Returns the kind of the click. */
+    private String click(String target, String choice) {
+        page.locator("[data-node='%s'], [data-line='%s']".formatted(target, target))
+                .first()
+                .click();
+        Locator button = PageBrowser.button(page.getByRole(AriaRole.DIALOG), choice);
+        String kind = button.getAttribute("value").replaceAll("\\..*", "");
+        button.click();
+        RunningLab.settle(page);
+        return kind;
+    }
+
+    private void verdictsAre(String quorate, String beside) {
+        assertThat(page.locator(".verdict")).containsText(new String[] {quorate, beside});
+    }
+
+    static Stream<String> lessons() {
+        return Lesson.all().stream().map(Lesson::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void aLessonWaitsAtEachStopAndEndsWithItsVerdicts(String name) throws BadLinkException {
+        lab.show(page, "#lesson=" + name);
+        page.getByLabel("Speed").selectOption("10");
+        verdictsAre("✓", "✓");
+        Locator guide = page.locator(".guide.waits");
+        String praise = "";
+        for (Stop stop : Showing.of(new LabLink("lesson=" + name)).stops()) {
+            guide.getByText(praise + stop.text()).waitFor();
+            stop.choices().stream()
+                    .skip(Math.max(stop.right(), 0))
+                    .findFirst()
+                    .ifPresent(choice -> PageBrowser.button(guide, choice).click());
+            praise = stop.right() < 0 ? "" : "You were right. ";
+        }
+        verdictsAre("✓", name.equals("healing") ? "✓" : "✗");
+    }
+
+    @Test
+    void everyKindOfClickShowsOnBothStagesAndItsLinkRepeatsOnASecondProcess() {
+        lab.show(page, "#seed=3");
+        press("Pause");
+        List<String> kinds = new ArrayList<>();
+        for (String line : CLICKS.lines().toList()) {
+            String[] words = line.split(" \\| ", -1);
+            if (words[1].equals("Restore backup")) {
+                RunningLab.drag(page, 1);
+            }
+            kinds.add(click(words[0], words[1]));
+            assertThat(page.locator(".pane")).containsText(new String[] {words[2], words[2]});
+        }
+        assertThat(kinds)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(Click.Kind.values()).map(Click.Kind::written).toList());
+
+        String traces = page.locator(".traces").textContent();
+        page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+        press("Copy link");
+        page.getByText("Copied").waitFor();
+        try (RunningLab second =
+                new RunningLab(page.evaluate("navigator.clipboard.readText()").toString())) {
+            second.show(page, "");
+            assertThat(page.url()).doesNotStartWith(lab.address);
+            assertThat(page.locator(".traces")).hasText(traces);
+            assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
+        }
+        press("Write");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The lab does not answer");
+    }
+
+    @Test
+    void aWrongRuleGetsAWrongVerdictFromItsMomentOnWithTheCallsDrawn() {
+        lab.show(page, "#beside=commit-without-quorum&clicks=0.write.w1,100.isolate.w1,6000.write.w2,6100.read.w1");
+        RunningLab.drag(page, 1);
+        verdictsAre("✓", "✓");
+
+        page.getByLabel("Rules to compare with").selectOption("read-without-lease");
+        RunningLab.settle(page);
+
+        verdictsAre("✓", "w2 acknowledged a=2, then w1 returned a=1");
+        assertThat(page.locator(".calls").last().locator("li"))
+                .hasText(new String[] {"write a=1 at w1 → ok", "write a=2 at w2 → ok", "✗ read a at w1 → a=1"});
+        RunningLab.drag(page, 0.2);
+        verdictsAre("✓", "✓");
+    }
+
+    @Test
+    void simulateEndsWithALinkThatShowsItsFailure() {
+        List<String> lines = Quorate.run(
+                        Map.of(), List.of("simulate", "--seed=7", "--plant=commit-without-quorum", "--no-shrink"))
+                .lines();
+
+        lab.show(page, lines.getLast().replaceAll("See it: quorate lab '.*(#.*)'", "$1"));
+
+        verdictsAre("Every promise holds", "A promise is broken");
+        assertThat(page.locator(".traces")).containsText(lines.getFirst().replaceAll(".*trace (\\w+).*", "$1"));
+    }
+
+    @Test
+    void aTeachersStopTravelsInTheLinkAsMereText() {
+        String words = "<img src=x onerror=alert(1)> & 100%, who's next? #2";
+        lab.show(page, "#clicks=0.write.w1");
+        RunningLab.drag(page, 0.1);
+        press("Add a stop here…");
+        page.getByLabel("What to say or ask").fill(words);
+        press("Add");
+        RunningLab.settle(page);
+
+        page.reload();
+
+        page.locator(".guide.waits").getByText(words).waitFor();
+        press("Go on");
+        page.getByText("1 call checked").first().waitFor();
+    }
+
+    @Test
+    void aLinkOfAnotherBuildOrABrokenOneSaysSo() {
+        lab.show(page, "#build=0.1.9-abc&clicks=0.write.w1");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("from build 0.1.9-abc");
+        verdictsAre("✓", "✓");
+
+        lab.show(page, "#clicks=0.wri");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("'0.wri' is not a click");
+    }
+
+    @Test
+    void itWorksByKeyboardOnAPhoneWithoutMotion() {
+        page.setViewportSize(360, 740);
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+        lab.show(page, "");
+        page.getByLabel("Time line").first().press("Home");
+        page.keyboard().press("ArrowRight");
+        page.getByText("Rule: Append").press("Enter");
+        assertThat(page.locator(".at-work")).containsText("The leader sends entries");
+        page.keyboard().press("Escape");
+        RunningLab.settle(page);
+
+        Locator worker = page.locator("[data-node=w1]").first();
+        worker.press("Enter");
+        page.getByRole(AriaRole.DIALOG).waitFor();
+        page.keyboard().press("Enter");
+        RunningLab.settle(page);
+
+        assertThat(worker).containsText("down");
+        assertThat(worker).isFocused();
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    }
+
+    @Test
+    void aTakenPortIsNamedAndOnlyThePageIsServed() {
+        Quorate.Ended refused = Quorate.run(
+                Map.of(), List.of("lab", "--port=" + URI.create(lab.address).getPort()));
+
+        assertThat(refused.output()).contains("cannot listen", "--port");
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(page.request().get(lab.address + "io/quorate/cli/commit.txt").status())
+                .isEqualTo(404);
+    }
+}

@@ -1,0 +1,64 @@
+package io.quorate.acceptance.browser;
+
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import io.quorate.acceptance.cluster.Quorate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A process of {@code quorate lab}. */
+final class RunningLab implements AutoCloseable {
+    private static final Pattern OPEN = Pattern.compile("open at (\\S+)\n");
+
+    final String address;
+    private final Process process;
+
+    /** @param link empty for none */
+    RunningLab(String link) {
+        Path output = Quorate.freshFolder("lab").resolve("output.txt");
+        process = Quorate.start(output, Map.of(), List.of("lab", "--port=0", "--no-browser", link));
+        address = await().atMost(Duration.ofSeconds(60))
+                .until(() -> OPEN.matcher(Files.readString(output)).results().findFirst(), Optional::isPresent)
+                .orElseThrow()
+                .group(1);
+    }
+
+    /** Opens its address with that ending, and waits for the run. */
+    void show(Page page, String ending) {
+        page.navigate("about:blank");
+        page.navigate(address + ending);
+        settle(page);
+    }
+
+    static void settle(Page page) {
+        page.locator("main[aria-busy=false]:not(:has(~ dialog))")
+                .waitFor(new Locator.WaitForOptions()
+                        .setState(WaitForSelectorState.ATTACHED)
+                        .setTimeout(90_000));
+    }
+
+    /** Drags the time line to that share of the run; returns the moment in milliseconds. */
+    static double drag(Page page, double share) {
+        return Double.parseDouble(page.evaluate("""
+        share => {
+          const slider = document.querySelector(".time-line input");
+          slider.value = share * slider.max;
+          slider.dispatchEvent(new Event("input"));
+          return document.querySelector("main").dataset.time;
+        }""", share).toString());
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().join();
+    }
+}

@@ -1,5 +1,0 @@
-/** Quorate among other programs, in pods, and in more than one place. */
-@NullMarked
-package io.quorate.acceptance.elsewhere;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,239 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.quorate.acceptance.torture.machine.Namespaces;
+import io.quorate.acceptance.torture.machine.RunTag;
+import io.quorate.api.Bytes;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.WriteResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** The manifests fit Kubernetes' model, and what they assume holds with network namespaces as pods. */
+class KubernetesIT {
+    private static final List<String> PODS = IntStream.range(0, 9)
+            .mapToObj(i -> i < 3 ? "quorate-controller-" + i : "quorate-worker-" + (i - 3))
+            .toList();
+    private static final String LOSES_ITS_DISK = "quorate-worker-2";
+
+    private final Programs programs = new Programs();
+    private final Path hosts = programs.folder.resolve("hosts");
+    private final Map<String, String> addresses = new TreeMap<>();
+    private final Map<String, Process> running = new TreeMap<>();
+    private final Map<String, StatefulSet> sets = new TreeMap<>();
+
+    @AfterEach
+    void end() {
+        programs.close();
+    }
+
+    private List<HasMetadata> manifests(String folder) throws IOException {
+        String yaml = programs.run(List.of(
+                "kubectl",
+                "kustomize",
+                Path.of("../deploy", folder).toRealPath().toString()));
+        return new KubernetesSerialization().unmarshal(yaml);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
+    void everyFieldIsOneThatKubernetesKnows(String folder) throws IOException {
+        assertThat(manifests(folder))
+                .hasSize(7)
+                .allSatisfy(each -> assertThat(each.toString())
+                        .contains("additionalProperties={}")
+                        .doesNotContainPattern("additionalProperties=\\{[^}]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kubernetes", "kubernetes-secure"})
+    void theReadinessProbeAlonePacesAnUpdate(String folder) throws IOException {
+        assertThat(manifests(folder).stream()
+                        .filter(StatefulSet.class::isInstance)
+                        .map(each -> readiness((StatefulSet) each)))
+                .hasSize(2)
+                .allSatisfy(probe -> assertThat(probe.getInitialDelaySeconds()).isGreaterThanOrEqualTo(30))
+                .allMatch(probe -> probe.getHttpGet().getPath().equals("/rolloutz"));
+    }
+
+    private static Probe readiness(StatefulSet set) {
+        return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getReadinessProbe();
+    }
+
+    @Test
+    @Tag("long")
+    void everyPodComesBackUnderANewAddressAndNoRequestFails() throws IOException {
+        manifests("kubernetes").stream()
+                .filter(StatefulSet.class::isInstance)
+                .forEach(each -> sets.put(each.getMetadata().getName(), (StatefulSet) each));
+        List<String> places =
+                IntStream.range(0, 2 * PODS.size()).mapToObj(i -> "p" + i).toList();
+        Iterator<String> free = places.iterator();
+        try (Namespaces network = Namespaces.make(RunTag.ofThisProcess(), places)) {
+            for (String pod : PODS) {
+                start(pod, network, free.next(), pod);
+            }
+            PODS.forEach(pod -> awaitReady(pod, 0));
+            Process client = programs.start(
+                    "client",
+                    Map.of(),
+                    List.of(
+                            System.getProperty("java.home") + "/bin/java",
+                            "-XX:TieredStopAtLevel=1",
+                            "-Djdk.net.hosts.file=" + hosts,
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Counting.class.getName(),
+                            "http://" + name(PODS.getFirst()) + ":8000"));
+            for (String pod : PODS.reversed()) {
+                assertThat(client.isAlive())
+                        .as(() -> programs.printed("client"))
+                        .isTrue();
+                Process old = Objects.requireNonNull(running.get(pod));
+                old.destroy();
+                assertThat(old.onExit()).succeedsWithin(Duration.ofSeconds(30));
+                programs.run(network.inside(places.get(PODS.indexOf(pod)), Programs.words("ip link set eth0 down")));
+                start(pod, network, free.next(), pod.equals(LOSES_ITS_DISK) ? "new-disk" : pod);
+                awaitReady(pod, readiness(set(pod)).getInitialDelaySeconds());
+            }
+            Programs.awaitHealthy("http://" + addresses.get(PODS.getFirst()) + ":8000");
+            client.getOutputStream().close();
+            assertThat(client.onExit()).succeedsWithin(Programs.PATIENCE);
+            assertThat(client.exitValue()).as(programs.printed("client")).isZero();
+        }
+    }
+
+    private StatefulSet set(String pod) {
+        return Objects.requireNonNull(sets.get(pod.replaceFirst("-\\d$", "")));
+    }
+
+    private String name(String pod) {
+        return pod + "." + set(pod).getSpec().getServiceName() + ".test.svc";
+    }
+
+    /** Does what the kubelet, the DNS and the image do. */
+    private void start(String pod, Namespaces network, String place, String disk) throws IOException {
+        addresses.put(pod, network.host(place));
+        Files.move(
+                Files.write(
+                        hosts.resolveSibling("next"),
+                        addresses.keySet().stream()
+                                .map(each -> addresses.get(each) + " " + name(each))
+                                .toList()),
+                hosts,
+                StandardCopyOption.ATOMIC_MOVE);
+        var container =
+                set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
+        Map<String, String> fields = Map.of(
+                "metadata.name",
+                pod,
+                "metadata.namespace",
+                "test",
+                "status.podIP",
+                network.host(place),
+                "metadata.labels['topology.kubernetes.io/zone']",
+                "zone-" + PODS.indexOf(pod) % 3);
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "HOST",
+                "0.0.0.0",
+                "DATA_DIR",
+                disk,
+                "QUORATE_JAVA_OPTS",
+                "-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts));
+        for (EnvVar each : container.getEnv()) {
+            String value = each.getValueFrom() == null
+                    ? each.getValue()
+                    : fields.get(each.getValueFrom().getFieldRef().getFieldPath());
+            variables.put(
+                    each.getName(),
+                    Pattern.compile("\\$\\((\\w+)\\)")
+                            .matcher(Objects.requireNonNull(value))
+                            .replaceAll(name -> Objects.requireNonNull(variables.get(name.group(1)))));
+        }
+        running.put(
+                pod,
+                programs.start(
+                        pod,
+                        variables,
+                        network.inside(place, Programs.words("quorate " + String.join(" ", container.getArgs())))));
+    }
+
+    private void awaitReady(String pod, int seconds) {
+        var container =
+                set(pod).getSpec().getTemplate().getSpec().getContainers().getFirst();
+        String probe = "http://" + addresses.get(pod) + ":"
+                + container.getPorts().getFirst().getContainerPort()
+                + container.getReadinessProbe().getHttpGet().getPath();
+        await(pod)
+                .atMost(Programs.PATIENCE)
+                .pollDelay(Duration.ofSeconds(seconds))
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> Programs.get(probe));
+    }
+
+    /** A program with the client's defaults and the JVM's cache of names. It counts until its input ends. */
+    static final class Counting {
+        private static final int KEYS = 200;
+
+        private Counting() {}
+
+        public static void main(String[] addresses) throws IOException {
+            AtomicBoolean over = new AtomicBoolean();
+            try (QuorateClient client =
+                            QuorateClient.builder().address(addresses[0]).build();
+                    var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                var counts = Stream.of("a", "b")
+                        .map(name -> CompletableFuture.supplyAsync(() -> count(client, name, over), threads))
+                        .toList();
+                over.set(System.in.read() < 0);
+                LoggerFactory.getLogger(Counting.class)
+                        .warn(
+                                "Requests: {}",
+                                counts.stream()
+                                        .mapToLong(CompletableFuture::join)
+                                        .sum());
+            }
+        }
+
+        private static long count(QuorateClient client, String name, AtomicBoolean over) {
+            long done = 0;
+            for (; !over.get(); done++) {
+                long sum = done / KEYS + 1;
+                assertThat(client.add(Bytes.utf8(name + done % KEYS), 1))
+                        .isInstanceOfSatisfying(
+                                WriteResult.Applied.class,
+                                applied -> assertThat(applied.sum()).hasValue(sum));
+            }
+            return done;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Value;
+import io.quorate.client.CountResult;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadResult;
+import io.quorate.test.TestCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** {@code quorate mirror} between two clusters. */
+class MirrorIT {
+    @Test
+    void changesGoBothWaysAndThoseOfABreakAreFound() throws IOException {
+        try (TestCluster here = TestCluster.launch(1);
+                TestCluster there = TestCluster.launch(1);
+                QuorateClient a = client(here);
+                QuorateClient b = client(there);
+                Programs programs = new Programs()) {
+            String mirror =
+                    "quorate mirror --both-ways --controller " + here.address("c1") + " --to " + there.address("c1");
+            String metrics = "127.0.0.1:" + PortBlock.free();
+            for (int i = 0; i < 6; i++) {
+                a.put(Bytes.wrap(new byte[] {-1, (byte) i}), Value.raw(Bytes.wrap(new byte[1 << 20]), "image/png"));
+            }
+            a.put(Bytes.utf8("gone"), Value.json("soon"));
+            Programs.eventually(() -> assertThat(Programs.json(there.address("c1") + "/health")
+                            .path("clusterLevel")
+                            .asInt(0))
+                    .isPositive());
+            Process running = programs.start("mirror", Map.of(), Programs.words(mirror + " --metrics " + metrics));
+            Programs.eventually(() -> assertThat(Programs.get("http://" + metrics + "/metrics"))
+                    .contains("lag_seconds 0.0\n", "copied_total"));
+            assertThat(b.count(Bytes.EMPTY)).isEqualTo(new CountResult.Counted(7));
+            b.write(new Command.Put(
+                    Bytes.utf8("lease"), Value.json("b"), Condition.ALWAYS, new Lifetime.For(3_600_000)));
+            Programs.eventually(() -> assertThat(a.get(Bytes.utf8("lease"))).isInstanceOf(ReadResult.Found.class));
+
+            running.destroyForcibly().onExit().join();
+            a.put(Bytes.utf8("both"), Value.json("earlier"));
+            b.delete(Bytes.utf8("gone"));
+            there.advance(Duration.ofSeconds(1));
+            b.put(Bytes.utf8("both"), Value.json("later"));
+            var wanted = Programs.content(b);
+
+            assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
+            assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
+
+            here.kill("w1");
+            Process waiting = programs.start("once", Map.of(), Programs.words(mirror + " --once"));
+            Programs.eventually(() -> assertThat(programs.printed("once")).contains("behind"));
+            waiting.destroy();
+            assertThat(waiting.onExit().join().exitValue()).isNotZero();
+            assertThat(programs.printed("once")).contains("Interrupted");
+        }
+    }
+
+    /** On a busy machine, a page of several megabytes can take longer than the default deadline. */
+    private static QuorateClient client(TestCluster cluster) {
+        return QuorateClient.builder()
+                .address(cluster.address("c1"))
+                .deadline(Programs.PATIENCE)
+                .build();
+    }
+}

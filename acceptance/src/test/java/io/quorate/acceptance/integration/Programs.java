@@ -1,0 +1,108 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.api.Bytes;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.client.QuorateClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Programs that a test starts, each with its output in a file, and that end with it. */
+final class Programs implements AutoCloseable {
+    static final String QUORATE = System.getProperty("quorate.dist") + "/bin/quorate";
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    final Path folder = Quorate.freshFolder("programs");
+    private final List<Process> started = new CopyOnWriteArrayList<>();
+
+    Process start(String name, Map<String, String> environment, List<String> command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve(name + ".txt").toFile()));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    /** The words of a line, with the program of the distribution for {@code quorate}. */
+    static List<String> words(String line) {
+        return Stream.of(line.split(" "))
+                .map(word -> word.equals("quorate") ? QUORATE : word)
+                .toList();
+    }
+
+    /** Runs a command that has to succeed, and answers what it printed. */
+    String run(List<String> command) throws IOException {
+        String name = "run-" + started.size();
+        Process process = start(name, Map.of(), command);
+        assertThat(process.onExit()).succeedsWithin(PATIENCE);
+        assertThat(process.exitValue()).as(() -> command + ": " + printed(name)).isZero();
+        return printed(name);
+    }
+
+    String printed(String name) {
+        try {
+            return Files.readString(folder.resolve(name + ".txt"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String get(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    static JsonNode json(String url) throws IOException {
+        return new JsonMapper().readTree(get(url));
+    }
+
+    static void eventually(org.awaitility.core.ThrowingRunnable check) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(250))
+                .ignoreExceptions()
+                .untilAsserted(check);
+    }
+
+    static void awaitHealthy(String controller) {
+        eventually(() -> assertThat(
+                        json(controller + "/partitions").path("summary").toString())
+                .containsPattern("\"partitions\":[1-9]")
+                .contains("\"underReplicated\":0,\"leaderless\":0,\"moving\":0"));
+    }
+
+    /** All keys with their values and expiries. */
+    static Map<Bytes, List<?>> content(QuorateClient client) {
+        return client.list(ListOptions.of(Bytes.EMPTY).withValues().pageSize(10_000)).stream()
+                .collect(Collectors.toMap(
+                        ListedKey::key, each -> List.of(each.value().orElseThrow(), each.expiresMillis())));
+    }
+
+    @Override
+    public void close() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+}

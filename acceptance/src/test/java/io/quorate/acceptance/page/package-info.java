@@ -1,5 +1,0 @@
-/** The web page in a real browser, on a cluster of real processes. */
-@NullMarked
-package io.quorate.acceptance.page;
-
-import org.jspecify.annotations.NullMarked;

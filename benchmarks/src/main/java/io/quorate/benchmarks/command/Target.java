@@ -1,0 +1,26 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.load.WireKind;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.EtcdWire;
+import io.quorate.benchmarks.wire.HttpWire;
+import io.quorate.benchmarks.wire.RedisWire;
+import io.quorate.benchmarks.wire.Wait;
+
+/** What load is put on, as it is named on the command line. */
+enum Target {
+    quorate,
+    redis,
+    etcd;
+
+    WireKind wires(Protocol protocol, Content content, Wait redisWait) {
+        return switch (this) {
+            case quorate ->
+                protocol == Protocol.http
+                        ? places -> new HttpWire(content)
+                        : places -> new RedisWire(content, Wait.NOTHING);
+            case redis -> places -> new RedisWire(content, redisWait);
+            case etcd -> places -> new EtcdWire(content, places);
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** The verbs of {@code quorate bench}. */
+@NullMarked
+package io.quorate.benchmarks.command;
+
+import org.jspecify.annotations.NullMarked;

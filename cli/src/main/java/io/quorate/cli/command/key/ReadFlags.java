@@ -1,0 +1,81 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Consistency;
+import io.quorate.api.Lifetime;
+import io.quorate.api.LifetimeText;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.client.ReadOptions;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of a read: how fresh its answer has to be. */
+final class ReadFlags {
+    @Option(
+            names = "--consistency",
+            paramLabel = "linearizable|bounded|local",
+            description = "linearizable: the last value written; bounded: the value of any replica that is at most"
+                    + " --max-staleness behind; local: the value of any replica. Default: linearizable.")
+    private String consistency = "linearizable";
+
+    @Option(
+            names = "--max-staleness",
+            paramLabel = "TIME",
+            description = "How far behind a bounded read may be: 1ms to 1h. Default: 500ms.")
+    private @Nullable String maxStaleness;
+
+    @Option(
+            names = "--min-revision",
+            paramLabel = "REVISION",
+            description =
+                    "The read sees at least this revision, which 'put' or 'get -o json' printed for a key of the same"
+                            + " partition.")
+    private @Nullable String minRevision;
+
+    ReadOptions options() throws AnswerRefusedException {
+        try {
+            return new ReadOptions(consistency(), staleness(), minimum());
+        } catch (IllegalArgumentException mistake) {
+            throw wrong(String.valueOf(mistake.getMessage()));
+        }
+    }
+
+    private Consistency consistency() throws AnswerRefusedException {
+        return switch (consistency) {
+            case "linearizable" -> Consistency.LINEARIZABLE;
+            case "bounded" -> Consistency.BOUNDED;
+            case "local" -> Consistency.LOCAL;
+            default ->
+                throw wrong("There is no consistency '" + consistency + "': choose linearizable, bounded or local.");
+        };
+    }
+
+    private Optional<Duration> staleness() throws AnswerRefusedException {
+        if (maxStaleness == null) {
+            return Optional.empty();
+        }
+        if (LifetimeText.parse(maxStaleness).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
+            return Optional.of(Duration.ofMillis(millis));
+        }
+        throw wrong(
+                "--max-staleness is a whole number with ms, s, m or h, from 1ms to 1h, not '" + maxStaleness + "'.");
+    }
+
+    private Optional<Revision> minimum() throws AnswerRefusedException {
+        if (minRevision == null) {
+            return Optional.empty();
+        }
+        Optional<Revision> revision = Revision.parse(minRevision.replace("\"", ""));
+        if (revision.isEmpty()) {
+            throw wrong("--min-revision is a revision such as 7-41, not '" + minRevision + "'.");
+        }
+        return revision;
+    }
+
+    private static AnswerRefusedException wrong(String line) {
+        return AnswerRefusedException.notApplied(Problem.BAD_REQUEST, line);
+    }
+}

@@ -1,0 +1,125 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.FileFailure;
+import io.quorate.server.files.Folders;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/** A file that holds a value, {@code -} for what the shell connects the process to. */
+record ValueFile(String path) {
+    /** The longest value that a verb takes or prints, whatever the cluster's limit is. */
+    static final int MAX_BYTES = 64 << 20;
+
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    static final String STANDARD = "-";
+
+    /** Reads the whole file. */
+    Bytes read() throws CommandRefusedException {
+        try (InputStream in = open()) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw tooLong(MAX_BYTES, "");
+            }
+            return Bytes.wrap(bytes);
+        } catch (IOException | InvalidPathException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Content that can be read more than once. */
+    interface Repeatable {
+        InputStream open() throws IOException;
+    }
+
+    /** A regular file is opened again each time, whatever its size. A pipe is held in memory. */
+    Repeatable repeatable() throws CommandRefusedException {
+        try {
+            if (!isStandard() && Files.isRegularFile(Path.of(path))) {
+                return this::open;
+            }
+            List<byte[]> chunks = chunks();
+            return () -> new SequenceInputStream(Collections.enumeration(
+                    chunks.stream().map(ByteArrayInputStream::new).toList()));
+        } catch (IOException | InvalidPathException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private List<byte[]> chunks() throws IOException, CommandRefusedException {
+        long maxBytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 3);
+        List<byte[]> chunks = new ArrayList<>();
+        long bytes = 0;
+        try (InputStream in = open()) {
+            for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES)) {
+                bytes += chunk.length;
+                if (bytes > maxBytes) {
+                    throw tooLong(
+                            maxBytes, " Nothing was sent. Save it to a file and name that, which may have any size.");
+                }
+                chunks.add(chunk);
+            }
+        }
+        return chunks;
+    }
+
+    private InputStream open() throws IOException {
+        return isStandard() ? System.in : Files.newInputStream(Path.of(path));
+    }
+
+    private CommandRefusedException tooLong(long maxBytes, String advice) {
+        return new CommandRefusedException(
+                Problem.VALUE_TOO_LARGE.exitCode(),
+                shown("standard input") + " is longer than the " + maxBytes + " bytes that this verb takes." + advice);
+    }
+
+    private CommandRefusedException unreadable(Exception e) {
+        return CommandRefusedException.usage(shown("standard input") + " cannot be read: " + reason(e));
+    }
+
+    /** Writes the bytes and nothing else; what a file held before is gone. */
+    void write(Bytes bytes) throws CommandRefusedException {
+        try {
+            if (isStandard()) {
+                System.out.write(bytes.toArray());
+                System.out.flush();
+            } else {
+                Set<StandardOpenOption> options = Set.of(
+                        StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+                try (OutputStream out =
+                        Channels.newOutputStream(Files.newByteChannel(Path.of(path), options, Folders.PRIVATE_FILE))) {
+                    out.write(bytes.toArray());
+                }
+            }
+        } catch (IOException | InvalidPathException e) {
+            throw new CommandRefusedException(shown("standard output") + " cannot be written: " + reason(e));
+        }
+    }
+
+    boolean isStandard() {
+        return path.equals(STANDARD);
+    }
+
+    private String shown(String standard) {
+        return isStandard() ? "The " + standard : path;
+    }
+
+    private static String reason(Exception e) {
+        return FileFailure.reason(e) + ".";
+    }
+}

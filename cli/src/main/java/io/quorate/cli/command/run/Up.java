@@ -1,0 +1,205 @@
+package io.quorate.cli.command.run;
+
+import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.cluster.ClusterPlan;
+import io.quorate.cli.cluster.ClusterRequest;
+import io.quorate.cli.cluster.PartPlan;
+import io.quorate.cli.cluster.Rehearsal;
+import io.quorate.cli.cluster.RunningCluster;
+import io.quorate.cli.command.DataFolderOption;
+import io.quorate.cli.command.OrderlyEnd;
+import io.quorate.cli.command.Output;
+import io.quorate.server.config.MemoryShare;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.Settings;
+import io.quorate.server.config.SettingsRefusedException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate up}: a whole cluster. */
+@Command(
+        name = "up",
+        description = {
+            "Starts a cluster and looks after it until Ctrl-C or 'quorate down'.",
+            "Started again with the same folder, it is the same cluster with the same data."
+        })
+public final class Up implements Callable<Integer>, RunningCluster.Events {
+    private static final Duration READY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
+
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private DataFolderOption data = new DataFolderOption();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            description = "How many workers, 1 to 99. Default: 4, or as many as last time.")
+    private @Nullable Integer workers;
+
+    @Option(
+            names = "--controllers",
+            paramLabel = "N",
+            description = "How many controllers: 1, 3 or 5; this cannot be changed later. Default: 1.")
+    private @Nullable Integer controllers;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description =
+                    "HTTP port of the first controller; further ones at +100 …, workers at +1 …, peers 1000 above, Redis"
+                            + " clients of workers 1000 below."
+                            + " Default: 8000.")
+    private @Nullable Integer port;
+
+    @Option(
+            names = "--processes",
+            description =
+                    "Runs each part as its own process, which can be killed and paused. Its log is DIR/<id>/log.txt.")
+    private boolean processes;
+
+    @Option(
+            names = "--secure",
+            description =
+                    "Has everybody sign in, and come by TLS. The first time it makes certificates and the user admin, and shows"
+                            + " the password; the cluster then stays so.")
+    private boolean secure;
+
+    @Option(
+            names = "--until-ready",
+            description = "Stops in order as soon as the cluster is ready, which shows how long a start takes.")
+    private boolean untilReady;
+
+    /** For those who build a distribution: see {@link Rehearsal}. */
+    @Option(names = "--rehearse", hidden = true, paramLabel = "S")
+    private @Nullable Integer rehearsalSeconds;
+
+    @Override
+    public Integer call() throws CommandRefusedException, SettingsRefusedException {
+        Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
+        SettingFlags.applyToLogs(settings, data.folder().logFile());
+        ClusterRequest request = new ClusterRequest(
+                Optional.ofNullable(controllers),
+                Optional.ofNullable(workers),
+                Optional.ofNullable(port),
+                settings,
+                secure);
+        long begunNanos = System.nanoTime();
+        RunningCluster cluster = RunningCluster.prepare(data.folder(), request, processes, this);
+        OrderlyEnd end = OrderlyEnd.onSignal(() -> {
+            output.event("stopping", "Stopping…");
+            cluster.stopAll();
+            output.event("stopped", "Stopped.");
+        });
+        try {
+            warnOfMemory(cluster.plan().workers(), settings);
+            cluster.start();
+            printAddresses(data.folder(), cluster.plan());
+            awaitReady(cluster, begunNanos);
+            if (rehearsalSeconds != null) {
+                Rehearsal.run(cluster.plan(), Duration.ofSeconds(rehearsalSeconds));
+            } else if (!untilReady) {
+                cluster.ended(FOREVER);
+            }
+            end.cancel();
+            return end(cluster);
+        } finally {
+            end.cancel();
+            cluster.stopAll();
+        }
+    }
+
+    private void warnOfMemory(int workers, Settings settings) throws SettingsRefusedException {
+        long wanted = settings.bytes(Setting.MEMORY);
+        MemoryShare share = processes ? MemoryShare.ofProcess(workers, wanted) : MemoryShare.here(workers, wanted);
+        Surroundings.warnOfMemory(settings, share, processes ? 1 : workers, output);
+    }
+
+    private int end(RunningCluster cluster) {
+        cluster.failure().ifPresent(output::note);
+        output.event("stopping", "Stopping…");
+        cluster.stopAll();
+        output.event("stopped", "Stopped.");
+        return cluster.failure().isPresent() ? ExitCode.REFUSED : ExitCode.DONE;
+    }
+
+    private void awaitReady(RunningCluster cluster, long begunNanos) {
+        List<String> missing = cluster.awaitReady(READY_LIMIT);
+        while (!missing.isEmpty() && !cluster.ended(Duration.ZERO)) {
+            String line = "Not ready after " + READY_LIMIT.toSeconds() + " s: " + String.join("; ", missing)
+                    + ". Still waiting.";
+            output.print(line, Map.of("event", "waiting", "missing", missing));
+            missing = cluster.awaitReady(FOREVER);
+        }
+        if (missing.isEmpty()) {
+            long millis = (System.nanoTime() - begunNanos) / 1_000_000;
+            output.print("ready", Map.of("event", "ready", "millis", millis));
+            if (cluster.plan().secure()) {
+                new FirstSteps(cluster.plan(), data.folder()).print(output, cluster.newPassword());
+            }
+        }
+    }
+
+    private void printAddresses(ClusterFolder folder, ClusterPlan plan) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        Map<String, String> redisAddresses = new LinkedHashMap<>();
+        StringBuilder text = new StringBuilder();
+        for (PartPlan part : plan.parts()) {
+            addresses.put(part.id(), plan.http(part));
+            plan.redis(part).ifPresent(address -> redisAddresses.put(part.id(), address));
+            text.append(part.isWorker() ? "worker     " : "controller ")
+                    .append(String.format("%-4s", part.id()))
+                    .append(plan.http(part))
+                    .append(plan.redis(part).map(address -> "   " + address).orElse(""))
+                    .append(System.lineSeparator());
+        }
+        text.append("web page       ")
+                .append(plan.controllerAddresses().getFirst())
+                .append('/');
+        text.append(System.lineSeparator()).append("data           ").append(folder.root());
+        text.append(System.lineSeparator()).append("log            ").append(folder.logFile());
+        output.print(
+                text.toString(),
+                Map.of(
+                        "event",
+                        "started",
+                        "addresses",
+                        addresses,
+                        "redisAddresses",
+                        redisAddresses,
+                        "data",
+                        folder.root().toString(),
+                        "log",
+                        folder.logFile().toString()));
+    }
+
+    @Override
+    public void partEnded(String id, String line) {
+        output.print(
+                id + " has ended: " + line + " Start it again with 'quorate start " + id + "'.",
+                Map.of("event", "partEnded", "id", id, "line", line));
+    }
+
+    @Override
+    public void changed(String line) {
+        output.event("changed", line);
+    }
+}

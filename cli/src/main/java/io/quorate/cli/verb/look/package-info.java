@@ -1,5 +1,0 @@
-/** The verbs that show how a cluster is, and that change what concerns the cluster as a whole. */
-@NullMarked
-package io.quorate.cli.verb.look;
-
-import org.jspecify.annotations.NullMarked;

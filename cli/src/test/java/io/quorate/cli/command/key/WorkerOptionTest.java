@@ -1,0 +1,22 @@
+package io.quorate.cli.command.key;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.client.Refusal;
+import io.quorate.client.routing.Directory;
+import org.junit.jupiter.api.Test;
+
+class WorkerOptionTest {
+    private static AnswerRefusedException advised(String detail) {
+        return new WorkerOption().advised(AnswerRefusedException.notApplied(Refusal.unreached(detail)));
+    }
+
+    @Test
+    void aControllerIsSuspectedOnlyIfThereIsNoMap() {
+        assertThat(advised(Directory.NO_MAP + " (no connection).")).hasMessageContaining("--controller");
+        assertThat(advised("http://w1:8001 did not answer within 2500 ms"))
+                .hasMessageContaining("'quorate status'")
+                .hasMessageNotContaining("controller");
+    }
+}

@@ -1,0 +1,162 @@
+package io.quorate.simulation.recording;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Outcome;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.Order;
+import io.quorate.core.message.OrderAnswer;
+import io.quorate.core.message.Replication;
+import io.quorate.simulation.history.Result;
+import io.quorate.simulation.recording.Film.Answer;
+import java.util.Optional;
+
+/** The few words that stand on an entry, a message or a call. */
+public final class Captions {
+    private static final int LONGEST_VALUE = 8;
+
+    private Captions() {}
+
+    static String entry(Entry entry) {
+        return entry.changes().stream()
+                .map(change -> switch (change) {
+                    case Change.Put put -> pair(put.key(), put.record().value());
+                    case Change.Delete delete -> "no " + delete.key();
+                    case Change.Barrier _ -> "barrier";
+                    case Change.Clear _ -> "clear";
+                    case Change.Expire _, Change.Remember _, Change.Renew _, Change.Time _, Change.Checksum _ -> "";
+                })
+                .filter(text -> !text.isEmpty())
+                .reduce((_, later) -> later)
+                .orElse("upkeep");
+    }
+
+    private static String pair(Bytes key, Value value) {
+        return key + "=" + text(value);
+    }
+
+    private static String text(Value value) {
+        return value.bytes().length() > LONGEST_VALUE ? "…" : value.bytes().toString();
+    }
+
+    /** The label of a message, empty for mere upkeep; none if the message names only other partitions. */
+    static Optional<String> message(Message message, int partition) {
+        return switch (message) {
+            case Message.ReplicationRequests all ->
+                all.requests().stream()
+                        .filter(each -> each.partition() == partition)
+                        .map(Captions::request)
+                        .findFirst();
+            case Message.ReplicationReplies all ->
+                all.replies().stream()
+                        .filter(each -> each.partition() == partition)
+                        .map(Captions::reply)
+                        .findFirst();
+            case Message.Orders all ->
+                all.orders().reversed().stream()
+                        .filter(each -> each.partition() == partition)
+                        .map(Captions::order)
+                        .findFirst();
+            case Message.OrderAnswers all ->
+                all.answers().stream()
+                        .filter(each -> each.partition() == partition)
+                        .map(Captions::report)
+                        .findFirst();
+            case Message.Forward(ForwardedRequest forwarded) ->
+                Optional.of(call(forwarded.request())).filter(_ -> forwarded.partition() == partition);
+            case Message.ForwardReply(ForwardedReply.Answered answered) ->
+                Optional.of(answer(answered.answer()).text());
+            case Message.ForwardReply _ -> Optional.of("not the leader");
+            default -> Optional.of("");
+        };
+    }
+
+    private static String request(Replication.Request request) {
+        return switch (request) {
+            case Replication.Append append ->
+                switch (append.entries().size()) {
+                    case 0 -> "";
+                    case 1 -> "append " + entry(append.entries().getFirst());
+                    default -> "append " + append.entries().size() + " entries";
+                };
+            case Replication.LeaseRequest _ -> "lease?";
+            case Replication.SnapshotChunk _ -> "snapshot";
+            case Replication.Trace _, Replication.ChecksumWanted _, Replication.RepairWanted _ -> "";
+        };
+    }
+
+    private static String reply(Replication.Reply reply) {
+        return switch (reply) {
+            case Replication.Appended appended -> "ack #" + appended.index();
+            case Replication.Mismatch _ -> "I lack entries";
+            case Replication.Deposed deposed -> "no: term " + deposed.term();
+            case Replication.LeaseGranted _ -> "granted";
+            case Replication.NoReplica _, Replication.Traced _, Replication.SnapshotTaken _, Replication.ChecksumIs _ ->
+                "";
+        };
+    }
+
+    private static String order(Order order) {
+        return switch (order) {
+            case Order.Fence fence -> "fence, term " + fence.term();
+            case Order.Lead lead -> "lead term " + lead.term();
+            case Order.Create _ -> "create replica";
+            case Order.Drop _ -> "drop replica";
+            case Order.Feed _ -> "feed learner";
+        };
+    }
+
+    private static String report(OrderAnswer answer) {
+        return switch (answer) {
+            case OrderAnswer.Fenced fenced -> "log ends at #" + fenced.last().index();
+            case OrderAnswer.TermTooOld old -> "no: term " + old.term();
+            case OrderAnswer.LeaseReleased _, OrderAnswer.NotHeld _ -> "";
+        };
+    }
+
+    /** Empty for a watch, which asks again and again. */
+    static String call(ClientRequest request) {
+        if (request instanceof ClientRequest.Write(WriteRequest write)) {
+            return switch (write.command()) {
+                case Command.Put put -> "write " + pair(put.key(), put.value());
+                case Command.Add add -> "add " + add.amount();
+                default -> request.inWords();
+            };
+        }
+        return request instanceof ClientRequest.Watch ? "" : request.inWords();
+    }
+
+    static Answer answer(ClientAnswer answer) {
+        return switch (answer) {
+            case ClientAnswer.Written(Outcome.Applied _), ClientAnswer.Scanned(ScanOutcome.Page _) -> Answer.done("ok");
+            case ClientAnswer.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
+            case ClientAnswer.Read(ReadOutcome.Found found) ->
+                Answer.done("value " + text(found.record().value()));
+            case ClientAnswer.Read(ReadOutcome.Missing _) -> Answer.done("nothing");
+            case ClientAnswer.Watched _ -> Answer.done("");
+            case ClientAnswer.Written _, ClientAnswer.Read _, ClientAnswer.Scanned _ -> Answer.REFUSED;
+        };
+    }
+
+    /** What a client was told about that key. */
+    public static Answer answer(String key, Result result) {
+        return switch (result) {
+            case Result.ReadValue read ->
+                Answer.done(read.value().map(value -> key + "=" + value).orElse("nothing"));
+            case Result.Applied applied ->
+                Answer.done(applied.total().map(total -> key + "=" + total).orElse("ok"));
+            case Result.ConditionFailed _, Result.NotApplied _ -> Answer.REFUSED;
+            case Result.Unknown _ -> Answer.UNKNOWN;
+        };
+    }
+}
