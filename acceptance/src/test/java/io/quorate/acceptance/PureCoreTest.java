@@ -30,8 +30,8 @@ class PureCoreTest {
     private static final Set<String> LOOK_UP_ONLY = Set.of(
             "io.quorate.core.replica.lead.Batch",
             "io.quorate.core.worker.Checkpoint",
-            "io.quorate.core.replica.follow.Comparison",
-            "io.quorate.core.replica.lead.Tail");
+            "io.quorate.core.replica.follow.ConsistencyCheck",
+            "io.quorate.core.replica.lead.UncommittedTail");
 
     /** A factory that is called with one entry has no order that could differ. */
     private static final int PARAMETERS_OF_ONE_ENTRY_MAP = 2;

@@ -14,7 +14,7 @@ public record Value(Bytes bytes, String contentType, ValueForm form) {
     /** Whether a value can have that media type: of bounded length, in printable ASCII. */
     public static boolean isStorableType(String contentType) {
         return contentType.length() <= Limits.MAX_CONTENT_TYPE_BYTES
-                && contentType.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
+                && contentType.chars().allMatch(character -> character >= ' ' && character <= '~');
     }
 
     /** A value given as a JSON string. */

@@ -51,10 +51,10 @@ class ConditionTest {
 
     @Test
     void aConditionNamesALimitedNumberOfRevisions() {
-        List<Revision> most = Collections.nCopies(Condition.MAX_REVISIONS, CURRENT);
+        List<Revision> max = Collections.nCopies(Condition.MAX_REVISIONS, CURRENT);
         List<Revision> tooMany = Collections.nCopies(Condition.MAX_REVISIONS + 1, CURRENT);
-        assertThat(new Condition.AnyOf(most).holds(PRESENT)).isTrue();
-        assertThat(new Condition.NoneOf(most).holds(PRESENT)).isFalse();
+        assertThat(new Condition.AnyOf(max).holds(PRESENT)).isTrue();
+        assertThat(new Condition.NoneOf(max).holds(PRESENT)).isFalse();
         assertThatThrownBy(() -> new Condition.AnyOf(tooMany)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Condition.NoneOf(tooMany)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.command.IdleVerb;
-import io.quorate.benchmarks.command.LoadVerb;
-import io.quorate.benchmarks.command.PeersVerb;
-import io.quorate.benchmarks.command.RecoveryVerb;
-import io.quorate.benchmarks.command.SizeVerb;
-import io.quorate.benchmarks.command.UpkeepVerb;
+import io.quorate.benchmarks.command.IdleCommand;
+import io.quorate.benchmarks.command.LoadCommand;
+import io.quorate.benchmarks.command.PeersCommand;
+import io.quorate.benchmarks.command.RecoveryCommand;
+import io.quorate.benchmarks.command.SizeCommand;
+import io.quorate.benchmarks.command.UpkeepCommand;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.cli.ExitCode;
 import picocli.CommandLine;
@@ -18,12 +18,12 @@ import picocli.CommandLine.IExecutionExceptionHandler;
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "VERB",
         subcommands = {
-            LoadVerb.class,
-            PeersVerb.class,
-            IdleVerb.class,
-            RecoveryVerb.class,
-            UpkeepVerb.class,
-            SizeVerb.class
+            LoadCommand.class,
+            PeersCommand.class,
+            IdleCommand.class,
+            RecoveryCommand.class,
+            UpkeepCommand.class,
+            SizeCommand.class
         },
         description = {
             "Measures how fast Quorate is. 'quorate bench micro' runs JMH on single paths.",
@@ -35,7 +35,7 @@ public final class BenchMain {
     private static final IExecutionExceptionHandler CANNOT_RUN = (failure, command, parsed) -> {
         if (failure instanceof IllegalStateException) {
             command.getErr().println(failure.getMessage());
-            return failure instanceof LostWriteException ? ExitCode.VIOLATION : ExitCode.REFUSED;
+            return failure instanceof LostWriteException ? ExitCode.VIOLATION : ExitCode.FAILED;
         }
         throw failure;
     };

@@ -18,7 +18,7 @@ import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,17 +36,17 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String LEVEL = "quorate.log.level";
     private static final String FILE = "quorate.log.file";
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
-    private static final String PATTERN_FOR_WATCHERS = "%d{HH:mm:ss.SSS} %msg%n%nopex";
+    private static final String CONSOLE_PATTERN = "%d{HH:mm:ss.SSS} %msg%n%nopex";
 
     /** Tell of the controller's decisions, and of a cluster that is open to everybody. */
-    private static final List<String> WATCHED =
-            List.of("io.quorate.server.wiring.controller.ControllerLoop", "io.quorate.server.access.Entrance");
+    private static final List<String> CONSOLE_LOGGERS =
+            List.of("io.quorate.server.wiring.controller.ControllerLoop", "io.quorate.server.access.Authenticator");
 
     /** A log file is set aside at this size, and the one that was set aside before is dropped. */
     private static final FileSize FILE_LIMIT = FileSize.valueOf("32MB");
 
     /** Libraries that tell more than anybody wants to know. */
-    private static final List<String> CHATTY = List.of("io.netty", "io.vertx");
+    private static final List<String> VERBOSE_LIBRARIES = List.of("io.netty", "io.vertx");
 
     /** Reports with a stack trace what happens to every connection that comes while a process stops. */
     private static final String ACCEPTOR = "io.netty.bootstrap.ServerBootstrap";
@@ -55,7 +55,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String RATIS = "org.apache.ratis";
 
     /** Report in the same way as errors that another controller is away, or that this one stops. */
-    private static final List<String> ALARMISTS =
+    private static final List<String> FALSE_ALARM_LOGGERS =
             List.of("org.apache.ratis.util.LifeCycle", "org.apache.ratis.server.RaftServer$Division");
 
     /**
@@ -64,14 +64,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
      * @param format {@code text} or {@code json}
      * @param level the least severe lines that are written
      */
-    public static void want(String format, String level) {
+    public static void select(String format, String level) {
         System.setProperty(FORMAT, format);
         System.setProperty(LEVEL, level);
     }
 
-    /** As {@link #want}, with the lines in a file. */
-    public static void wantInFile(String format, String level, Path file) {
-        want(format, level);
+    /** As {@link #select}, with the lines in a file. */
+    public static void selectWithFile(String format, String level, Path file) {
+        select(format, level);
         System.setProperty(FILE, file.toString());
     }
 
@@ -84,22 +84,22 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         context.getStatusManager().add(new NopStatusListener());
         Level level = Level.toLevel(System.getProperty(LEVEL, "warn"), Level.INFO);
         if (level.isGreaterOrEqual(Level.INFO)) {
-            CHATTY.forEach(
+            VERBOSE_LIBRARIES.forEach(
                     name -> context.getLogger(name).setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN));
             context.getLogger(ACCEPTOR).setLevel(Level.ERROR);
             context.getLogger(RATIS).setLevel(Level.ERROR);
-            ALARMISTS.forEach(name -> context.getLogger(name).setLevel(Level.OFF));
+            FALSE_ALARM_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.OFF));
         }
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         String file = System.getProperty(FILE);
         if (file == null) {
-            root.addAppender(console(context, lines()));
+            root.addAppender(console(context, encoder()));
         } else {
             root.addAppender(file(context, file));
-            Appender<ILoggingEvent> watched = console(context, text(PATTERN_FOR_WATCHERS));
-            WATCHED.forEach(name -> context.getLogger(name).addAppender(watched));
-            root.addAppender(errorsOf(context, watched));
+            Appender<ILoggingEvent> console = console(context, text(CONSOLE_PATTERN));
+            CONSOLE_LOGGERS.forEach(name -> context.getLogger(name).addAppender(console));
+            root.addAppender(errorsOf(context, console));
         }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
@@ -117,26 +117,26 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static Appender<ILoggingEvent> file(LoggerContext context, String file) {
         try {
             // Logback would create the cluster's folder with the permissions of the umask.
-            Folders.createPrivate(Path.of(file).resolveSibling(""));
+            Directories.createPrivate(Path.of(file).resolveSibling(""));
         } catch (IOException unusable) {
             // Reported by the command, which needs the folder too.
         }
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
-        FixedWindowRollingPolicy aside = new FixedWindowRollingPolicy();
-        aside.setContext(context);
-        aside.setParent(appender);
-        aside.setFileNamePattern(file + ".%i");
-        aside.setMaxIndex(1);
+        FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
+        rolling.setContext(context);
+        rolling.setParent(appender);
+        rolling.setFileNamePattern(file + ".%i");
+        rolling.setMaxIndex(1);
         SizeBasedTriggeringPolicy<ILoggingEvent> limit = new SizeBasedTriggeringPolicy<>();
         limit.setContext(context);
         limit.setMaxFileSize(FILE_LIMIT);
         appender.setContext(context);
         appender.setName("file");
         appender.setFile(file);
-        appender.setEncoder(started(context, lines()));
-        appender.setRollingPolicy(aside);
+        appender.setEncoder(started(context, encoder()));
+        appender.setRollingPolicy(rolling);
         appender.setTriggeringPolicy(limit);
-        aside.start();
+        rolling.start();
         limit.start();
         appender.start();
         return appender;
@@ -147,7 +147,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         AppenderBase<ILoggingEvent> errors = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                if (event.getLevel().isGreaterOrEqual(Level.ERROR) && !WATCHED.contains(event.getLoggerName())) {
+                if (event.getLevel().isGreaterOrEqual(Level.ERROR)
+                        && !CONSOLE_LOGGERS.contains(event.getLoggerName())) {
                     target.doAppend(event);
                 }
             }
@@ -163,7 +164,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return encoder;
     }
 
-    private static Encoder<ILoggingEvent> lines() {
+    private static Encoder<ILoggingEvent> encoder() {
         return System.getProperty(FORMAT, "text").equals("json") ? json() : text(PATTERN);
     }
 

@@ -2,10 +2,10 @@ package io.quorate.cli;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.backup.BackupException;
-import io.quorate.server.config.SettingsRefusedException;
-import io.quorate.server.tls.CertificateRefusedException;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.wiring.Release;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -48,26 +48,26 @@ public final class Main implements Runnable {
     static int run(OutputStream out, String... arguments) {
         StandardOutput standard = new StandardOutput(out);
         System.setOut(standard.printer());
-        if (!areAsTyped(arguments)) {
+        if (!areDecodable(arguments)) {
             System.err.println(
                     "An argument is not UTF-8, or there is no locale for that here. Nothing was done. Lines of"
                             + " 'quorate batch' take any key and value.");
             return ExitCode.USAGE;
         }
-        int code = commandLine(Verb.neededFor(arguments))
+        int code = commandLine(Subcommand.neededFor(arguments))
                 .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
                 .execute(arguments);
         System.out.flush();
         Optional<String> failure = standard.failure();
         failure.ifPresent(why -> System.err.println("What was to be printed is not all written: " + why + "."));
-        return code == ExitCode.DONE && failure.isPresent() ? ExitCode.REFUSED : code;
+        return code == ExitCode.OK && failure.isPresent() ? ExitCode.FAILED : code;
     }
 
     /**
      * Whether the arguments are what was typed: the JVM has U+FFFD for every byte that its locale gives no letter to.
      * That letter itself may be typed too, which only the system's own copy of the command line tells.
      */
-    private static boolean areAsTyped(String... arguments) {
+    private static boolean areDecodable(String... arguments) {
         if (Stream.of(arguments).noneMatch(word -> word.contains("\uFFFD"))) {
             return true;
         }
@@ -83,28 +83,29 @@ public final class Main implements Runnable {
 
     /** The command line with all of its verbs. */
     public static CommandLine commandLine() {
-        return commandLine(List.of(Verb.values()));
+        return commandLine(List.of(Subcommand.values()));
     }
 
-    private static CommandLine commandLine(List<Verb> verbs) {
-        CommandLine all = new CommandLine(new Main());
-        verbs.forEach(verb -> verb.addTo(all));
+    private static CommandLine commandLine(List<Subcommand> commands) {
+        CommandLine root = new CommandLine(new Main());
+        commands.forEach(command -> command.addTo(root));
         // A value that begins with @ is a value.
-        return all.setExpandAtFiles(false)
-                .setExecutionExceptionHandler(Main::refused)
+        return root.setExpandAtFiles(false)
+                .setExecutionExceptionHandler(Main::handleFailure)
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    private static int refused(Exception failure, CommandLine verb, CommandLine.ParseResult parsed) throws Exception {
+    private static int handleFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed)
+            throws Exception {
         int code = switch (failure) {
-            case SettingsRefusedException _, CertificateRefusedException _ -> ExitCode.USAGE;
-            case StartRefusedException _, BackupException _ -> ExitCode.REFUSED;
-            case CommandRefusedException refused -> refused.exitCode();
+            case InvalidSettingsException _, InvalidCertificateException _ -> ExitCode.USAGE;
+            case StartupException _, BackupException _ -> ExitCode.FAILED;
+            case CommandFailedException failed -> failed.exitCode();
             default -> throw failure;
         };
-        verb.getErr().println(failure.getMessage());
-        verb.getErr().flush();
+        command.getErr().println(failure.getMessage());
+        command.getErr().flush();
         return code;
     }
 

@@ -9,12 +9,12 @@ public final class Printable {
 
     /** The text on one line, with control and formatting characters escaped as in JSON. */
     public static String of(String text) {
-        String kept = text.length() <= MAX_CHARS
+        String shortened = text.length() <= MAX_CHARS
                 ? text
                 : text.substring(0, MAX_CHARS / 2) + "…" + text.substring(text.length() - MAX_CHARS / 2);
         StringBuilder printable = new StringBuilder();
-        for (int i = 0; i < kept.length(); i++) {
-            char each = kept.charAt(i);
+        for (int i = 0; i < shortened.length(); i++) {
+            char each = shortened.charAt(i);
             if (Character.isISOControl(each) || Character.getType(each) == Character.FORMAT) {
                 printable.append("\\u%04x".formatted((int) each));
             } else {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** What the process is connected to, which knows why something could not be written: those who print do not ask. */
 public final class StandardOutput extends FilterOutputStream {
     /** How the system says that nobody reads any more, as in {@code quorate scan | head}. */
-    private static final String ABANDONED = "Broken pipe";
+    private static final String BROKEN_PIPE = "Broken pipe";
 
     private volatile @Nullable IOException failure;
 
@@ -38,7 +38,7 @@ public final class StandardOutput extends FilterOutputStream {
     Optional<String> failure() {
         return Optional.ofNullable(failure)
                 .map(why -> String.valueOf(why.getMessage()))
-                .filter(why -> !why.equals(ABANDONED));
+                .filter(why -> !why.equals(BROKEN_PIPE));
     }
 
     /** The stream that everything is printed to. */

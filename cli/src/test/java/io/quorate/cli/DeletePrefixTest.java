@@ -22,27 +22,27 @@ class DeletePrefixTest {
     private static final String SECOND = FIRST + "&cursor=c1";
 
     private final CommandRun command = new CommandRun();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
-    private final Deque<Answer> answers = new ArrayDeque<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Deque<Response> responses = new ArrayDeque<>();
     private HttpServer server;
     private String address = "";
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         address = "http://127.0.0.1:" + server.getAddress().getPort();
         String workers = "{\"workers\":[{\"id\":\"w1\",\"address\":\"" + address + "\"}]}";
-        server.createContext("/workers", exchange -> send(exchange, new Answer(200, workers)));
+        server.createContext("/workers", exchange -> send(exchange, new Response(200, workers)));
         server.createContext("/kv", exchange -> {
-            asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-            send(exchange, answers.removeFirst());
+            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            send(exchange, responses.removeFirst());
         });
         server.start();
     }
 
-    private static void send(HttpExchange exchange, Answer answer) throws IOException {
+    private static void send(HttpExchange exchange, Response answer) throws IOException {
         byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), body.length);
         exchange.getResponseBody().write(body);
@@ -55,11 +55,11 @@ class DeletePrefixTest {
     }
 
     private void deletes(int keys, String more) {
-        answers.add(new Answer(200, "{\"deleted\":" + keys + more + "}"));
+        responses.add(new Response(200, "{\"deleted\":" + keys + more + "}"));
     }
 
-    private void refuses(int status, String type, String outcome) {
-        answers.add(new Answer(
+    private void rejectWith(int status, String type, String outcome) {
+        responses.add(new Response(
                 status,
                 "{\"type\":\"urn:quorate:problem:" + type + "\",\"detail\":\"Because\",\"outcome\":\"" + outcome
                         + "\"}"));
@@ -73,26 +73,26 @@ class DeletePrefixTest {
     @Test
     void itDeletesPageAfterPageOnceThatIsSaidToBeMeant() {
         assertThat(run()).isEqualTo(ExitCode.USAGE);
-        assertThat(asked).isEmpty();
+        assertThat(requests).isEmpty();
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         deletes(7, ",\"unknown\":0");
 
         assertThat(run("--yes")).isZero();
-        assertThat(asked).containsExactly(FIRST, SECOND);
+        assertThat(requests).containsExactly(FIRST, SECOND);
         assertThat(command.printed.toString().strip()).isEqualTo("1007 keys deleted");
     }
 
     @Test
     void whatWasDeletedBeforeARefusalIsToldAndNotCalledNotApplied() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
-        refuses(507, "disk-full", "not_applied");
+        rejectWith(507, "disk-full", "not_applied");
         assertThat(run("--yes")).isEqualTo(8);
         assertThat(command.errors.toString().lines())
                 .containsExactly(
                         "1000 keys deleted so far", "1000 keys are deleted, then: Because. Run it again to go on.");
 
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
-        refuses(507, "disk-full", "not_applied");
+        rejectWith(507, "disk-full", "not_applied");
         assertThat(run("--yes", "-o", "json")).isEqualTo(8);
         assertThat(command.printed.toString().strip())
                 .isEqualTo("{\"deleted\":1000,\"error\":\"disk-full\",\"outcome\":\"partly_applied\","
@@ -102,11 +102,11 @@ class DeletePrefixTest {
     @Test
     void aRefusalThatPassesIsAskedAgain() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
-        refuses(503, "no-leader", "not_applied");
+        rejectWith(503, "no-leader", "not_applied");
         deletes(7, ",\"unknown\":0");
 
         assertThat(run("--yes")).isZero();
-        assertThat(asked).containsExactly(FIRST, SECOND, SECOND);
+        assertThat(requests).containsExactly(FIRST, SECOND, SECOND);
         assertThat(command.printed.toString().strip()).isEqualTo("1007 keys deleted");
     }
 
@@ -122,14 +122,14 @@ class DeletePrefixTest {
     @Test
     void nothingIsAskedAgainWhileTheFateOfADeletionIsOpen() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
-        refuses(504, "deadline", "unknown");
+        rejectWith(504, "deadline", "unknown");
         assertThat(run("--yes", "-o", "json")).isEqualTo(ExitCode.UNKNOWN);
         deletes(3, ",\"unknown\":2,\"cursor\":\"c1\",\"detail\":\"No time was left\"");
         assertThat(run("--yes", "-o", "json")).isEqualTo(ExitCode.UNKNOWN);
-        refuses(504, "deadline", "unknown");
+        rejectWith(504, "deadline", "unknown");
         assertThat(run("--yes", "-o", "json")).isEqualTo(ExitCode.UNKNOWN);
 
-        assertThat(asked).containsExactly(FIRST, SECOND, FIRST, FIRST);
+        assertThat(requests).containsExactly(FIRST, SECOND, FIRST, FIRST);
         assertThat(command.printed.toString().lines())
                 .allMatch(line -> line.contains("\"outcome\":\"unknown\""))
                 .hasSize(3)
@@ -141,11 +141,11 @@ class DeletePrefixTest {
 
     @Test
     void whereNothingIsDeletedARefusalIsWhatItIs() {
-        refuses(507, "disk-full", "not_applied");
+        rejectWith(507, "disk-full", "not_applied");
         assertThat(run("--yes", "-o", "json")).isEqualTo(8);
         assertThat(command.printed.toString()).contains("\"outcome\":\"not_applied\"");
         server.stop(0);
-        assertThat(run("--yes")).isEqualTo(ExitCode.UNREACHED);
+        assertThat(run("--yes")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(command.errors.toString()).contains("No controller answers").doesNotContain("--worker");
     }
 }

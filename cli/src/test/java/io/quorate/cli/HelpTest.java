@@ -16,16 +16,17 @@ class HelpTest {
 
     @ParameterizedTest
     @CsvSource({"up, CLUSTER", "controller, CONTROLLER", "worker, WORKER"})
-    void helpListsEverySettingWithItsVariableAndItsDefault(String verb, Role role) {
-        String help = help(verb).replaceAll("\\s+", " ");
+    void helpListsEverySettingWithItsVariableAndItsDefault(String command, Role role) {
+        String help = help(command).replaceAll("\\s+", " ");
 
         for (Setting setting : Setting.of(role)) {
             assertThat(help)
                     .contains(setting.flag() + "=VALUE")
                     .contains(setting.description())
                     .contains("Variable: " + setting.variable() + ".");
-            if (!setting.fallback().isEmpty()) {
-                assertThat(help).contains("Default: " + setting.fallback() + ". Variable: " + setting.variable() + ".");
+            if (!setting.defaultValue().isEmpty()) {
+                assertThat(help)
+                        .contains("Default: " + setting.defaultValue() + ". Variable: " + setting.variable() + ".");
             }
         }
     }
@@ -60,14 +61,14 @@ class HelpTest {
                 "demo",
                 "simulate"
             })
-    void everyVerbCanAnswerJson(String verb) {
-        assertThat(help(verb)).contains("--output");
+    void everyVerbCanAnswerJson(String command) {
+        assertThat(help(command)).contains("--output");
     }
 
-    private static String help(String verb) {
+    private static String help(String command) {
         StringWriter text = new StringWriter();
         CommandLine all = Main.commandLine().setOut(new PrintWriter(text)).setUsageHelpWidth(200);
-        assertThat(all.execute(verb, "--help")).isZero();
+        assertThat(all.execute(command, "--help")).isZero();
         return text.toString();
     }
 }

@@ -130,9 +130,9 @@ class ImportResumeTest {
     void anExportIsNotResumedFromAnotherCluster() {
         worker.server.createContext("/kv", exchange -> {
             if (exchange.getRequestURI().getQuery().contains("cursor")) {
-                StoringWorker.refuse(exchange, 403, "forbidden", "No.");
+                StoringWorker.reject(exchange, 403, "forbidden", "No.");
             } else {
-                StoringWorker.answer(exchange, 200, "{'items':[{'key':'a','value':'1'}],'cursor':'c1'}");
+                StoringWorker.respond(exchange, 200, "{'items':[{'key':'a','value':'1'}],'cursor':'c1'}");
             }
         });
         String[] export = {"export", root.resolve("out").toString(), "--resume", "--controller", worker.address()};

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The script {@code bin/quorate} of the distribution. */
 class LauncherTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Prints what the JVM made of its first argument and of a variable. */
     static final class Echo {
@@ -37,8 +37,8 @@ class LauncherTest {
                 .replace("${quorate.jvm.flags}", "-XX:TieredStopAtLevel=1")
                 .replace("$home/lib/${project.build.finalName}.jar", System.getProperty("java.class.path"))
                 .replace("io.quorate.cli.Main", "'" + main.getName() + "'");
-        Files.createDirectories(folder.resolve("bin"));
-        executable(folder.resolve("bin/quorate"), script);
+        Files.createDirectories(directory.resolve("bin"));
+        executable(directory.resolve("bin/quorate"), script);
     }
 
     @ParameterizedTest
@@ -59,10 +59,10 @@ class LauncherTest {
     @Test
     void anOlderJavaIsToldApart() throws IOException, InterruptedException {
         install(Echo.class);
-        executable(folder.resolve("bin/java"), "#!/bin/sh\necho started\n");
-        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        executable(directory.resolve("bin/java"), "#!/bin/sh\necho started\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
 
-        assertThat(run("", Map.of("JAVA_HOME", folder.toString()))).contains("needs Java 25 or newer", "is Java 17");
+        assertThat(run("", Map.of("JAVA_HOME", directory.toString()))).contains("needs Java 25 or newer", "is Java 17");
     }
 
     @ParameterizedTest
@@ -70,12 +70,12 @@ class LauncherTest {
     void aVerbHasTheCacheThatIsForIt(String verb, String options, String cache)
             throws IOException, InterruptedException {
         install(Echo.class);
-        executable(folder.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
-        Files.createDirectory(folder.resolve("lib"));
-        Files.createFile(folder.resolve("lib/verbs.aot"));
-        Files.createFile(folder.resolve("lib/quorate.aot"));
+        executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+        Files.createDirectory(directory.resolve("lib"));
+        Files.createFile(directory.resolve("lib/verbs.aot"));
+        Files.createFile(directory.resolve("lib/quorate.aot"));
 
-        String command = run(verb, Map.of("JAVA_HOME", folder.toString(), "QUORATE_JAVA_OPTS", options));
+        String command = run(verb, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
 
         assertThat(Stream.of(command.split("\\s+"))
                         .filter(word -> word.startsWith("-XX:AOTCache="))
@@ -90,8 +90,8 @@ class LauncherTest {
      */
     private String run(String argument, Map<String, String> environment) throws IOException, InterruptedException {
         String line = "ZONE=$(printf 'gr\\303\\274n') exec \"$0\" \"$(printf '" + argument + "')\"";
-        ProcessBuilder builder = new ProcessBuilder(
-                        List.of("sh", "-c", line, folder.resolve("bin/quorate").toString()))
+        ProcessBuilder builder = new ProcessBuilder(List.of(
+                        "sh", "-c", line, directory.resolve("bin/quorate").toString()))
                 .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);

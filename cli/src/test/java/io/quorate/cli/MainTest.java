@@ -21,31 +21,31 @@ class MainTest {
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
     @BeforeEach
-    void catchErrors() {
+    void captureErrors() {
         System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
     }
 
     @AfterEach
-    void putBack() {
+    void restoreStreams() {
         System.setOut(out);
         System.setErr(err);
     }
 
     @Test
     void whatCannotBePrintedIsNoSuccess() {
-        assertThat(Main.run(failing("No space left on device"), "up", "--help")).isEqualTo(ExitCode.REFUSED);
+        assertThat(Main.run(failing("No space left on device"), "up", "--help")).isEqualTo(ExitCode.FAILED);
         assertThat(errors.toString(StandardCharsets.UTF_8)).contains("not all written: No space left on device.");
     }
 
     @Test
     void whoStopsReadingIsToldNothing() {
-        assertThat(Main.run(failing("Broken pipe"), "up", "--help")).isEqualTo(ExitCode.DONE);
+        assertThat(Main.run(failing("Broken pipe"), "up", "--help")).isEqualTo(ExitCode.OK);
         assertThat(errors.size()).isZero();
     }
 
     @Test
-    void aValueThatBeginsWithAnAtSignIsNoFile(@TempDir Path folder) throws IOException {
-        Path team = Files.writeString(folder.resolve("team"), "what the file holds");
+    void aValueThatBeginsWithAnAtSignIsNoFile(@TempDir Path directory) throws IOException {
+        Path team = Files.writeString(directory.resolve("team"), "what the file holds");
 
         assertThat(Main.commandLine()
                         .parseArgs("put", "handle", "@" + team)

@@ -6,10 +6,10 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.telemetry.Telemetry;
-import io.quorate.server.wiring.controller.ControllerFigures;
 import io.quorate.server.wiring.controller.ControllerMeters;
-import io.quorate.server.wiring.worker.WorkerFigures;
+import io.quorate.server.wiring.controller.ControllerMetrics;
 import io.quorate.server.wiring.worker.WorkerMeters;
+import io.quorate.server.wiring.worker.WorkerStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class ManualMetricsTest {
     void everyMetricOfTheManualIsAnswered() throws IOException {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             new ControllerMeters(telemetry.registry())
-                    .take(new ControllerFigures(
+                    .update(new ControllerMetrics(
                             true,
                             4,
                             4,
@@ -54,13 +54,13 @@ class ManualMetricsTest {
                             1,
                             1,
                             0,
-                            ControllerService.Upkeep.NONE,
-                            BackupService.Standing.NONE));
-            WorkerMeters.bind(telemetry.registry(), () -> WorkerFigures.NONE);
+                            ControllerService.Maintenance.NONE,
+                            BackupService.Status.NONE));
+            WorkerMeters.bind(telemetry.registry(), () -> WorkerStats.NONE);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);
-            telemetry.answered("/kv", "GET", 200, 1);
-            telemetry.commandAnswered("GET", "OK", 1);
+            telemetry.recordRequest("/kv", "GET", 200, 1);
+            telemetry.recordCommand("GET", "OK", 1);
 
             assertThat(metrics(telemetry.scrape())).containsAll(metrics(manual()));
         }

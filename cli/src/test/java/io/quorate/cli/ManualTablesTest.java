@@ -34,19 +34,19 @@ class ManualTablesTest {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
     private static final Pattern VERB = Pattern.compile("([a-z-]+)( [a-z]+)?( .*)?");
 
-    private final Map<String, CommandLine> verbs = verbs();
+    private final Map<String, CommandLine> commands = commands();
 
     @Test
     void everyVerbHasItsRowAndNoOther() throws IOException {
         assertThat(rows(COMMAND_LINE, "verb").stream().flatMap(ManualTablesTest::verbsOf))
-                .containsExactlyInAnyOrderElementsOf(verbs.keySet());
+                .containsExactlyInAnyOrderElementsOf(commands.keySet());
     }
 
     @Test
     void theRowOfAVerbHasNoOptionsButItsOwn() throws IOException {
         for (List<String> row : rows(COMMAND_LINE, "verb")) {
             Set<String> known = verbsOf(row)
-                    .flatMap(verb -> optionsOf(Objects.requireNonNull(verbs.get(verb), verb)))
+                    .flatMap(command -> optionsOf(Objects.requireNonNull(commands.get(command), command)))
                     .collect(Collectors.toSet());
             assertThat(known).as(row.getFirst()).containsAll(optionsIn(row.get(1)));
         }
@@ -54,7 +54,7 @@ class ManualTablesTest {
 
     @Test
     void everyOptionThatIsNoSettingIsOnThePage() throws IOException {
-        Set<String> all = verbs.values().stream()
+        Set<String> all = commands.values().stream()
                 .flatMap(ManualTablesTest::optionsOf)
                 .filter(option -> option.startsWith("--"))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -94,7 +94,7 @@ class ManualTablesTest {
     @Test
     void everySettingHasItsDefaultAndItsProcesses() throws IOException {
         List<String> expected = Arrays.stream(Setting.values())
-                .map(setting -> "`" + setting.variable() + "` `" + setting.fallback() + "` " + processesOf(setting))
+                .map(setting -> "`" + setting.variable() + "` `" + setting.defaultValue() + "` " + processesOf(setting))
                 .toList();
 
         assertThat(rows(CONFIGURATION, "variable").stream()
@@ -110,30 +110,30 @@ class ManualTablesTest {
     private static String processesOf(Setting setting) {
         Map<Role, String> names = Map.of(Role.CONTROLLER, "controller", Role.WORKER, "worker", Role.CLUSTER, "up");
         String processes = Arrays.stream(Role.values())
-                .filter(setting::isOf)
+                .filter(setting::appliesTo)
                 .map(names::get)
                 .collect(Collectors.joining(", "));
         return processes.equals("controller, worker, up") ? "all" : processes;
     }
 
     /** All verbs that do something, also those of two words. */
-    private static Map<String, CommandLine> verbs() {
-        Map<String, CommandLine> verbs = new TreeMap<>();
-        Main.commandLine().getSubcommands().forEach((first, verb) -> {
-            verbs.put(first, verb);
-            verb.getSubcommands().forEach((second, part) -> verbs.put(first + " " + second, part));
+    private static Map<String, CommandLine> commands() {
+        Map<String, CommandLine> commands = new TreeMap<>();
+        Main.commandLine().getSubcommands().forEach((first, command) -> {
+            commands.put(first, command);
+            command.getSubcommands().forEach((second, node) -> commands.put(first + " " + second, node));
         });
-        verbs.values().removeIf(verb -> !(verb.getCommand() instanceof Callable));
-        return verbs;
+        commands.values().removeIf(command -> !(command.getCommand() instanceof Callable));
+        return commands;
     }
 
     /** The verbs in the first cell of a row, such as {@code `stop ID`, `start ID`}. */
     private static Stream<String> verbsOf(List<String> row) {
-        return codeIn(row.getFirst()).map(verb -> VERB.matcher(verb).replaceFirst("$1$2"));
+        return codeIn(row.getFirst()).map(command -> VERB.matcher(command).replaceFirst("$1$2"));
     }
 
-    private static Stream<String> optionsOf(CommandLine verb) {
-        return verb.getCommandSpec().options().stream()
+    private static Stream<String> optionsOf(CommandLine command) {
+        return command.getCommandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::names)
                 .flatMap(Arrays::stream);

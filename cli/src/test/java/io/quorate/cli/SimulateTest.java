@@ -47,8 +47,8 @@ class SimulateTest {
     }
 
     @Test
-    void aTraceIsWritten(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("trace.txt");
+    void aTraceIsWritten(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("trace.txt");
 
         assertThat(simulate("--seed=7", "--minutes=0.05", "--trace=" + file)).isZero();
         assertThat(Files.readString(file)).contains("client: call");

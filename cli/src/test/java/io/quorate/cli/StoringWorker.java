@@ -28,8 +28,8 @@ final class StoringWorker implements AutoCloseable {
 
     StoringWorker() throws IOException {
         server.createContext(
-                "/workers", exchange -> answer(exchange, 200, "{'workers':[{'address':'" + address() + "'}]}"));
-        server.createContext("/map", exchange -> answer(exchange, 200, "{'cluster':'" + cluster + "'}"));
+                "/workers", exchange -> respond(exchange, 200, "{'workers':[{'address':'" + address() + "'}]}"));
+        server.createContext("/map", exchange -> respond(exchange, 200, "{'cluster':'" + cluster + "'}"));
         server.createContext("/batch", this::batch);
         server.start();
     }
@@ -41,7 +41,7 @@ final class StoringWorker implements AutoCloseable {
     private void batch(HttpExchange exchange) throws IOException {
         JsonNode items = MAPPER.readTree(exchange.getRequestBody()).path("items");
         if (batchesLeft.getAndDecrement() <= 0) {
-            refuse(exchange, 507, "disk-full", "The disk is full.");
+            reject(exchange, 507, "disk-full", "The disk is full.");
             return;
         }
         for (JsonNode item : items) {
@@ -52,11 +52,11 @@ final class StoringWorker implements AutoCloseable {
             values.put(item.path("key").asString(), value + (item.has("ttl") ? "+ttl" : ""));
         }
         String applied = ",{'status':201,'revision':'7-41','existed':false}";
-        answer(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
+        respond(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
     }
 
-    static void refuse(HttpExchange exchange, int status, String problem, String detail) throws IOException {
-        answer(
+    static void reject(HttpExchange exchange, int status, String problem, String detail) throws IOException {
+        respond(
                 exchange,
                 status,
                 "{'type':'urn:quorate:problem:%s','detail':'%s','outcome':'not_applied','retryable':%b}"
@@ -64,7 +64,7 @@ final class StoringWorker implements AutoCloseable {
     }
 
     /** Single quotes in the JSON stand for double quotes. */
-    static void answer(HttpExchange exchange, int status, String json) throws IOException {
+    static void respond(HttpExchange exchange, int status, String json) throws IOException {
         byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);

@@ -29,14 +29,14 @@ class UnavailablePartitionTest {
 
     private void refuseUntilReported(HttpExchange exchange) throws IOException {
         if (command.errors.toString().contains(REASON)) {
-            StoringWorker.answer(
+            StoringWorker.respond(
                     exchange,
                     200,
                     exchange.getRequestMethod().equals("POST")
                             ? "{'items':[{'status':201}]}"
                             : "{'items':[],'count':0,'deleted':0}");
         } else {
-            StoringWorker.refuse(exchange, 503, "no-leader", REASON);
+            StoringWorker.reject(exchange, 503, "no-leader", REASON);
         }
     }
 
@@ -63,11 +63,12 @@ class UnavailablePartitionTest {
     @Test
     void keysFailsInsteadOfListingWhatIsLeft() {
         worker.server.createContext(
-                "/ui/api/keys", exchange -> StoringWorker.answer(exchange, 200, "{'keys':['a'],'withoutAnswerOf':[]}"));
-        worker.server.createContext("/ui/api/kv", exchange -> StoringWorker.refuse(exchange, 503, "no-leader", REASON));
+                "/ui/api/keys",
+                exchange -> StoringWorker.respond(exchange, 200, "{'keys':['a'],'withoutAnswerOf':[]}"));
+        worker.server.createContext("/ui/api/kv", exchange -> StoringWorker.reject(exchange, 503, "no-leader", REASON));
 
         assertThat(command.run(new String[] {"keys", "--controller", worker.address()}))
-                .isEqualTo(ExitCode.UNREACHED);
+                .isEqualTo(ExitCode.UNREACHABLE);
         assertThat(command.errors.toString()).contains(REASON, "--worker ID");
         assertThat(command.run(new String[] {"keys", "--worker", "w1", "--controller", worker.address()}))
                 .isZero();

@@ -50,7 +50,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#get(Bytes, ReadOptions)}. */
     public CompletableFuture<ReadResult> get(Bytes key, ReadOptions options) {
-        return runner.later(ClientCalls.read(key, options));
+        return runner.callAsync(ClientCalls.read(key, options));
     }
 
     /** As {@link QuorateClient#put}. */
@@ -80,32 +80,32 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command)}. */
     public CompletableFuture<WriteResult> write(Command command) {
-        return runner.later(ClientCalls.write(command));
+        return runner.callAsync(ClientCalls.write(command));
     }
 
     /** As {@link QuorateClient#write(Command, WriteOptions)}. */
     public CompletableFuture<WriteResult> write(Command command, WriteOptions options) {
-        return runner.later(ClientCalls.write(command, options));
+        return runner.callAsync(ClientCalls.write(command, options));
     }
 
     /** As {@link QuorateClient#write(Command, String)}. */
     public CompletableFuture<WriteResult> write(Command command, String idempotencyKey) {
-        return runner.later(ClientCalls.write(command, idempotencyKey));
+        return runner.callAsync(ClientCalls.write(command, idempotencyKey));
     }
 
     /** As {@link QuorateClient#write(Command, WriteResult.Unknown)}. */
     public CompletableFuture<WriteResult> write(Command command, WriteResult.Unknown earlier) {
-        return runner.later(ClientCalls.write(command, earlier));
+        return runner.callAsync(ClientCalls.write(command, earlier));
     }
 
     /** As {@link QuorateClient#batch(List)}. */
     public CompletableFuture<List<BatchItemResult>> batch(List<BatchItem> items) {
-        return runner.later(ClientCalls.batch(items));
+        return runner.callAsync(ClientCalls.batch(items));
     }
 
     /** As {@link QuorateClient#batch(List, String)}. */
     public CompletableFuture<List<BatchItemResult>> batch(List<BatchItem> items, String idempotencyKey) {
-        return runner.later(ClientCalls.batch(items, idempotencyKey));
+        return runner.callAsync(ClientCalls.batch(items, idempotencyKey));
     }
 
     /** As {@link QuorateClient#atomicBatch(List)}. */
@@ -120,12 +120,12 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#atomicBatch(List, WriteOptions)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, WriteOptions options) {
-        return runner.later(ClientCalls.atomicBatch(commands, options));
+        return runner.callAsync(ClientCalls.atomicBatch(commands, options));
     }
 
     /** As {@link QuorateClient#atomicBatch(List, AtomicResult.Unknown)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return runner.later(ClientCalls.atomicBatch(commands, earlier));
+        return runner.callAsync(ClientCalls.atomicBatch(commands, earlier));
     }
 
     /**
@@ -137,17 +137,17 @@ public final class AsyncQuorateClient {
     public Flow.Publisher<ListedKey> list(ListOptions options) {
         runner.requireOpen();
         return subscriber -> ListingSubscription.start(
-                new PagedListing(options, asked -> runner.now(ClientCalls.page(asked))), subscriber, runner.threads());
+                new PagedListing(options, page -> runner.call(ClientCalls.page(page))), subscriber, runner.executor());
     }
 
     /** As {@link QuorateClient#page}. */
     public CompletableFuture<PageResult> page(ListOptions options) {
-        return runner.later(ClientCalls.page(options));
+        return runner.callAsync(ClientCalls.page(options));
     }
 
     /** As {@link QuorateClient#count}. */
     public CompletableFuture<CountResult> count(Bytes prefix) {
-        return runner.later(ClientCalls.count(prefix));
+        return runner.callAsync(ClientCalls.count(prefix));
     }
 
     /**

@@ -59,11 +59,11 @@ public final class Listing implements Iterable<ListedKey> {
     private record InOrder(Iterator<ListedKey> keys) implements Spliterator<ListedKey> {
         @Override
         public boolean tryAdvance(Consumer<? super ListedKey> action) {
-            boolean there = keys.hasNext();
-            if (there) {
+            boolean hasNext = keys.hasNext();
+            if (hasNext) {
                 action.accept(keys.next());
             }
-            return there;
+            return hasNext;
         }
 
         @Override

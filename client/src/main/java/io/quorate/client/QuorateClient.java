@@ -68,7 +68,7 @@ public final class QuorateClient implements AutoCloseable {
      * io.quorate.api.ReadOutcome.Served} tells what was given.
      */
     public ReadResult get(Bytes key, ReadOptions options) {
-        return runner.now(ClientCalls.read(key, options));
+        return runner.call(ClientCalls.read(key, options));
     }
 
     /** Stores a value, whatever was there, until it is deleted. */
@@ -112,7 +112,7 @@ public final class QuorateClient implements AutoCloseable {
      *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} or not printable ASCII
      */
     public WriteResult write(Command command) {
-        return runner.now(ClientCalls.write(command));
+        return runner.call(ClientCalls.write(command));
     }
 
     /**
@@ -121,7 +121,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException as {@link #write(Command, String)}
      */
     public WriteResult write(Command command, WriteOptions options) {
-        return runner.now(ClientCalls.write(command, options));
+        return runner.call(ClientCalls.write(command, options));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for another name, and as {@link #write(Command)}
      */
     public WriteResult write(Command command, String idempotencyKey) {
-        return runner.now(ClientCalls.write(command, idempotencyKey));
+        return runner.call(ClientCalls.write(command, idempotencyKey));
     }
 
     /**
@@ -145,7 +145,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException as {@link #write(Command)}
      */
     public WriteResult write(Command command, WriteResult.Unknown earlier) {
-        return runner.now(ClientCalls.write(command, earlier));
+        return runner.call(ClientCalls.write(command, earlier));
     }
 
     /**
@@ -160,7 +160,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for another number of items, and as {@link #write(Command)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items) {
-        return runner.now(ClientCalls.batch(items));
+        return runner.call(ClientCalls.batch(items));
     }
 
     /**
@@ -171,7 +171,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for another name, and as {@link #batch(List)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items, String idempotencyKey) {
-        return runner.now(ClientCalls.batch(items, idempotencyKey));
+        return runner.call(ClientCalls.batch(items, idempotencyKey));
     }
 
     /**
@@ -204,12 +204,12 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if it is to be explained, and as {@link #atomicBatch(List, String)}
      */
     public AtomicResult atomicBatch(List<Command> commands, WriteOptions options) {
-        return runner.now(ClientCalls.atomicBatch(commands, options));
+        return runner.call(ClientCalls.atomicBatch(commands, options));
     }
 
     /** Asks again what became of an atomic batch, as {@link #write(Command, WriteResult.Unknown)}. */
     public AtomicResult atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return runner.now(ClientCalls.atomicBatch(commands, earlier));
+        return runner.call(ClientCalls.atomicBatch(commands, earlier));
     }
 
     /**
@@ -223,12 +223,12 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Fetches one page of a listing; its cursor says where the next one begins. */
     public PageResult page(ListOptions options) {
-        return runner.now(ClientCalls.page(options));
+        return runner.call(ClientCalls.page(options));
     }
 
     /** How many keys of the whole cluster begin with the prefix; empty for all keys. */
     public CountResult count(Bytes prefix) {
-        return runner.now(ClientCalls.count(prefix));
+        return runner.call(ClientCalls.count(prefix));
     }
 
     /**
@@ -239,7 +239,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws WatchEndedException as {@code overloaded} when this client has 256 watches
      */
     public Watch watch(WatchOptions options) {
-        return new Watch(watches.begin(options, () -> {}));
+        return new Watch(watches.start(options, () -> {}));
     }
 
     /**

@@ -4,12 +4,12 @@ import io.quorate.api.Limits;
 import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientSettings;
 import io.quorate.client.http.Address;
-import io.quorate.client.http.Authority;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.HttpTransport;
 import io.quorate.client.http.JdkFeatures;
-import io.quorate.client.http.Trust;
-import io.quorate.client.routing.Directory;
+import io.quorate.client.routing.Router;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.SystemTiming;
@@ -59,8 +59,8 @@ public final class QuorateClientBuilder {
     /** The longest map in bytes unless {@link #maxMapBytes} says otherwise: 16,384 partitions with seven replicas. */
     public static final int MAX_MAP_BYTES = 32 << 20;
 
-    private static final int MOST_IN_FLIGHT = 65_536;
-    private static final int MOST_BYTES = 1 << 30;
+    private static final int IN_FLIGHT_CEILING = 65_536;
+    private static final int BYTES_CEILING = 1 << 30;
 
     private final List<Address> addresses = new ArrayList<>();
     private Optional<SSLContext> tls = Optional.empty();
@@ -96,7 +96,7 @@ public final class QuorateClientBuilder {
      * @throws IllegalArgumentException when the file holds none
      */
     public QuorateClientBuilder certificateAuthority(Path file) {
-        tls = Optional.of(Authority.trusted(file));
+        tls = Optional.of(CaCertificates.trusted(file));
         return this;
     }
 
@@ -157,7 +157,7 @@ public final class QuorateClientBuilder {
      * refused as {@code overloaded}.
      */
     public QuorateClientBuilder maxInFlight(int calls) {
-        maxInFlight = inRange("maxInFlight", calls, MOST_IN_FLIGHT);
+        maxInFlight = inRange("maxInFlight", calls, IN_FLIGHT_CEILING);
         return this;
     }
 
@@ -172,13 +172,13 @@ public final class QuorateClientBuilder {
      * of a listing and a change of a watch may have eight times as many, the answer to a batch at least 32 MiB.
      */
     public QuorateClientBuilder maxResponseBytes(int bytes) {
-        maxResponseBytes = inRange("maxResponseBytes", bytes, MOST_BYTES);
+        maxResponseBytes = inRange("maxResponseBytes", bytes, BYTES_CEILING);
         return this;
     }
 
     /** The longest map in bytes, 1 to 1 GiB. */
     public QuorateClientBuilder maxMapBytes(int bytes) {
-        maxMapBytes = inRange("maxMapBytes", bytes, MOST_BYTES);
+        maxMapBytes = inRange("maxMapBytes", bytes, BYTES_CEILING);
         return this;
     }
 
@@ -189,9 +189,9 @@ public final class QuorateClientBuilder {
         return time;
     }
 
-    private static int inRange(String name, int number, int most) {
-        if (number < 1 || number > most) {
-            throw new IllegalArgumentException(name + " is from 1 to " + most + ", not " + number);
+    private static int inRange(String name, int number, int max) {
+        if (number < 1 || number > max) {
+            throw new IllegalArgumentException(name + " is from 1 to " + max + ", not " + number);
         }
         return number;
     }
@@ -213,13 +213,13 @@ public final class QuorateClientBuilder {
     private QuorateClient start(ClientSettings settings) {
         Executor threads = JdkFeatures.threads();
         CallTiming timing = new SystemTiming();
-        HttpTransport transport =
-                new HttpTransport(settings.connectLimit(), threads, Trust.of(tls, credentials, addresses));
-        Directory directory = fixed
-                ? Directory.ofWorkers(addresses)
-                : Directory.ofMap(addresses, transport, timing, settings.maxMapBytes(), threads);
+        HttpTransport transport = new HttpTransport(
+                settings.connectTimeout(), threads, ConnectionSecurity.of(tls, credentials, addresses));
+        Router router = fixed
+                ? Router.ofWorkers(addresses)
+                : Router.ofMap(addresses, transport, timing, settings.maxMapBytes(), threads);
         return new QuorateClient(
-                new CallRunner(directory, transport, timing, settings, threads),
-                new ClientWatches(directory, transport, settings, threads));
+                new CallRunner(router, transport, timing, settings, threads),
+                new ClientWatches(router, transport, settings, threads));
     }
 }

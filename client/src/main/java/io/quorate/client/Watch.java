@@ -24,11 +24,11 @@ import java.util.Optional;
  * <p>One thread goes through it, once; {@link #close} is for any thread.
  */
 public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
-    private final ResumingWatch run;
+    private final ResumingWatch watch;
     private final Events events = new Events();
 
-    Watch(ResumingWatch run) {
-        this.run = run;
+    Watch(ResumingWatch watch) {
+        this.watch = watch;
     }
 
     private final class Events implements Iterator<WatchEvent> {
@@ -37,9 +37,9 @@ public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
         @Override
         public boolean hasNext() {
             try {
-                ahead = ahead.isPresent() ? ahead : run.next();
+                ahead = ahead.isPresent() ? ahead : watch.next();
             } catch (InterruptedException e) {
-                run.close();
+                watch.close();
                 Thread.currentThread().interrupt();
             }
             return ahead.isPresent();
@@ -65,6 +65,6 @@ public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
     /** Gives the connection up; whoever waits for an event goes on at once, or when its present attempt to connect ends. */
     @Override
     public void close() {
-        run.close();
+        watch.close();
     }
 }

@@ -32,7 +32,7 @@ class ClientBatchTest {
             QuorateClient.builder().address(w1.address()).build();
 
     ClientBatchTest() {
-        w1.saysMap("""
+        w1.serveMap("""
                 {"version":1,"cluster":"c","partitions":1,"routes":{"0":{"partition":0,"term":1,
                  "leader":{"worker":"w2","disk":"e"},
                  "configuration":{"members":[{"worker":"w1","disk":"d"},{"worker":"w2","disk":"e"}],"writeQuorum":2}}},
@@ -53,7 +53,7 @@ class ClientBatchTest {
 
     @Test
     void aBatchOfWhichTheAnswerWasLostIsSentToAnotherWorkerUnderTheSameName() {
-        w2.then(ScriptedWorker.cut());
+        w2.then(ScriptedWorker.disconnect());
         w1.then(done(ITEM + "," + ITEM));
 
         assertThat(client.batch(List.of(WRITE, WRITE))).hasOnlyElementsOfType(Applied.class);
@@ -99,7 +99,7 @@ class ClientBatchTest {
                                     refused -> assertThat(refused.why().is(Problem.VALUE_TOO_LARGE))
                                             .isTrue()));
         }
-        assertThat(w1.mapsAsked()).isZero();
+        assertThat(w1.mapRequests()).isZero();
     }
 
     @Test

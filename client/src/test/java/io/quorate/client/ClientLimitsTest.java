@@ -62,7 +62,7 @@ class ClientLimitsTest {
 
     @Test
     void aMapThatIsTooLargeIsNotTaken() {
-        worker.saysMap("{}".repeat(51));
+        worker.serveMap("{}".repeat(51));
         try (QuorateClient client = QuorateClient.builder()
                 .address(worker.address())
                 .maxMapBytes(100)

@@ -133,7 +133,7 @@ class ListingTest {
 
     @Test
     void aPageThatOneWorkerDoesNotServeIsAskedForAtTheNext() {
-        w1.then(page("c1", item("a"))).then(ScriptedWorker.cut());
+        w1.then(page("c1", item("a"))).then(ScriptedWorker.disconnect());
         w2.then(problem(Problem.NO_LEADER)).then(page("", item("b")));
 
         assertThat(texts(client.list(ALL).stream().limit(1).toList())).containsExactly("a");

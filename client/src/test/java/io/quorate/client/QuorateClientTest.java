@@ -46,8 +46,8 @@ class QuorateClientTest {
     }
 
     private QuorateClientBuilder builder() {
-        w1.saysMap(map(1, "w1", w1.address()));
-        w2.saysMap(map(1, "w1", w1.address()));
+        w1.serveMap(map(1, "w1", w1.address()));
+        w2.serveMap(map(1, "w1", w1.address()));
         return QuorateClient.builder().address(w1.address());
     }
 
@@ -71,7 +71,7 @@ class QuorateClientTest {
                     .isInstanceOf(Applied.class);
             assertThat(client.delete(KEY)).isInstanceOf(Applied.class);
         }
-        assertThat(w1.mapsAsked()).isEqualTo(1);
+        assertThat(w1.mapRequests()).isEqualTo(1);
         assertThat(w2.received()).isEmpty();
         Received put = w1.received().getFirst();
         assertThat(put.method() + " " + put.target()).isEqualTo("PUT /kv/k?raw=true");
@@ -83,7 +83,7 @@ class QuorateClientTest {
 
     @Test
     void aWriteOfWhichTheConnectionWasLostIsSentToAnotherWorkerUnderTheSameName() {
-        w1.then(ScriptedWorker.cut());
+        w1.then(ScriptedWorker.disconnect());
         w2.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
             assertThat(client.add(KEY, 1)).isInstanceOf(Applied.class);
@@ -133,7 +133,7 @@ class QuorateClientTest {
 
     @Test
     void aWriteThatNobodyTookIsNotAppliedAndOneThatSomebodyMayHaveTakenIsUnknown() {
-        w1.then(problem(Problem.NO_QUORUM, "not_applied")).then(ScriptedWorker.cut());
+        w1.then(problem(Problem.NO_QUORUM, "not_applied")).then(ScriptedWorker.disconnect());
         w2.then(problem(Problem.NO_QUORUM, "not_applied"));
         try (QuorateClient client = builder().maxAttempts(2).build()) {
             assertThat(client.add(KEY, 1)).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.NO_QUORUM)));
@@ -148,12 +148,12 @@ class QuorateClientTest {
         w2.then(ScriptedWorker.found("w2", "v"));
         try (QuorateClient client =
                 QuorateClient.builder().address(w2.address()).build()) {
-            w2.saysMap(map(1, "w1", nobody()));
+            w2.serveMap(map(1, "w1", nobody()));
             assertThat(client.get(KEY)).isInstanceOf(Found.class);
-            w2.saysMap(map(2, "w2", nobody()));
+            w2.serveMap(map(2, "w2", nobody()));
             await("a second map").until(() -> {
                 assertThat(client.get(KEY)).isInstanceOf(Found.class);
-                return w2.mapsAsked() > 1;
+                return w2.mapRequests() > 1;
             });
         }
     }
@@ -163,14 +163,14 @@ class QuorateClientTest {
         w1.then(ScriptedWorker.found("w2", "by way of w1"));
         w2.then(ScriptedWorker.found("w2", "straight"));
         try (QuorateClient client = builder().build()) {
-            w1.saysMap(map(1, "w1", w1.address()));
+            w1.serveMap(map(1, "w1", w1.address()));
             assertThat(text(client.get(KEY))).isEqualTo("by way of w1");
-            w1.saysMap(map(2, "w2", w1.address()));
+            w1.serveMap(map(2, "w2", w1.address()));
             await("the new leader").until(() -> text(client.get(KEY)).equals("straight"));
-            int known = w1.mapsAsked();
+            int known = w1.mapRequests();
             int viaW1 = w1.received().size();
             assertThat(text(client.get(KEY))).isEqualTo("straight");
-            assertThat(w1.mapsAsked()).isEqualTo(known);
+            assertThat(w1.mapRequests()).isEqualTo(known);
             assertThat(w1.received()).hasSize(viaW1);
         }
     }
@@ -189,7 +189,7 @@ class QuorateClientTest {
             }
             assertThat(w1.received()).hasSize(3);
             assertThat(w2.received()).hasSize(3);
-            assertThat(w1.mapsAsked()).as("another replica may answer").isEqualTo(1);
+            assertThat(w1.mapRequests()).as("another replica may answer").isEqualTo(1);
             assertThat(text(client.get(KEY))).isEqualTo("v");
             assertThat(w1.received()).hasSize(4);
         }
@@ -217,10 +217,10 @@ class QuorateClientTest {
     void aClusterThatIsStillStartingIsAskedAgain() throws Exception {
         w1.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
-            w1.saysMap("{\"version\":0,\"cluster\":null,\"partitions\":0,\"routes\":{},\"workers\":{}}");
+            w1.serveMap("{\"version\":0,\"cluster\":null,\"partitions\":0,\"routes\":{},\"workers\":{}}");
             CompletableFuture<WriteResult> added = client.async().add(KEY, 1);
-            await("a second question").until(() -> w1.mapsAsked() > 1);
-            w1.saysMap(map(1, "w1", w1.address()));
+            await("a second question").until(() -> w1.mapRequests() > 1);
+            w1.serveMap(map(1, "w1", w1.address()));
             assertThat(added.get(10, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
         }
     }
@@ -232,7 +232,7 @@ class QuorateClientTest {
                 QuorateClient.builder().address(w1.address()).onlyTheseWorkers().build()) {
             assertThat(text(client.get(KEY))).isEqualTo("v");
         }
-        assertThat(w1.mapsAsked()).isZero();
+        assertThat(w1.mapRequests()).isZero();
     }
 
     @Test

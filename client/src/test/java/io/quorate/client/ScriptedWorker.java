@@ -109,7 +109,7 @@ public final class ScriptedWorker implements AutoCloseable {
     }
 
     /** Cuts the connection without an answer. */
-    public static Step cut() {
+    public static Step disconnect() {
         return HttpExchange::close;
     }
 
@@ -153,7 +153,7 @@ public final class ScriptedWorker implements AutoCloseable {
     }
 
     /** Sets what it answers when it is asked for the map. */
-    void saysMap(String whole) {
+    void serveMap(String whole) {
         map = whole;
     }
 
@@ -168,7 +168,7 @@ public final class ScriptedWorker implements AutoCloseable {
     }
 
     /** How often it was asked for the map. */
-    int mapsAsked() {
+    int mapRequests() {
         return maps.size();
     }
 

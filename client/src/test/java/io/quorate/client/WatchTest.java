@@ -9,7 +9,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.client.http.WorkerReplies;
 import io.quorate.client.stream.ClientWatches;
-import io.quorate.client.stream.Told;
+import io.quorate.client.stream.RecordingSubscriber;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,12 +88,12 @@ class WatchTest {
         return ScriptedWorker.with(410, Map.of(), WorkerReplies.problemBody(Problem.POSITION_GONE, "not_applied"));
     }
 
-    private static Told<WatchEvent> told() {
-        return new Told<>(WatchEvent::position);
+    private static RecordingSubscriber<WatchEvent> told() {
+        return new RecordingSubscriber<>(WatchEvent::position);
     }
 
-    private Told<WatchEvent> subscriber() {
-        Told<WatchEvent> told = told();
+    private RecordingSubscriber<WatchEvent> subscriber() {
+        RecordingSubscriber<WatchEvent> told = told();
         client.async().watch(ALL).subscribe(told);
         return told;
     }
@@ -152,7 +152,7 @@ class WatchTest {
     @Test
     void aSubscriberIsToldNoMoreThanItAskedFor() {
         w1.then(lastingAfter(alive(0), deleted(1), deleted(2), deleted(3)));
-        Told<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> told = subscriber();
 
         told.request(2);
         await("two events").until(() -> told.items.size() == 2);
@@ -179,7 +179,7 @@ class WatchTest {
                 }))
                 .then(gone());
         w2.then(gone());
-        Told<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> told = subscriber();
 
         told.request(2);
         await("two events").until(() -> told.items.size() == 2);
@@ -194,7 +194,7 @@ class WatchTest {
     @Test
     void askingForNothingIsAMistakeThatIsTold() throws Exception {
         w1.then(lastingAfter(alive(0), deleted(1)));
-        Told<WatchEvent> told = new Told<>(WatchEvent::position) {
+        RecordingSubscriber<WatchEvent> told = new RecordingSubscriber<>(WatchEvent::position) {
             @Override
             public void onNext(WatchEvent event) {
                 super.onNext(event);
@@ -210,7 +210,7 @@ class WatchTest {
     @Test
     void cancellingClosesTheConnectionAndTellsNothingMore() throws Exception {
         w1.then(lastingAfter(alive(0)));
-        Told<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(1);
         await("one event").until(() -> told.items.size() == 1);
         told.subscription.join().cancel();
@@ -225,7 +225,7 @@ class WatchTest {
     @Test
     void aSubscriberIsToldWhyItEnds() throws Exception {
         w1.then(gone());
-        Told<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(1);
         assertThat(told.end())
                 .isInstanceOfSatisfying(
@@ -235,7 +235,7 @@ class WatchTest {
 
     @Test
     void aSubscriberThatAsksForNothingIsMistaken() throws Exception {
-        Told<WatchEvent> told = subscriber();
+        RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(0);
         assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
         assertThat(w1.received()).isEmpty();
@@ -245,7 +245,7 @@ class WatchTest {
     void eachSubscriberHasAWatchOfItsOwn() {
         w1.then(lastingAfter(alive(0)));
         Flow.Publisher<WatchEvent> publisher = client.async().watch(ALL);
-        List<Told<WatchEvent>> both = List.of(told(), told());
+        List<RecordingSubscriber<WatchEvent>> both = List.of(told(), told());
         both.forEach(publisher::subscribe);
         both.forEach(told -> told.request(2));
         await("events").until(() -> both.stream().allMatch(told -> told.items.size() == 2));
@@ -255,8 +255,8 @@ class WatchTest {
     @Test
     void closingTheClientEndsItsWatches() throws Exception {
         w1.then(lastingAfter(alive(0)));
-        Told<WatchEvent> idle = subscriber();
-        Told<WatchEvent> busy = subscriber();
+        RecordingSubscriber<WatchEvent> idle = subscriber();
+        RecordingSubscriber<WatchEvent> busy = subscriber();
         Watch watch = client.watch(ALL);
         busy.request(Long.MAX_VALUE);
         await("events").until(() -> !busy.items.isEmpty());

@@ -2,10 +2,10 @@ package io.quorate.simulation;
 
 import io.quorate.core.cluster.Now;
 import io.quorate.simulation.cluster.Coverage;
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.fault.FaultPlan;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,12 +21,12 @@ import java.util.regex.Pattern;
  *
  * @param seed decides everything
  * @param faultyMillis how long there are faults, in simulated time, from 1; a time without faults follows
- * @param plant a rule made wrong on purpose
+ * @param bug a rule made wrong on purpose
  * @param only the numbers of the planned faults that are made; empty for all of them
  */
-public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optional<Set<Integer>> only) {
+public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, Optional<Set<Integer>> only) {
     /** The time without faults, in which everything has to recover. */
-    public static final long CALM_MILLIS = 26_000;
+    public static final long RECOVERY_MILLIS = 26_000;
 
     private static final int LAST_LINES = 40;
 
@@ -38,8 +38,8 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
     }
 
     /** Runs the seed with all faults that it plans. */
-    public SeedRun(long seed, long faultyMillis, Optional<Plant> plant) {
-        this(seed, faultyMillis, plant, Optional.empty());
+    public SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug) {
+        this(seed, faultyMillis, bug, Optional.empty());
     }
 
     /**
@@ -52,7 +52,7 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
      * @param served reads that were answered
      * @param simulatedMillis until its end, or until the first promise was broken
      * @param coverage which faults were made, and what they met
-     * @param broken the first promise that was broken
+     * @param failure the first promise that was broken
      */
     public record Report(
             String traceHash,
@@ -62,20 +62,20 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
             int served,
             long simulatedMillis,
             Coverage coverage,
-            Optional<Broken> broken) {
+            Optional<Failure> failure) {
         /** Faults that were made. */
         public int faults() {
-            return coverage.made();
+            return coverage.injected();
         }
     }
 
     /** A promise that was broken, and how that was seen. */
-    public record Broken(Promise promise, String words) {
+    public record Failure(Invariant invariant, String message) {
         private static final Pattern PARTITION = Pattern.compile("partition[ =](\\d+)");
 
         /** The partition that a person would look at first: the one that the words name, or 0. */
         public int partition() {
-            Matcher named = PARTITION.matcher(words);
+            Matcher named = PARTITION.matcher(message);
             return named.find() ? Integer.parseInt(named.group(1)) : 0;
         }
     }
@@ -87,14 +87,14 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
 
     /** Runs the seed and tells what happens, line by line. */
     public Report run(Consumer<String> trace) {
-        return watched(cluster -> cluster.time.listen(event -> event.line()
+        return runObserved(cluster -> cluster.time.listen(event -> event.line()
                 .ifPresent(line -> trace.accept("%.6f s  %s".formatted(cluster.time.nanos() / 1e9, line)))));
     }
 
     /** Runs the seed after somebody has been shown its cluster, to listen to it and look at it. */
-    public Report watched(Consumer<SimulatedCluster> watcher) {
+    public Report runObserved(Consumer<SimulatedCluster> observer) {
         Simulation simulation = simulation();
-        watcher.accept(simulation.cluster());
+        observer.accept(simulation.cluster());
         return run(simulation);
     }
 
@@ -111,8 +111,8 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
     }
 
     /** Describes the cluster of the seed. */
-    public String shape() {
-        return SimulatedCluster.Shape.of(seed).toString();
+    public String topology() {
+        return SimulatedCluster.Topology.of(seed).toString();
     }
 
     /** A line for each fault that the run makes. */
@@ -122,35 +122,37 @@ public record SeedRun(long seed, long faultyMillis, Optional<Plant> plant, Optio
                         .formatted(
                                 planned.atNanos() / 1e9,
                                 planned.number(),
-                                planned.kind().written(),
-                                planned.aim().map(step -> ", aimed at " + step).orElse("")))
+                                planned.kind().cliName(),
+                                planned.trigger()
+                                        .map(step -> ", aimed at " + step)
+                                        .orElse("")))
                 .toList();
     }
 
     /** The plan of the faults that the run makes. */
     FaultPlan plan() {
-        FaultPlan whole = FaultPlan.of(seed, faultyMillis * Now.NANOS_PER_MILLI);
-        return only.map(numbers -> whole.only(planned -> numbers.contains(planned.number())))
-                .orElse(whole);
+        FaultPlan full = FaultPlan.of(seed, faultyMillis * Now.NANOS_PER_MILLI);
+        return only.map(numbers -> full.only(planned -> numbers.contains(planned.number())))
+                .orElse(full);
     }
 
     private Simulation simulation() {
-        return new Simulation(seed, SimulatedCluster.Shape.of(seed), plan(), plant);
+        return new Simulation(seed, SimulatedCluster.Topology.of(seed), plan(), bug);
     }
 
     private Report run(Simulation simulation) {
-        Optional<Broken> broken = Optional.empty();
+        Optional<Failure> broken = Optional.empty();
         try {
-            simulation.run(faultyMillis * Now.NANOS_PER_MILLI, CALM_MILLIS * Now.NANOS_PER_MILLI);
+            simulation.run(faultyMillis * Now.NANOS_PER_MILLI, RECOVERY_MILLIS * Now.NANOS_PER_MILLI);
         } catch (Violation violation) {
-            broken = Optional.of(new Broken(violation.promise(), String.valueOf(violation.getMessage())));
+            broken = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
         } catch (RuntimeException failure) {
             // The core's own checks are promises too.
-            broken = Optional.of(new Broken(Promise.CORE_CHECK, failure.toString()));
+            broken = Optional.of(new Failure(Invariant.CORE_CHECK, failure.toString()));
         }
         return new Report(
                 "%016x".formatted(simulation.time().traceHash()),
-                simulation.time().happened(),
+                simulation.time().executedSteps(),
                 simulation.clients().operations(),
                 simulation.clients().applied(),
                 simulation.clients().served(),

@@ -14,62 +14,62 @@ import java.util.stream.Collectors;
  * parts of what is left, after A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
  */
 public final class Shrinker {
-    private final int mostRuns;
+    private final int maxRuns;
     private int runs;
 
     /**
-     * @param mostRuns after so many it ends with the least that it has found
+     * @param maxRuns after so many it ends with the least that it has found
      */
-    public Shrinker(int mostRuns) {
-        this.mostRuns = mostRuns;
+    public Shrinker(int maxRuns) {
+        this.maxRuns = maxRuns;
     }
 
     /** The run with as few faults as were found to be enough. */
     public SeedRun shrink(SeedRun failing) {
-        SeedRun least = upToTheBreach(failing);
+        SeedRun smallest = truncateAtFailure(failing);
         for (FaultKind kind : FaultKind.values()) {
-            List<FaultPlan.Planned> faults = least.plan().faults();
+            List<FaultPlan.Planned> faults = smallest.plan().faults();
             List<FaultPlan.Planned> others =
                     faults.stream().filter(planned -> planned.kind() != kind).toList();
             if (others.size() < faults.size()) {
-                least = ifItStillFails(least, others).orElse(least);
+                smallest = tryWithFaults(smallest, others).orElse(smallest);
             }
         }
-        return inParts(least);
+        return deltaDebug(smallest);
     }
 
     /** What was planned for later than the breach has no part in it. */
-    private SeedRun upToTheBreach(SeedRun failing) {
+    private SeedRun truncateAtFailure(SeedRun failing) {
         long endMillis = failing.run().simulatedMillis();
         List<FaultPlan.Planned> before = failing.plan().faults().stream()
                 .filter(planned -> planned.atNanos() <= (endMillis + 1) * 1_000_000)
                 .toList();
-        return ifItStillFails(failing, before).orElse(failing);
+        return tryWithFaults(failing, before).orElse(failing);
     }
 
-    private SeedRun inParts(SeedRun failing) {
-        SeedRun least = failing;
-        int parts = 2;
-        while (runs < mostRuns && parts <= least.plan().faults().size()) {
-            Optional<SeedRun> smaller = withoutAPart(least, parts);
+    private SeedRun deltaDebug(SeedRun failing) {
+        SeedRun smallest = failing;
+        int subsets = 2;
+        while (runs < maxRuns && subsets <= smallest.plan().faults().size()) {
+            Optional<SeedRun> smaller = withoutOneSubset(smallest, subsets);
             if (smaller.isPresent()) {
-                least = smaller.get();
-                parts = Math.max(2, parts - 1);
-            } else if (parts == least.plan().faults().size()) {
-                return least;
+                smallest = smaller.get();
+                subsets = Math.max(2, subsets - 1);
+            } else if (subsets == smallest.plan().faults().size()) {
+                return smallest;
             } else {
-                parts = Math.min(2 * parts, least.plan().faults().size());
+                subsets = Math.min(2 * subsets, smallest.plan().faults().size());
             }
         }
-        return least;
+        return smallest;
     }
 
-    private Optional<SeedRun> withoutAPart(SeedRun failing, int parts) {
+    private Optional<SeedRun> withoutOneSubset(SeedRun failing, int subsets) {
         List<FaultPlan.Planned> faults = failing.plan().faults();
-        for (int part = 0; part < parts; part++) {
-            List<FaultPlan.Planned> rest = new ArrayList<>(faults.subList(0, faults.size() * part / parts));
-            rest.addAll(faults.subList(faults.size() * (part + 1) / parts, faults.size()));
-            Optional<SeedRun> smaller = ifItStillFails(failing, rest);
+        for (int subset = 0; subset < subsets; subset++) {
+            List<FaultPlan.Planned> rest = new ArrayList<>(faults.subList(0, faults.size() * subset / subsets));
+            rest.addAll(faults.subList(faults.size() * (subset + 1) / subsets, faults.size()));
+            Optional<SeedRun> smaller = tryWithFaults(failing, rest);
             if (smaller.isPresent()) {
                 return smaller;
             }
@@ -77,14 +77,14 @@ public final class Shrinker {
         return Optional.empty();
     }
 
-    private Optional<SeedRun> ifItStillFails(SeedRun failing, List<FaultPlan.Planned> faults) {
-        if (runs >= mostRuns) {
+    private Optional<SeedRun> tryWithFaults(SeedRun failing, List<FaultPlan.Planned> faults) {
+        if (runs >= maxRuns) {
             return Optional.empty();
         }
         runs++;
         Set<Integer> numbers =
                 faults.stream().map(FaultPlan.Planned::number).collect(Collectors.toCollection(HashSet::new));
-        SeedRun candidate = new SeedRun(failing.seed(), failing.faultyMillis(), failing.plant(), Optional.of(numbers));
-        return candidate.run().broken().isPresent() ? Optional.of(candidate) : Optional.empty();
+        SeedRun candidate = new SeedRun(failing.seed(), failing.faultyMillis(), failing.bug(), Optional.of(numbers));
+        return candidate.run().failure().isPresent() ? Optional.of(candidate) : Optional.empty();
     }
 }

@@ -5,27 +5,27 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
-import io.quorate.core.controller.state.Changes;
+import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientAnswer;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.worker.WorkerCore;
-import io.quorate.simulation.check.Durability;
-import io.quorate.simulation.check.Redundancy;
+import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.RedundancyCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
-import io.quorate.simulation.cluster.Conditions;
 import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.Observer;
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.RunProfile;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.fault.CalmSettings;
+import io.quorate.simulation.fault.FaultInjector;
 import io.quorate.simulation.fault.FaultPlan;
-import io.quorate.simulation.fault.Faults;
 import io.quorate.simulation.fault.Operator;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.fault.SettingsCheck;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One run: a cluster, its clients, its faults and the checks, all decided by one seed. */
 final class Simulation implements Observer {
-    private static final int EQUALITY_LOOKS = 40;
+    private static final int EQUALITY_POLLS = 40;
     private static final long EQUALITY_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     private final long seed;
@@ -42,20 +42,20 @@ final class Simulation implements Observer {
     private final SimulatedCluster cluster;
     private final Timeline time;
     private final ReplicaChecks invariants;
-    private final Durability durability;
-    private final Redundancy redundancy;
+    private final DurabilityCheck durability;
+    private final RedundancyCheck redundancy;
     private final Clients clients;
-    private @Nullable Faults faults;
+    private @Nullable FaultInjector faults;
 
-    Simulation(long seed, SimulatedCluster.Shape shape, FaultPlan plan, Optional<Plant> plant) {
+    Simulation(long seed, SimulatedCluster.Topology topology, FaultPlan plan, Optional<InjectedBug> bug) {
         this.seed = seed;
         this.plan = plan;
-        this.cluster = new SimulatedCluster(seed, shape, plan.drift(), plant, Conditions::drawn);
+        this.cluster = new SimulatedCluster(seed, topology, plan.drift(), bug, RunProfile::random);
         this.time = cluster.time;
-        this.invariants = new ReplicaChecks(cluster, shape.partitions());
-        this.durability = new Durability(cluster);
-        this.redundancy = new Redundancy(cluster, invariants);
-        this.clients = new Clients(cluster, invariants, durability, shape.partitions());
+        this.invariants = new ReplicaChecks(cluster, topology.partitions());
+        this.durability = new DurabilityCheck(cluster);
+        this.redundancy = new RedundancyCheck(cluster, invariants);
+        this.clients = new Clients(cluster, invariants, durability, topology.partitions());
         cluster.start(this);
     }
 
@@ -80,63 +80,63 @@ final class Simulation implements Observer {
     }
 
     @Override
-    public void answered(long ticket, ClientAnswer answer) {
-        clients.answered(ticket, answer);
+    public void onResponse(long requestId, ClientReply answer) {
+        clients.onResponse(requestId, answer);
     }
 
     @Override
-    public void entryWritten(int partition, Entry entry) {
+    public void onEntryWritten(int partition, Entry entry) {
         invariants.written(partition, entry);
     }
 
     @Override
-    public void turnEnded(SimulatedWorker worker, WorkerCore core) {
+    public void onIterationEnd(SimulatedWorker worker, WorkerCore core) {
         invariants.check(worker, core);
         if (faults != null) {
-            faults.afterTurn(worker, core);
+            faults.afterIteration(worker, core);
         }
     }
 
     @Override
-    public void oldCopyRegistered(SimulatedWorker worker) {
-        throw new Violation(Promise.OLD_COPY_NEVER_VOTES, worker.id + " is registered on an old copy of its disk");
+    public void onStaleDiskRegistered(SimulatedWorker worker) {
+        throw new Violation(Invariant.OLD_COPY_NEVER_VOTES, worker.id + " is registered on an old copy of its disk");
     }
 
     @Override
-    public void decided(Changes changes) {
+    public void onMetadataCommitted(StateChanges changes) {
         changes.partitions().stream().forEach(durability::check);
         changes.partitions().stream().forEach(redundancy::check);
         if (faults != null) {
-            faults.afterDecision();
+            faults.afterMetadataCommit();
         }
     }
 
     /** Runs under faults, then without, and checks what must hold at the end. */
-    void run(long faultyNanos, long calmNanos) {
-        operateRegularly(faultyNanos, false);
-        Faults made = new Faults(cluster, durability, plan);
-        faults = made;
-        made.begin();
+    void run(long faultyNanos, long recoveryNanos) {
+        scheduleClientCalls(faultyNanos, false);
+        FaultInjector injector = new FaultInjector(cluster, durability, plan);
+        faults = injector;
+        injector.start();
         time.runUntil(faultyNanos);
-        made.end();
-        time.runUntil(faultyNanos + calmNanos / 2);
-        operateRegularly(faultyNanos + calmNanos * 3 / 4, true);
-        time.runUntil(faultyNanos + calmNanos);
-        CalmSettings settings = new CalmSettings(cluster, seed);
+        injector.stop();
+        time.runUntil(faultyNanos + recoveryNanos / 2);
+        scheduleClientCalls(faultyNanos + recoveryNanos * 3 / 4, true);
+        time.runUntil(faultyNanos + recoveryNanos);
+        SettingsCheck settings = new SettingsCheck(cluster, seed);
         settings.change();
         settings.await();
-        new Operator(cluster).drainInCalm();
+        new Operator(cluster).checkDrainCompletes();
         awaitEqualReplicas();
         clients.awaitWatches();
         durability.checkAll();
         clients.check();
     }
 
-    private void operateRegularly(long untilNanos, boolean calm) {
-        time.within(1_000, cluster.conditions().longestCallPauseMicros(), () -> {
+    private void scheduleClientCalls(long untilNanos, boolean faultFree) {
+        time.within(1_000, cluster.profile().maxCallPauseMicros(), () -> {
             if (time.nanos() < untilNanos) {
-                clients.operate(calm);
-                operateRegularly(untilNanos, calm);
+                clients.operate(faultFree);
+                scheduleClientCalls(untilNanos, faultFree);
             }
         });
     }
@@ -144,12 +144,12 @@ final class Simulation implements Observer {
     /** The balancer may be moving something at any moment: within a while there is one at which all is equal. */
     void awaitEqualReplicas() {
         Optional<String> difference = difference();
-        for (int look = 1; look < EQUALITY_LOOKS && difference.isPresent(); look++) {
+        for (int attempt = 1; attempt < EQUALITY_POLLS && difference.isPresent(); attempt++) {
             time.runUntil(time.nanos() + EQUALITY_PAUSE_NANOS);
             difference = difference();
         }
-        difference.ifPresent(words -> {
-            throw new Violation(Promise.REPLICAS_BECOME_EQUAL, words);
+        difference.ifPresent(message -> {
+            throw new Violation(Invariant.REPLICAS_BECOME_EQUAL, message);
         });
     }
 
@@ -159,7 +159,7 @@ final class Simulation implements Observer {
                 .flatMap(SimulatedController::core)
                 .orElseThrow()
                 .map();
-        for (int partition = 0; partition < cluster.shape().partitions(); partition++) {
+        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             PartitionRoute route = map.route(partition).orElseThrow();
             List<LogPosition> applied = route.configuration().members().stream()
                     .map(member -> appliedBy(member, route.partition()))
@@ -175,7 +175,7 @@ final class Simulation implements Observer {
     private LogPosition appliedBy(Member member, int partition) {
         return cluster.worker(member.worker())
                 .inspect(partition)
-                .map(Inspection::applied)
+                .map(ReplicaInspector::applied)
                 .orElse(LogPosition.START);
     }
 }

@@ -19,21 +19,21 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.Remembered;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.SessionStateCodecV1;
 import io.quorate.simulation.check.CommittedLog;
-import io.quorate.simulation.check.Durability;
-import io.quorate.simulation.client.AnswerChecks;
-import io.quorate.simulation.client.Asked;
+import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.client.CallRecorder;
+import io.quorate.simulation.client.PendingCall;
 import io.quorate.simulation.client.ReadCalls;
+import io.quorate.simulation.client.ResponseChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.fault.FaultPlan;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
@@ -48,44 +48,45 @@ class BadStateTest {
 
     private final Simulation simulation = new Simulation(
             1,
-            new SimulatedCluster.Shape(4, 1, 1, 3, 2),
+            new SimulatedCluster.Topology(4, 1, 1, 3, 2),
             new FaultPlan(List.of(), 0, 0, 2_000, false),
             Optional.empty());
-    private final SimulatedCluster world = simulation.cluster();
-    private final AnswerChecks answers = new AnswerChecks(world, simulation.invariants(), new Durability(world));
+    private final SimulatedCluster cluster = simulation.cluster();
+    private final ResponseChecks answers =
+            new ResponseChecks(cluster, simulation.invariants(), new DurabilityCheck(cluster));
 
     private void runWithCalls(int calls) {
-        world.time.runUntil(5 * SECOND_NANOS);
+        cluster.time.runUntil(5 * SECOND_NANOS);
         for (int i = 0; i < calls; i++) {
             simulation.clients().operate(false);
-            world.time.runUntil(world.time.nanos() + SECOND_NANOS / 10);
+            cluster.time.runUntil(cluster.time.nanos() + SECOND_NANOS / 10);
         }
     }
 
-    private Asked asked(Optional<Command> command, boolean calm) {
-        SimulatedWorker worker = world.worker("w1");
-        return new Asked(
+    private PendingCall call(Optional<Command> command, boolean faultFree) {
+        SimulatedWorker worker = cluster.worker("w1");
+        return new PendingCall(
                 7,
                 KEY,
                 0,
                 command.map(WriteRequest::of),
                 ReadRequest.linearizable(KEY),
                 worker,
-                worker.life(),
+                worker.processEpoch(),
                 0,
                 0,
                 1,
                 Revision.NONE,
                 0,
-                calm);
+                faultFree);
     }
 
-    private static void breaks(Promise promise, ThrowingCallable check) {
+    private static void assertViolates(Invariant invariant, ThrowingCallable check) {
         assertThatThrownBy(check)
                 .isInstanceOfSatisfying(
                         Violation.class,
-                        violation -> org.assertj.core.api.Assertions.assertThat(violation.promise())
-                                .isEqualTo(promise));
+                        violation -> org.assertj.core.api.Assertions.assertThat(violation.invariant())
+                                .isEqualTo(invariant));
     }
 
     /** A write that was committed. */
@@ -110,10 +111,10 @@ class BadStateTest {
         Command command = new Command.Put(KEY, Value.json("never written"));
         Entry other = committed();
 
-        breaks(
-                Promise.ACKNOWLEDGED_IS_COMMITTED,
+        assertViolates(
+                Invariant.ACKNOWLEDGED_IS_COMMITTED,
                 () -> answers.written(
-                        asked(Optional.of(command), false),
+                        call(Optional.of(command), false),
                         new Outcome.Applied(new Revision(other.term(), other.index()), false, 2, 3, 2)));
     }
 
@@ -121,8 +122,8 @@ class BadStateTest {
     void aRefusalOfWhatIsCommitted() {
         runWithCalls(20);
         Change.Put put = put(committed());
-        SimulatedWorker worker = world.worker("w1");
-        Asked asked = new Asked(
+        SimulatedWorker worker = cluster.worker("w1");
+        PendingCall asked = new PendingCall(
                 7,
                 put.key(),
                 0,
@@ -130,7 +131,7 @@ class BadStateTest {
                         WriteRequest.of(new Command.Put(put.key(), put.record().value()))),
                 ReadRequest.linearizable(put.key()),
                 worker,
-                worker.life(),
+                worker.processEpoch(),
                 0,
                 0,
                 1,
@@ -140,16 +141,28 @@ class BadStateTest {
 
         answers.written(asked, new Outcome.NotApplied(Problem.NO_QUORUM, "no"));
 
-        breaks(Promise.REFUSED_IS_NOT_APPLIED, answers::checkRefused);
+        assertViolates(Invariant.REFUSED_IS_NOT_APPLIED, answers::checkRejected);
     }
 
-    private static Asked readAfter(Revision acknowledged, Bytes key, SimulatedWorker worker) {
-        return asked(ReadRequest.linearizable(key), acknowledged, worker);
+    private static PendingCall readAfter(Revision acknowledged, Bytes key, SimulatedWorker worker) {
+        return call(ReadRequest.linearizable(key), acknowledged, worker);
     }
 
-    private static Asked asked(ReadRequest read, Revision acknowledged, SimulatedWorker worker) {
-        return new Asked(
-                7, read.key(), 0, Optional.empty(), read, worker, worker.life(), 0, 0, 1, acknowledged, 0, false);
+    private static PendingCall call(ReadRequest read, Revision acknowledged, SimulatedWorker worker) {
+        return new PendingCall(
+                7,
+                read.key(),
+                0,
+                Optional.empty(),
+                read,
+                worker,
+                worker.processEpoch(),
+                0,
+                0,
+                1,
+                acknowledged,
+                0,
+                false);
     }
 
     private static ReadOutcome.Served servedAt(Revision revision) {
@@ -161,14 +174,16 @@ class BadStateTest {
         runWithCalls(20);
         Revision wanted = put(committed()).record().revision();
         Revision before = new Revision(wanted.term(), wanted.index() - 1);
-        Asked asked = asked(ReadRequest.local(KEY).atLeast(wanted), Revision.NONE, world.worker("w1"));
-        ReadCalls reads = new ReadCalls(world);
+        PendingCall asked = call(ReadRequest.local(KEY).atLeast(wanted), Revision.NONE, cluster.worker("w1"));
+        ReadCalls reads = new ReadCalls(cluster);
 
         reads.answered(asked, new ReadOutcome.Missing(servedAt(wanted)));
 
-        breaks(Promise.READ_SEES_ITS_MINIMUM, () -> reads.answered(asked, new ReadOutcome.Missing(servedAt(before))));
-        breaks(
-                Promise.READ_SEES_ITS_MINIMUM,
+        assertViolates(
+                Invariant.READ_SEES_ITS_MINIMUM,
+                () -> reads.answered(asked, new ReadOutcome.Missing(servedAt(before))));
+        assertViolates(
+                Invariant.READ_SEES_ITS_MINIMUM,
                 () -> reads.answered(asked, new ReadOutcome.NotServed(Problem.BAD_REQUEST, "no such revision")));
     }
 
@@ -178,9 +193,9 @@ class BadStateTest {
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
         Revision before = new Revision(revision.term(), revision.index() - 1);
-        Asked asked = readAfter(revision, put.key(), world.worker("w1"));
+        PendingCall asked = readAfter(revision, put.key(), cluster.worker("w1"));
 
-        breaks(Promise.READ_IS_FRESH, () -> answers.read(asked, new ReadOutcome.Missing(servedAt(before))));
+        assertViolates(Invariant.READ_IS_FRESH, () -> answers.read(asked, new ReadOutcome.Missing(servedAt(before))));
     }
 
     @Test
@@ -188,9 +203,11 @@ class BadStateTest {
         runWithCalls(20);
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
-        Asked asked = readAfter(Revision.NONE, put.key(), world.worker("w1"));
+        PendingCall asked = readAfter(Revision.NONE, put.key(), cluster.worker("w1"));
 
-        breaks(Promise.STATE_FOLLOWS_FROM_LOG, () -> answers.read(asked, new ReadOutcome.Missing(servedAt(revision))));
+        assertViolates(
+                Invariant.STATE_FOLLOWS_FROM_LOG,
+                () -> answers.read(asked, new ReadOutcome.Missing(servedAt(revision))));
     }
 
     @Test
@@ -202,15 +219,15 @@ class BadStateTest {
                 Value.json("x"),
                 new Condition.AnyOf(List.of(put.record().revision())),
                 Lifetime.FOREVER);
-        SimulatedWorker worker = world.worker("w1");
-        Asked asked = new Asked(
+        SimulatedWorker worker = cluster.worker("w1");
+        PendingCall asked = new PendingCall(
                 7,
                 put.key(),
                 0,
                 Optional.of(WriteRequest.of(command)),
                 ReadRequest.linearizable(put.key()),
                 worker,
-                worker.life(),
+                worker.processEpoch(),
                 0,
                 0,
                 1,
@@ -218,8 +235,8 @@ class BadStateTest {
                 0,
                 false);
 
-        breaks(
-                Promise.CONDITIONS_FOLLOW_THE_LOG,
+        assertViolates(
+                Invariant.CONDITIONS_FOLLOW_THE_LOG,
                 () -> answers.written(
                         asked, new Outcome.ConditionFailed(put.record().revision())));
     }
@@ -237,17 +254,19 @@ class BadStateTest {
         CommittedLog log = new CommittedLog(0);
         log.applied(entry(1, new Change.Put(KEY, expiring(1))), "w1");
 
-        breaks(
-                Promise.CONDITIONS_FOLLOW_THE_LOG,
+        assertViolates(
+                Invariant.CONDITIONS_FOLLOW_THE_LOG,
                 () -> log.applied(entry(2, new Change.Expire(Space.KEYS, KEY)), "w1"));
     }
 
     @Test
     void anIdempotencyKeyTakenTwice() {
         CommittedLog log = new CommittedLog(0);
-        log.applied(entry(1, new Change.Remember(KEY, expiring(1))), "w1");
+        log.applied(entry(1, new Change.RecordOutcome(KEY, expiring(1))), "w1");
 
-        breaks(Promise.REPEATED_IS_DONE_ONCE, () -> log.applied(entry(2, new Change.Remember(KEY, expiring(2))), "w1"));
+        assertViolates(
+                Invariant.REPEATED_IS_DONE_ONCE,
+                () -> log.applied(entry(2, new Change.RecordOutcome(KEY, expiring(2))), "w1"));
     }
 
     private static Record session(long index, SessionState state) {
@@ -258,43 +277,44 @@ class BadStateTest {
     @Test
     void aNumberOfASessionThatIsDecidedTwice() {
         CommittedLog log = new CommittedLog(0);
-        Bytes id = RememberedIds.ofSession(new Revision(1, 1));
-        Remembered outcome = new Remembered(0, Remembered.End.APPLIED, new Revision(1, 2), false, Optional.empty());
+        Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
+        IdempotencyRecord outcome =
+                new IdempotencyRecord(0, IdempotencyRecord.Status.APPLIED, new Revision(1, 2), false, Optional.empty());
         SessionState decided = SessionState.NEW.with(1, outcome);
-        log.applied(entry(1, new Change.Remember(id, session(1, SessionState.NEW))), "w1");
-        log.applied(entry(2, new Change.Renew(id, session(2, decided))), "w1");
-        log.applied(entry(3, new Change.Renew(id, session(3, decided.from(2)))), "w1");
+        log.applied(entry(1, new Change.RecordOutcome(id, session(1, SessionState.NEW))), "w1");
+        log.applied(entry(2, new Change.RenewSession(id, session(2, decided))), "w1");
+        log.applied(entry(3, new Change.RenewSession(id, session(3, decided.from(2)))), "w1");
 
-        breaks(
-                Promise.REPEATED_IS_DONE_ONCE,
-                () -> log.applied(entry(4, new Change.Renew(id, session(4, decided))), "w1"));
+        assertViolates(
+                Invariant.REPEATED_IS_DONE_ONCE,
+                () -> log.applied(entry(4, new Change.RenewSession(id, session(4, decided))), "w1"));
     }
 
     @Test
     void aWriteOfASessionThatHadEnded() {
         CommittedLog log = new CommittedLog(0);
-        Bytes id = RememberedIds.ofSession(new Revision(1, 1));
-        log.applied(entry(1, new Change.Remember(id, session(0, SessionState.NEW))), "w1");
+        Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
+        log.applied(entry(1, new Change.RecordOutcome(id, session(0, SessionState.NEW))), "w1");
 
-        breaks(
-                Promise.REPEATED_IS_DONE_ONCE,
-                () -> log.applied(entry(2, new Change.Renew(id, session(2, SessionState.NEW))), "w1"));
+        assertViolates(
+                Invariant.REPEATED_IS_DONE_ONCE,
+                () -> log.applied(entry(2, new Change.RenewSession(id, session(2, SessionState.NEW))), "w1"));
     }
 
     @Test
     void answersThatNoOrderExplains() {
         CallRecorder recorder = new CallRecorder(new Partitioning(1));
-        Asked write = asked(Optional.of(new Command.Put(KEY, Value.json("one"))), false);
+        PendingCall write = call(Optional.of(new Command.Put(KEY, Value.json("one"))), false);
         recorder.written(write, new Outcome.Applied(new Revision(1, 2), false, 2, 3, 2), 10);
-        SimulatedWorker worker = world.worker("w1");
-        Asked read = new Asked(
+        SimulatedWorker worker = cluster.worker("w1");
+        PendingCall read = new PendingCall(
                 8,
                 KEY,
                 0,
                 Optional.empty(),
                 ReadRequest.linearizable(KEY),
                 worker,
-                worker.life(),
+                worker.processEpoch(),
                 20,
                 20,
                 1,
@@ -304,48 +324,48 @@ class BadStateTest {
         var served = new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(1, 2));
         recorder.read(read, new ReadOutcome.Missing(served), 30);
 
-        breaks(Promise.LINEARIZABLE, recorder::check);
+        assertViolates(Invariant.LINEARIZABLE, recorder::check);
     }
 
     @Test
     void aCallThatIsNeverAnswered() {
-        world.time.runUntil(5 * SECOND_NANOS);
-        world.workers().forEach(worker -> worker.pause(60 * SECOND_NANOS));
+        cluster.time.runUntil(5 * SECOND_NANOS);
+        cluster.workers().forEach(worker -> worker.pause(60 * SECOND_NANOS));
         simulation.clients().operate(false);
-        world.time.runUntil(15 * SECOND_NANOS);
+        cluster.time.runUntil(15 * SECOND_NANOS);
 
-        breaks(Promise.ANSWERED_IN_TIME, () -> simulation.clients().check());
+        assertViolates(Invariant.ANSWERED_IN_TIME, () -> simulation.clients().check());
     }
 
     @Test
     void aRefusalWithoutAReason() {
-        Asked calm = asked(Optional.of(new Command.Delete(KEY)), true);
+        PendingCall faultFree = call(Optional.of(new Command.Delete(KEY)), true);
 
-        breaks(
-                Promise.CALM_SUCCEEDS,
-                () -> answers.written(calm, new Outcome.NotApplied(Problem.OVERLOADED, "too much")));
+        assertViolates(
+                Invariant.CALM_SUCCEEDS,
+                () -> answers.written(faultFree, new Outcome.NotApplied(Problem.OVERLOADED, "too much")));
     }
 
     @Test
     void replicasThatStayBehind() {
         runWithCalls(20);
-        SimulatedWorker follower = world.workers().stream()
+        SimulatedWorker follower = cluster.workers().stream()
                 .filter(worker -> worker.core().orElseThrow().inspect().stream().anyMatch(replica -> !replica.leads()))
                 .findFirst()
                 .orElseThrow();
-        world.workers().forEach(other -> {
-            world.network.cut(follower.id, other.id);
-            world.network.cut(other.id, follower.id);
+        cluster.workers().forEach(other -> {
+            cluster.network.cut(follower.id, other.id);
+            cluster.network.cut(other.id, follower.id);
         });
         runWithCalls(40);
 
-        breaks(Promise.REPLICAS_BECOME_EQUAL, simulation::awaitEqualReplicas);
+        assertViolates(Invariant.REPLICAS_BECOME_EQUAL, simulation::awaitEqualReplicas);
     }
 
     @Test
     void aLogThatLeavesAGap() {
-        breaks(
-                Promise.CORE_CHECK,
+        assertViolates(
+                Invariant.CORE_CHECK,
                 () -> new SimulatedDisk().append(5, new io.quorate.core.log.LogRecord.TermRaised(0, 1)));
     }
 }

@@ -2,8 +2,8 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.cluster.Plant;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.cluster.InjectedBug;
+import io.quorate.simulation.machine.Invariant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,18 +23,18 @@ class PlantTest {
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
     /** These report no plant before others do; each is seen to fail in {@link BadStateTest}. */
-    private static final Set<Promise> SHOWN_BY_HAND = EnumSet.of(
-            Promise.REFUSED_IS_NOT_APPLIED,
-            Promise.READ_IS_FRESH,
-            Promise.READ_SEES_ITS_MINIMUM,
-            Promise.LINEARIZABLE,
-            Promise.ANSWERED_IN_TIME,
-            Promise.CALM_SUCCEEDS,
-            Promise.REPLICAS_BECOME_EQUAL);
+    private static final Set<Invariant> COVERED_BY_BAD_STATE_TEST = EnumSet.of(
+            Invariant.REFUSED_IS_NOT_APPLIED,
+            Invariant.READ_IS_FRESH,
+            Invariant.READ_SEES_ITS_MINIMUM,
+            Invariant.LINEARIZABLE,
+            Invariant.ANSWERED_IN_TIME,
+            Invariant.CALM_SUCCEEDS,
+            Invariant.REPLICAS_BECOME_EQUAL);
 
-    private static String[] recorded(Plant plant) {
+    private static String[] recorded(InjectedBug bug) {
         return recorded()
-                .getProperty(plant.written(), "0 nothing is recorded")
+                .getProperty(bug.cliName(), "0 nothing is recorded")
                 .trim()
                 .split(" ");
     }
@@ -51,27 +51,27 @@ class PlantTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantIsFoundByItsRecordedSeed(Plant plant) {
-        String[] seedAndPromise = recorded(plant);
+    void aPlantIsFoundByItsRecordedSeed(InjectedBug bug) {
+        String[] seedAndPromise = recorded(bug);
         long seed = Long.parseLong(seedAndPromise[0]);
 
-        SeedRun.Report report = new SeedRun(seed, THREE_MINUTES_MILLIS, Optional.of(plant)).run();
+        SeedRun.Report report = new SeedRun(seed, THREE_MINUTES_MILLIS, Optional.of(bug)).run();
 
         assertThat(seed)
                 .as("SimulationTest shows that these seeds hold without the plant")
                 .isBetween(1L, (long) SimulationTest.SEEDS);
-        assertThat(report.broken().map(SeedRun.Broken::promise))
+        assertThat(report.failure().map(SeedRun.Failure::invariant))
                 .as("look for another seed with 'quorate simulate --plants all'")
-                .contains(Promise.valueOf(seedAndPromise[1]));
+                .contains(Invariant.valueOf(seedAndPromise[1]));
     }
 
     @Test
     void everyPromiseIsTheFirstToReportSomethingOrIsShownByHand() {
-        Set<Promise> shown = EnumSet.copyOf(SHOWN_BY_HAND);
-        EnumSet.allOf(Plant.class).stream()
-                .map(plant -> Promise.valueOf(recorded(plant)[1]))
+        Set<Invariant> shown = EnumSet.copyOf(COVERED_BY_BAD_STATE_TEST);
+        EnumSet.allOf(InjectedBug.class).stream()
+                .map(bug -> Invariant.valueOf(recorded(bug)[1]))
                 .forEach(shown::add);
 
-        assertThat(shown).containsExactlyInAnyOrder(Promise.values());
+        assertThat(shown).containsExactlyInAnyOrder(Invariant.values());
     }
 }

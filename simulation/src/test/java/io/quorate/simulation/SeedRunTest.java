@@ -2,7 +2,7 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class SeedRunTest {
         assertThat(run.run(lines::add).traceHash()).isEqualTo(run.run().traceHash());
         // An aimed fault may never strike.
         int first = run.plan().faults().stream()
-                .filter(fault -> fault.aim().isEmpty())
+                .filter(fault -> fault.trigger().isEmpty())
                 .findFirst()
                 .orElseThrow()
                 .number();
@@ -41,8 +41,8 @@ class SeedRunTest {
     @Test
     void aPlantIsReportedWithWhatHappenedBeforeIt() {
         SeedRun found = LongStream.range(0, 1_000)
-                .mapToObj(seed -> new SeedRun(seed, 2 * FAULTY_MILLIS, Optional.of(Plant.COMMIT_WITHOUT_QUORUM)))
-                .filter(run -> run.run().broken().isPresent())
+                .mapToObj(seed -> new SeedRun(seed, 2 * FAULTY_MILLIS, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM)))
+                .filter(run -> run.run().failure().isPresent())
                 .findFirst()
                 .orElseThrow();
 
@@ -51,7 +51,7 @@ class SeedRunTest {
 
     @Test
     void aPlantIsFoundByTheNameItIsWrittenWith() {
-        assertThat(Plant.values())
-                .allSatisfy(plant -> assertThat(Plant.named(plant.written())).contains(plant));
+        assertThat(InjectedBug.values())
+                .allSatisfy(bug -> assertThat(InjectedBug.named(bug.cliName())).contains(bug));
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -12,17 +12,17 @@ class ShrinkerTest {
     @Test
     void whatIsLeftStillFailsAndIsLess() {
         SeedRun failing = LongStream.range(1, 1_000)
-                .mapToObj(seed -> new SeedRun(seed, 60_000, Optional.of(Plant.COMMIT_WITHOUT_QUORUM)))
-                .filter(run -> run.run().broken().isPresent())
+                .mapToObj(seed -> new SeedRun(seed, 60_000, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM)))
+                .filter(run -> run.run().failure().isPresent())
                 .findFirst()
                 .orElseThrow();
 
-        SeedRun least = new Shrinker(60).shrink(failing);
+        SeedRun min = new Shrinker(60).shrink(failing);
 
-        assertThat(least.run().broken()).isPresent();
-        assertThat(least.only().map(Set::size).orElseThrow())
+        assertThat(min.run().failure()).isPresent();
+        assertThat(min.only().map(Set::size).orElseThrow())
                 .isLessThan(failing.plan().faults().size() / 2);
-        assertThat(least.faultLines()).hasSize(least.only().orElseThrow().size());
+        assertThat(min.faultLines()).hasSize(min.only().orElseThrow().size());
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.cluster.Coverage;
-import io.quorate.simulation.cluster.Coverage.Happening;
+import io.quorate.simulation.cluster.Coverage.RareEvent;
 import io.quorate.simulation.cluster.Coverage.Step;
 import io.quorate.simulation.cluster.FaultKind;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -37,7 +37,7 @@ class SimulationTest {
             for (int i = 0; i < SEEDS; i++) {
                 SeedRun.Report report = runs.get(i).get();
                 covered.add(report.coverage());
-                softly.assertThat(report.broken())
+                softly.assertThat(report.failure())
                         .as("seed %d: repeat it with 'quorate simulate --seed %d'", i + 1, i + 1)
                         .isEmpty();
                 softly.assertThat(report.operations())
@@ -49,11 +49,11 @@ class SimulationTest {
             }
         }
         softly.assertAll();
-        assertThat(FaultKind.values()).allMatch(kind -> covered.made(kind) > 0);
+        assertThat(FaultKind.values()).allMatch(kind -> covered.injected(kind) > 0);
         assertThat(Arrays.stream(Step.values()).filter(step -> covered.hits(step) == 0))
                 .as("steps of the protocol that no fault met")
                 .isEmpty();
-        assertThat(Arrays.stream(Happening.values()).filter(happening -> covered.count(happening) == 0))
+        assertThat(Arrays.stream(RareEvent.values()).filter(rareEvent -> covered.count(rareEvent) == 0))
                 .as("what never happened")
                 .isEmpty();
     }
@@ -61,7 +61,7 @@ class SimulationTest {
     @Test
     void everyClusterIsLargeEnough() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(SimulatedCluster.Shape.of(seed).workers()).isGreaterThanOrEqualTo(4);
+            assertThat(SimulatedCluster.Topology.of(seed).workers()).isGreaterThanOrEqualTo(4);
         }
     }
 

@@ -14,18 +14,18 @@ import java.util.stream.Stream;
  * A configuration of TLC, and what it is to find.
  *
  * @param module the specification that it is a model of
- * @param says what the model is about, in a sentence
+ * @param description what the model is about, in a sentence
  * @param violated the invariant that does not hold; empty when all hold
  */
-record Model(Path file, String module, String says, Optional<String> violated, String text) {
+record Model(Path file, String module, String description, Optional<String> violated, String text) {
     private static final Pattern HEAD =
             Pattern.compile("\\\\\\* (\\w+): (.+)\\R\\\\\\* (?:Holds\\.|Violates (\\w+)\\.)\\R");
     private static final Pattern BROKEN = Pattern.compile("(?m)^    Broken = \\{(.*)}$");
     private static final Pattern WORD = Pattern.compile("\"(\\w+)\"");
 
     /** All models of the folder, in the order of their names. */
-    static List<Model> all(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    static List<Model> all(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".cfg"))
                     .sorted()
                     .map(Model::read)

@@ -30,11 +30,11 @@ final class ModelChecker {
     }
 
     Run check(Model model) throws IOException, InterruptedException {
-        Path folder = target.resolve("tlc").resolve(model.name());
+        Path directory = target.resolve("tlc").resolve(model.name());
         Path output = target.resolve("tlc").resolve(model.name() + ".out");
-        delete(folder);
-        Files.createDirectories(folder);
-        Process process = new ProcessBuilder(command(model, folder))
+        delete(directory);
+        Files.createDirectories(directory);
+        Process process = new ProcessBuilder(command(model, directory))
                 .directory(specifications.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -46,11 +46,11 @@ final class ModelChecker {
         } finally {
             process.destroyForcibly();
         }
-        delete(folder);
+        delete(directory);
         return new Run(output, Files.readString(output));
     }
 
-    private static List<String> command(Model model, Path folder) {
+    private static List<String> command(Model model, Path directory) {
         return List.of(
                 // The tests of other modules run meanwhile, and some of them have deadlines.
                 "nice",
@@ -59,22 +59,22 @@ final class ModelChecker {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 MAX_HEAP,
                 "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + folder,
+                "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "tlc2.TLC",
                 "-workers",
                 "1",
                 "-metadir",
-                folder.toString(),
+                directory.toString(),
                 "-config",
                 model.file().toAbsolutePath().toString(),
                 model.module() + ".tla");
     }
 
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }

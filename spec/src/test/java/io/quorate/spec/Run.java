@@ -29,13 +29,13 @@ record Run(Path file, String output) {
 
     /** What becomes possible after the loss of these workers, as {@code Healing.tla} tells it. */
     String after(String lost) {
-        if (tells("heals", lost)) {
+        if (printed("heals", lost)) {
             return "heals";
         }
-        return tells("serves", lost) ? "serves" : "waits";
+        return printed("serves", lost) ? "serves" : "waits";
     }
 
-    private boolean tells(String word, String lost) {
+    private boolean printed(String word, String lost) {
         return output.contains("<<\"" + word + "\", {" + lost + "}>>");
     }
 

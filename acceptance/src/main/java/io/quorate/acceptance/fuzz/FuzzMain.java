@@ -97,7 +97,7 @@ public final class FuzzMain implements Callable<Integer> {
         }
         Path folder = data.toAbsolutePath().normalize();
         if (alone) {
-            LogSetup.wantInFile("text", "warn", folder.resolve("log.txt"));
+            LogSetup.selectWithFile("text", "warn", folder.resolve("log.txt"));
         }
         Long wanted = seed;
         FuzzReport report = run(folder, wanted == null ? System.nanoTime() & Integer.MAX_VALUE : wanted);

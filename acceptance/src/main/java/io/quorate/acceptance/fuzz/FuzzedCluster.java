@@ -1,13 +1,13 @@
 package io.quorate.acceptance.fuzz;
 
-import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterRequest;
 import io.quorate.cli.cluster.RunningCluster;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
-import io.quorate.server.config.SettingsRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +40,9 @@ final class FuzzedCluster implements AutoCloseable {
         this.port = port;
         try {
             empty(folder);
-            cluster = RunningCluster.prepare(new ClusterFolder(folder), request(port), false, events(ended));
+            cluster = RunningCluster.prepare(new ClusterDirectory(folder), request(port), false, events(ended));
             cluster.start();
-        } catch (IOException | CommandRefusedException | SettingsRefusedException refused) {
+        } catch (IOException | CommandFailedException | InvalidSettingsException refused) {
             throw new IllegalStateException("The cluster cannot start: " + refused.getMessage(), refused);
         }
         List<String> missing = cluster.awaitReady(READY_LIMIT);
@@ -52,7 +52,7 @@ final class FuzzedCluster implements AutoCloseable {
         }
     }
 
-    private static ClusterRequest request(int port) throws SettingsRefusedException {
+    private static ClusterRequest request(int port) throws InvalidSettingsException {
         Settings settings = Settings.of(Role.CLUSTER, Map.of(), Map.of("PARTITIONS", "16"), PropertiesFile.NONE);
         return new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings);
     }
@@ -60,7 +60,7 @@ final class FuzzedCluster implements AutoCloseable {
     private static RunningCluster.Events events(Consumer<String> ended) {
         return new RunningCluster.Events() {
             @Override
-            public void partEnded(String id, String line) {
+            public void nodeExited(String id, String line) {
                 ended.accept(id + " has ended: " + line);
             }
 

@@ -6,15 +6,15 @@ import io.quorate.acceptance.torture.cluster.ControllerView;
 import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.Violations;
 import io.quorate.acceptance.torture.fault.Storm;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.LogSetup;
 import io.quorate.cli.Pause;
-import io.quorate.cli.command.backup.Drill;
+import io.quorate.cli.command.backup.RestoreDrill;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
-import io.quorate.server.backup.Moments;
-import io.quorate.server.config.SettingsRefusedException;
+import io.quorate.server.backup.RestorePoints;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.simulation.history.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,31 +104,31 @@ final class RunBackup {
 
     /** Restores random moments, each into a new cluster, and adds what those serve to the history. */
     BackupReport restore(Journal journal, List<String> keys, Consumer<String> events) {
-        LogSetup.want("text", "error");
+        LogSetup.select("text", "error");
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
-        Moments moments = new Moments(catalog);
+        RestorePoints moments = new RestorePoints(catalog);
         catalog.lost().forEach(findings::violation);
-        List<Moments.Span> spans = moments.spans();
+        List<RestorePoints.Span> spans = moments.spans();
         List<Instant> times = restorableTimes(spans);
         long percent = Math.min(100, 100L * times.size() * SAMPLE_MILLIS / Math.max(1, toMillis - fromMillis));
         if (percent < LEAST_RESTORABLE_PERCENT) {
             findings.violation("only " + percent + "% of the run's time can be restored");
         }
         Collections.shuffle(times, new SplittableRandom(plan.seed()));
-        List<Moments.Moment> chosen = times.stream()
+        List<RestorePoints.Restorable> chosen = times.stream()
                 .map(time -> moments.at(Optional.of(time), OptionalInt.empty()))
                 .distinct()
                 .limit(plan.restores())
                 .toList();
         List<String> restored = new ArrayList<>();
         long checked = 0;
-        for (Moments.Moment moment : chosen) {
+        for (RestorePoints.Restorable moment : chosen) {
             try {
                 RestoredState state = restore(moment);
                 events.accept(state.name() + ": " + state.keys().size() + " keys");
                 checked += journal.restored(state, keys);
                 restored.add(moment.time().toString());
-            } catch (CommandRefusedException | SettingsRefusedException e) {
+            } catch (CommandFailedException | InvalidSettingsException e) {
                 findings.violation(moment.time() + " cannot be restored: " + e.getMessage());
             }
         }
@@ -136,7 +136,7 @@ final class RunBackup {
     }
 
     /** Of evenly spaced times in which clients wrote, those that lie in a span. */
-    private List<Instant> restorableTimes(List<Moments.Span> spans) {
+    private List<Instant> restorableTimes(List<RestorePoints.Span> spans) {
         List<Instant> times = new ArrayList<>();
         for (long millis = fromMillis; millis <= toMillis; millis += SAMPLE_MILLIS) {
             Instant time = Instant.ofEpochMilli(millis);
@@ -149,7 +149,7 @@ final class RunBackup {
         return times;
     }
 
-    private static List<Long> gapsMillis(List<Moments.Span> spans) {
+    private static List<Long> gapsMillis(List<RestorePoints.Span> spans) {
         return IntStream.range(1, spans.size())
                 .mapToObj(i -> Duration.between(
                         spans.get(i - 1).last().time(), spans.get(i).first().time()))
@@ -157,17 +157,18 @@ final class RunBackup {
                 .toList();
     }
 
-    private RestoredState restore(Moments.Moment moment) throws CommandRefusedException, SettingsRefusedException {
+    private RestoredState restore(RestorePoints.Restorable moment)
+            throws CommandFailedException, InvalidSettingsException {
         Map<String, Result.ReadValue> served = new TreeMap<>();
-        try (Drill drill = new Drill(target, BackupSecrets.NONE, moment)) {
+        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, moment)) {
             drill.list(each -> served.put(
                     each.key().asUtf8().orElseThrow(),
                     new Result.ReadValue(each.value().orElseThrow().bytes().asUtf8(), Optional.of(each.revision()))));
         }
         return new RestoredState(
                 "restore to " + moment.time(),
-                beforeOriginNanos + nanosSinceOrigin(moment.mark().beganMillis()),
-                afterOriginNanos + nanosSinceOrigin(moment.mark().endedMillis()),
+                beforeOriginNanos + nanosSinceOrigin(moment.point().startedMillis()),
+                afterOriginNanos + nanosSinceOrigin(moment.point().endedMillis()),
                 served);
     }
 

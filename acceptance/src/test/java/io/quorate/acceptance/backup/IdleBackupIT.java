@@ -8,7 +8,7 @@ import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Catalog;
-import io.quorate.server.backup.Moments;
+import io.quorate.server.backup.RestorePoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,7 @@ class IdleBackupIT {
     }
 
     private static Instant newest(Archive archive) {
-        return new Moments(new Catalog(archive, Catalog.Check.NONE))
+        return new RestorePoints(new Catalog(archive, Catalog.Check.NONE))
                 .at(Optional.empty(), OptionalInt.empty())
                 .time();
     }

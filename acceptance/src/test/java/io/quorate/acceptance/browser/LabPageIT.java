@@ -12,7 +12,7 @@ import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.Click;
 import io.quorate.simulation.lab.LabLink;
 import io.quorate.simulation.lab.Lesson;
-import io.quorate.simulation.lab.Showing;
+import io.quorate.simulation.lab.Playback;
 import io.quorate.simulation.lab.Stop;
 import java.net.URI;
 import java.util.ArrayList;
@@ -61,22 +61,22 @@ class LabPageIT {
 
     private final RunningLab lab = new RunningLab("");
     private final PageBrowser browser = new PageBrowser();
-    private final List<String> troubles = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
     private final Page page = browser.blank();
 
     @BeforeEach
     void reset() {
-        troubles.clear();
+        errors.clear();
         page.setViewportSize(1_280, 720);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.NO_PREFERENCE));
     }
 
     @BeforeAll
     void listen() {
-        page.onPageError(troubles::add);
+        page.onPageError(errors::add);
         page.onRequest(request -> {
             if (!request.url().startsWith("http://localhost:")) {
-                troubles.add(request.url());
+                errors.add(request.url());
             }
         });
     }
@@ -84,7 +84,7 @@ class LabPageIT {
     @AfterEach
     void nothingFailedOrCameFromOutside() {
 
-        assertThat(troubles).isEmpty();
+        assertThat(errors).isEmpty();
     }
 
     @AfterAll
@@ -125,7 +125,7 @@ class LabPageIT {
         verdictsAre("✓", "✓");
         Locator guide = page.locator(".guide.waits");
         String praise = "";
-        for (Stop stop : Showing.of(new LabLink("lesson=" + name)).stops()) {
+        for (Stop stop : Playback.of(new LabLink("lesson=" + name)).stops()) {
             guide.getByText(praise + stop.text()).waitFor();
             stop.choices().stream()
                     .skip(Math.max(stop.right(), 0))
@@ -151,7 +151,7 @@ class LabPageIT {
         }
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(Click.Kind.values()).map(Click.Kind::written).toList());
+                        Stream.of(Click.Kind.values()).map(Click.Kind::linkName).toList());
 
         String traces = page.locator(".traces").textContent();
         page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));

@@ -59,12 +59,12 @@ class LabTruthIT {
 
     private final Experiment experiment = Experiment.ofQuorate(SEED, Optional.empty());
     private final SimulatedCluster cluster = experiment.cluster().orElseThrow();
-    private final List<Event.Sent> underWay = new ArrayList<>();
+    private final List<Event.Sent> inFlight = new ArrayList<>();
 
     @Test
     void theStageShowsTheStateOfTheCoresAtRandomMoments() throws BadLinkException {
         long originNanos = cluster.time.nanos();
-        cluster.time.listen(this::heard);
+        cluster.time.listen(this::onEvent);
         Deque<Click> clicks = new ArrayDeque<>(new LabLink(LINK).clicks());
         Set<String> compared = new HashSet<>();
         try (RunningLab lab = new RunningLab(LINK);
@@ -74,7 +74,7 @@ class LabTruthIT {
             for (double share : new Random(SEED).doubles(MOMENTS).sorted().toArray()) {
                 double millis = RunningLab.drag(page, share);
                 while (!clicks.isEmpty() && clicks.getFirst().at() <= millis) {
-                    experiment.take(clicks.removeFirst());
+                    experiment.apply(clicks.removeFirst());
                 }
                 cluster.time.runUntil(originNanos + (long) (millis * 1e6));
 
@@ -90,11 +90,11 @@ class LabTruthIT {
                 .containsPattern("#\\d+m");
     }
 
-    private void heard(Event event) {
+    private void onEvent(Event event) {
         switch (event) {
-            case Event.Sent sent -> underWay.add(sent);
-            case Event.Arrived arrived -> underWay.remove(arrived.sent());
-            case Event.Missed missed -> underWay.remove(missed.sent());
+            case Event.Sent sent -> inFlight.add(sent);
+            case Event.Arrived arrived -> inFlight.remove(arrived.sent());
+            case Event.Dropped missed -> inFlight.remove(missed.sent());
             default -> {}
         }
     }
@@ -117,7 +117,7 @@ class LabTruthIT {
                 .filter(way -> way.startsWith("w1"))
                 .map(way -> way.replace('>', '.'))
                 .collect(Collectors.joining(",")));
-        lines.add(underWay.stream()
+        lines.add(inFlight.stream()
                 .filter(sent -> !cluster.network.isCut(sent.from(), sent.to()))
                 .map(sent -> sent.from() + ">" + sent.to())
                 .filter(way -> !way.contains("c1"))
@@ -128,7 +128,7 @@ class LabTruthIT {
 
     private static String truthOf(SimulatedWorker worker) {
         if (!worker.isUp()) {
-            RecoveredReplica found = worker.atRest(0).orElseThrow();
+            RecoveredReplica found = worker.recoverable(0).orElseThrow();
             return "down term " + found.term()
                     + log(found.last().index(), found.last().index(), found.commitIndex());
         }

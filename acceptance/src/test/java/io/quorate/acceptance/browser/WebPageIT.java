@@ -239,14 +239,14 @@ class WebPageIT {
 
     @Test
     void whoSignsInSeesTheClusterAndCanSignOut() {
-        try (Secured _ = new Secured(cluster, browser);
+        try (SecuredCluster _ = new SecuredCluster(cluster, browser);
                 Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.getByText("Sign in").click();
             assertThat(page.getByLabel("Name")).isFocused();
             signIn(page, "root", "wrong");
             assertThat(page.getByRole(AriaRole.ALERT)).containsText("is not right");
             assertThat(page.getByLabel("Password")).isFocused();
-            signIn(page, "root", Secured.PASSWORD);
+            signIn(page, "root", SecuredCluster.PASSWORD);
             PageBrowser.write(page, "signed-in", "x");
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
             page.getByText("Sign out").click();
@@ -256,11 +256,11 @@ class WebPageIT {
 
     @Test
     void whoMayReadOnePrefixWorksWithThatUntilTheSessionEnds() {
-        try (Secured secured = new Secured(cluster, browser);
+        try (SecuredCluster secured = new SecuredCluster(cluster, browser);
                 Page page = browser.open(cluster, ColorScheme.DARK)) {
             secured.send("PUT", "/ui/api/kv/app%2F1", "{\"value\":\"mine\"}");
             page.getByText("Sign in").click();
-            signIn(page, "ann", Secured.PASSWORD);
+            signIn(page, "ann", SecuredCluster.PASSWORD);
             Locator keys = PageBrowser.card(page, "Keys");
             PageBrowser.button(keys, "app/1").click();
             assertThat(PageBrowser.card(page, "Read a key")).containsText("mine");

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.TestInstance;
 /** Keys that the web page lists, and changes that it watches, in a real browser on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageKeysIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final double PATIENCE_MILLIS = 60_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final double TIMEOUT_MILLIS = 60_000;
     private static final String HEARTBEAT = "{\"event\":\"heartbeat\",\"position\":\"there\"}";
     private static final Pattern THROUGH = Pattern.compile("through (w\\d+)\\.");
 
@@ -65,7 +65,7 @@ class WebPageKeysIT {
     /** Writes it once, whoever has to be asked how often. */
     private void put(String worker, String keyAndQuery, String value) {
         await(keyAndQuery + " is written")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> send(worker, "PUT", keyAndQuery, "{\"value\":\"" + value + "\"}") == 201);
     }
 
@@ -90,8 +90,8 @@ class WebPageKeysIT {
         return card;
     }
 
-    private static ContainsTextOptions patiently() {
-        return new ContainsTextOptions().setTimeout(PATIENCE_MILLIS);
+    private static ContainsTextOptions withLongTimeout() {
+        return new ContainsTextOptions().setTimeout(TIMEOUT_MILLIS);
     }
 
     @Test
@@ -165,7 +165,7 @@ class WebPageKeysIT {
                 }
             });
             list(page, "again/");
-            assertThat(found(page)).hasCount(1, new HasCountOptions().setTimeout(PATIENCE_MILLIS));
+            assertThat(found(page)).hasCount(1, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
         }
         assertThat(asked).hasSizeGreaterThan(1).noneMatch(url -> url.contains("values"));
     }
@@ -226,7 +226,7 @@ class WebPageKeysIT {
             assertThat(changes(page)).hasCount(2);
             assertThat(changes(page).first()).containsText("delete");
             put("w3", "seen/b?ttl=1s", "short");
-            assertThat(changes(page)).hasCount(4, new HasCountOptions().setTimeout(PATIENCE_MILLIS));
+            assertThat(changes(page)).hasCount(4, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
             assertThat(changes(page).first()).containsText("expire");
             assertThat(card).containsText("4 changes seen");
             button(card, "Stop").click();
@@ -253,12 +253,12 @@ class WebPageKeysIT {
                     .orElseThrow();
             put(other, "kept/meanwhile", "v");
             put(other, "kept/after", "v");
-            assertThat(card).containsText("3 changes seen", patiently());
+            assertThat(card).containsText("3 changes seen", withLongTimeout());
             assertThat(changes(page).first()).containsText("kept/after");
             assertThat(changes(page)).hasCount(3);
             assertThat(card).not().containsText("missed");
             cluster.start(killed);
-            cluster.awaitWhole(PATIENCE);
+            cluster.awaitWhole(TIMEOUT);
         }
     }
 
@@ -276,8 +276,8 @@ class WebPageKeysIT {
                 }
             });
             Locator card = watch(page, "missed/");
-            assertThat(card).containsText("Changes were missed here.", patiently());
-            assertThat(card).containsText(THROUGH, patiently());
+            assertThat(card).containsText("Changes were missed here.", withLongTimeout());
+            assertThat(card).containsText(THROUGH, withLongTimeout());
             put("w1", "missed/a", "v");
             assertThat(changes(page)).hasCount(2);
             assertThat(changes(page).first()).containsText("missed/a");
@@ -293,8 +293,8 @@ class WebPageKeysIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT)));
             Locator card = watch(page, "ending/");
-            assertThat(card).containsText("Trying again in 2 s", patiently());
-            assertThat(card).containsText("Trying again in 4 s", patiently());
+            assertThat(card).containsText("Trying again in 2 s", withLongTimeout());
+            assertThat(card).containsText("Trying again in 4 s", withLongTimeout());
         }
     }
 

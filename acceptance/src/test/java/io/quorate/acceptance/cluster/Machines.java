@@ -3,7 +3,7 @@ package io.quorate.acceptance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -140,7 +140,7 @@ public final class Machines implements AutoCloseable {
 
     /** Waits until the cluster has the level of this release, and every partition a leader and all replicas. */
     public void awaitWhole(String controller) {
-        awaitAnswer(controller, "/health", "\"clusterLevel\":" + Level.CURRENT);
+        awaitAnswer(controller, "/health", "\"clusterLevel\":" + FeatureLevel.CURRENT);
         awaitAnswer(
                 controller, "/partitions", "\"partitions\":8", "\"underReplicated\":0,\"leaderless\":0,\"moving\":0");
     }

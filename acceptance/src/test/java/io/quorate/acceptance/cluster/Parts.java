@@ -3,8 +3,8 @@ package io.quorate.acceptance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.server.tls.Issuer;
-import io.quorate.server.tls.PemFolder;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.PemDirectory;
 import io.quorate.server.tls.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,10 +53,12 @@ public final class Parts implements AutoCloseable {
     }
 
     /** Puts a part's certificate into its folder. */
-    public static void certify(Path certificates, String id, Issuer trusted, Issuer signer) throws Exception {
+    public static void certify(Path certificates, String id, CertificateAuthority trusted, CertificateAuthority signer)
+            throws Exception {
         Subject.Kind kind = id.startsWith("c") ? Subject.Kind.CONTROLLER : Subject.Kind.WORKER;
-        Issuer.Issued issued = signer.issue(new Subject(kind, id), List.of("127.0.0.1"), Duration.ofDays(60));
-        new PemFolder(certificates.resolve(id)).write(trusted, issued);
+        CertificateAuthority.Issued issued =
+                signer.issue(new Subject(kind, id), List.of("127.0.0.1"), Duration.ofDays(60));
+        new PemDirectory(certificates.resolve(id)).write(trusted, issued);
     }
 
     private Process start(String id, Path dist) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.acceptance.cluster.PortBlock;
-import io.quorate.server.tls.Issuer;
-import io.quorate.server.tls.PemFolder;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.PemDirectory;
 import io.quorate.server.tls.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +34,11 @@ class UnderscoredHostsIT {
     void nodesAndClientsReachEachOtherAndCertificatesAreStillChecked() throws Exception {
         Files.writeString(
                 programs.folder.resolve("hosts"), "127.0.0.1 stack_c1 stack_c2 stack_c3 stack_other " + WORKER + "\n");
-        Issuer ca = Issuer.create("Test", DAY);
+        CertificateAuthority ca = CertificateAuthority.create("Test", DAY);
         certify(ca, new Subject(Subject.Kind.CONTROLLER, "c1"), "stack_c1");
         certify(ca, new Subject(Subject.Kind.CONTROLLER, "c2"), "stack_c2");
         certify(ca, new Subject(Subject.Kind.WORKER, "w1"), "*.1.7fk2");
-        new PemFolder(programs.folder.resolve("other")).write(Issuer.create("Other", DAY));
+        new PemDirectory(programs.folder.resolve("other")).write(CertificateAuthority.create("Other", DAY));
         String group = "c1@stack_c1:%d:%d,c2@stack_c2:%d:%d,c3@stack_c3:%d:%d"
                 .formatted(port, port + 1_000, port + 1, port + 1_001, port + 2, port + 1_002);
         Map<String, String> settings =
@@ -72,8 +72,8 @@ class UnderscoredHostsIT {
         assertThat(quorate("status", controller, "other")).contains("is not from an authority that is trusted");
     }
 
-    private void certify(Issuer ca, Subject whom, String host) throws Exception {
-        new PemFolder(programs.folder.resolve("tls/" + whom.name())).write(ca, ca.issue(whom, List.of(host), DAY));
+    private void certify(CertificateAuthority ca, Subject whom, String host) throws Exception {
+        new PemDirectory(programs.folder.resolve("tls/" + whom.name())).write(ca, ca.issue(whom, List.of(host), DAY));
     }
 
     private void start(String role, String id, Map<String, String> settings) throws IOException {

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
-import io.quorate.client.http.Authority;
+import io.quorate.client.http.CaCertificates;
 import io.quorate.server.redis.command.CommandFamily;
 import io.quorate.server.redis.command.CommandSpec;
 import io.quorate.server.redis.command.CommandTable;
-import io.quorate.server.tls.CertificateRefusedException;
-import io.quorate.server.tls.Issuer;
-import io.quorate.server.tls.PemFolder;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.InvalidCertificateException;
+import io.quorate.server.tls.PemDirectory;
 import io.quorate.server.tls.Subject;
 import java.io.IOException;
 import java.net.URI;
@@ -46,7 +46,7 @@ class AccessIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Path FOLDER = Quorate.freshFolder("access-files");
     private static final ClusterUnderTest CLUSTER = cluster();
-    private static final SSLContext TLS = Authority.trusted(FOLDER.resolve("c1/ca.crt"));
+    private static final SSLContext TLS = CaCertificates.trusted(FOLDER.resolve("c1/ca.crt"));
     private static final HttpClient HTTP =
             HttpClient.newBuilder().sslContext(TLS).build();
     private static final Map<String, String> TOKENS = new TreeMap<>();
@@ -56,10 +56,10 @@ class AccessIT {
 
     private static ClusterUnderTest cluster() {
         try {
-            Issuer authority = Issuer.create("Test", Duration.ofDays(60));
+            CertificateAuthority authority = CertificateAuthority.create("Test", Duration.ofDays(60));
             for (String id : List.of("c1", "w1", "w2", "w3", "w4")) {
                 Subject part = new Subject(id.equals("c1") ? Subject.Kind.CONTROLLER : Subject.Kind.WORKER, id);
-                new PemFolder(FOLDER.resolve(id))
+                new PemDirectory(FOLDER.resolve(id))
                         .write(authority, authority.issue(part, List.of("127.0.0.1"), Duration.ofDays(60)));
             }
             Path password =
@@ -72,7 +72,7 @@ class AccessIT {
                     password.toString(),
                     "--allow-flush",
                     "yes");
-        } catch (IOException | GeneralSecurityException | CertificateRefusedException e) {
+        } catch (IOException | GeneralSecurityException | InvalidCertificateException e) {
             throw new IllegalStateException(e);
         }
     }

@@ -48,7 +48,7 @@ class BadStartsIT {
         try (ServerSocket taken = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
             Quorate.Ended up = up(Quorate.freshFolder("taken"), "--port", Integer.toString(port));
 
-            assertRefused(up, Integer.toString(taken.getLocalPort()), "w2");
+            assertFails(up, Integer.toString(taken.getLocalPort()), "w2");
         }
     }
 
@@ -56,41 +56,41 @@ class BadStartsIT {
     void a_folder_from_which_a_cluster_runs_is_refused() {
         Quorate.Ended second = up(cluster.folder());
 
-        assertRefused(second, "runs from", cluster.folder().toString());
+        assertFails(second, "runs from", cluster.folder().toString());
     }
 
     @Test
     void a_folder_that_cannot_be_made_is_refused() throws IOException {
         Path file = Files.createFile(Quorate.freshFolder("no-folder").resolve("file"));
 
-        assertRefused(up(file.resolve("data"), "--port", Integer.toString(PortBlock.free())), file.toString());
+        assertFails(up(file.resolve("data"), "--port", Integer.toString(PortBlock.free())), file.toString());
     }
 
     @Test
     void a_worker_on_the_folder_of_a_running_worker_is_refused() {
         Quorate.Ended second = worker(cluster.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
-        assertRefused(second, cluster.folder().resolve("w1").toString());
+        assertFails(second, cluster.folder().resolve("w1").toString());
     }
 
     @Test
     void a_write_quorum_that_the_workers_cannot_reach_is_refused() {
         Quorate.Ended up = up(Quorate.freshFolder("few"), "--workers", "1", "--write-quorum", "2");
 
-        assertRefused(up, "write quorum");
+        assertFails(up, "write quorum");
     }
 
     @Test
     void a_write_quorum_above_the_replicas_is_refused() {
         Quorate.Ended up = up(Quorate.freshFolder("few"), "--replicas", "2", "--write-quorum", "3");
 
-        assertRefused(up, "WRITE_QUORUM");
+        assertFails(up, "WRITE_QUORUM");
     }
 
     @Test
     void settings_that_contradict_the_cluster_of_the_folder_are_refused() {
-        assertRefused(up(ended.folder(), "--controllers", "3"), "--controllers 1, not 3");
-        assertRefused(up(ended.folder(), "--partitions", "8"), "--partitions 64, not 8");
+        assertFails(up(ended.folder(), "--controllers", "3"), "--controllers 1, not 3");
+        assertFails(up(ended.folder(), "--partitions", "8"), "--partitions 64, not 8");
     }
 
     @Test
@@ -127,9 +127,9 @@ class BadStartsIT {
                 List.of("worker"));
     }
 
-    private static void assertRefused(Quorate.Ended ended, String... parts) {
+    private static void assertFails(Quorate.Ended ended, String... fragments) {
         assertThat(ended.exitCode()).as(ended.output()).isNotZero();
         assertThat(ended.lines()).as("one line").hasSize(1);
-        assertThat(ended.output()).contains(parts);
+        assertThat(ended.output()).contains(fragments);
     }
 }

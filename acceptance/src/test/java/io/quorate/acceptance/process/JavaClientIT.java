@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /** The Java client against a cluster of processes, one of which is killed. */
 class JavaClientIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Bytes COUNTER = Bytes.utf8("java-client-count");
     private static final int CLIENTS = 32;
     private static final int EACH = 100;
@@ -47,7 +47,7 @@ class JavaClientIT {
             for (int i = 0; i < CLIENTS; i++) {
                 clients.add(Thread.ofVirtual().start(() -> count(client, applied)));
             }
-            await("a third of the increments").atMost(PATIENCE).until(() -> applied.get() > CLIENTS * EACH / 3);
+            await("a third of the increments").atMost(TIMEOUT).until(() -> applied.get() > CLIENTS * EACH / 3);
             String leader = cluster.get("c1", "/map?key=java-client-count").text("primaryId");
             cluster.kill(leader);
             int before = applied.get();

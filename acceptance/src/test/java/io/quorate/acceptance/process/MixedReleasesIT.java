@@ -9,8 +9,8 @@ import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult.Found;
 import io.quorate.client.WriteResult.Applied;
-import io.quorate.core.cluster.Level;
-import io.quorate.server.tls.Issuer;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.server.tls.CertificateAuthority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class MixedReleasesIT {
         Path earlier = released(commit);
         Path present = Path.of(System.getProperty("quorate.dist"));
         Path certificates = Quorate.freshFolder("mixed-tls");
-        Issuer authority = Issuer.create("Test", Duration.ofDays(60));
+        CertificateAuthority authority = CertificateAuthority.create("Test", Duration.ofDays(60));
         for (String id : Parts.ALL) {
             Parts.certify(certificates, id, authority, authority);
         }
@@ -90,7 +90,7 @@ class MixedReleasesIT {
             back.forEach(id -> parts.replace(id, earlier));
             back.forEach(id -> parts.replace(id, present));
             parts.replace("c3", present);
-            if (level == Level.FIRST) {
+            if (level == FeatureLevel.FIRST) {
                 replaceTheLast(parts, present);
             } else {
                 replaceTheLastDuringABackup(parts, present);
@@ -137,7 +137,7 @@ class MixedReleasesIT {
         parts.replace("w4", present);
         await("the level of the present release")
                 .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(parts.level()).isEqualTo(Level.CURRENT));
+                .untilAsserted(() -> assertThat(parts.level()).isEqualTo(FeatureLevel.CURRENT));
     }
 
     /** Waits out an election of the controllers, which a busy machine can cause at any time. */

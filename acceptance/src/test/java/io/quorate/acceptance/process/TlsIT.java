@@ -12,7 +12,7 @@ import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
-import io.quorate.server.tls.Issuer;
+import io.quorate.server.tls.CertificateAuthority;
 import io.quorate.server.tls.PemFiles;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -92,11 +92,11 @@ class TlsIT {
     @Test
     void who_does_not_show_the_right_certificate_stays_out() throws Exception {
         Path folder = Quorate.freshFolder("tls-parts");
-        Issuer authority = Issuer.create("Test", LIFE);
+        CertificateAuthority authority = CertificateAuthority.create("Test", LIFE);
         for (String id : List.of("c1", "c2", "c3", "w1", "w2", "w4")) {
             Parts.certify(folder, id, authority, authority);
         }
-        Parts.certify(folder, "w3", authority, Issuer.create("Test", LIFE));
+        Parts.certify(folder, "w3", authority, CertificateAuthority.create("Test", LIFE));
         SSLContext w1 = context(folder.resolve("w1"));
 
         try (Parts parts = new Parts(Path.of(System.getProperty("quorate.dist")), folder, true)) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.torture.client.HistoryCheck;
 import io.quorate.simulation.history.Call;
-import io.quorate.simulation.history.HistoryLines;
+import io.quorate.simulation.history.HistoryCodec;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class HistoryCheckTest {
     private Path written(List<Operation> history) throws IOException {
         return Files.write(
                 folder.resolve("history.jsonl"),
-                history.stream().map(HistoryLines::line).toList());
+                history.stream().map(HistoryCodec::line).toList());
     }
 
     /** Two writes one after the other, and a read after both. */

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the controller of a cluster how it stands. Thread-safe. */
 final class ClusterProbe implements AutoCloseable {
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final long POLL_MILLIS = 50;
 
     private final String controller;
@@ -23,12 +23,13 @@ final class ClusterProbe implements AutoCloseable {
     }
 
     /** How everything stands now; when the controller does not answer, nothing is known of anything. */
-    ClusterStatus standing() {
+    ClusterStatus status() {
         return new ClusterStatus(get("/workers"), get("/partitions"));
     }
 
     private JsonNode get(String target) {
-        return http.get(controller, target, ASK_LIMIT) instanceof Http.Reply.Answered answered && answered.isSuccess()
+        return http.get(controller, target, REQUEST_TIMEOUT) instanceof Http.Reply.Response answered
+                        && answered.isSuccess()
                 ? answered.json()
                 : new JsonMapper().createObjectNode();
     }
@@ -36,19 +37,19 @@ final class ClusterProbe implements AutoCloseable {
     /**
      * Waits for a condition.
      *
-     * @param wanted in words that follow "not"
+     * @param description in words that follow "not"
      * @return how things stood when it held
      * @throws IllegalStateException when it does not hold by then
      */
-    ClusterStatus await(String wanted, Duration limit, Predicate<ClusterStatus> condition) {
+    ClusterStatus await(String description, Duration limit, Predicate<ClusterStatus> condition) {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
-        ClusterStatus now = standing();
+        ClusterStatus now = status();
         while (!condition.test(now)) {
             if (System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
-                throw new IllegalStateException(
-                        "The cluster is not %s after %d s: %s.".formatted(wanted, limit.toSeconds(), now.summary()));
+                throw new IllegalStateException("The cluster is not %s after %d s: %s."
+                        .formatted(description, limit.toSeconds(), now.summary()));
             }
-            now = standing();
+            now = status();
         }
         return now;
     }

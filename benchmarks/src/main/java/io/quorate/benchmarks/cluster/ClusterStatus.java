@@ -36,7 +36,7 @@ record ClusterStatus(JsonNode workers, JsonNode partitions) {
     }
 
     /** Whether so many workers are up and every partition has its leader and all its replicas, and none moves. */
-    boolean isWhole(int workersWanted) {
+    boolean isHealthy(int workersWanted) {
         int up = 0;
         for (JsonNode each : workers.path("workers")) {
             up += each.path("status").asString("").equals("up") ? 1 : 0;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.benchmarks.peers.QuorateStore;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.cluster.ClusterFolder;
-import io.quorate.cli.cluster.PartProcess;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,12 +19,12 @@ final class Kills {
 
     private final QuorateStore cluster;
     private final ClusterProbe view;
-    private final ClusterFolder folder;
+    private final ClusterDirectory folder;
 
     Kills(QuorateStore cluster, ClusterProbe view) {
         this.cluster = cluster;
         this.view = view;
-        this.folder = new ClusterFolder(cluster.data());
+        this.folder = new ClusterDirectory(cluster.data());
     }
 
     /**
@@ -45,12 +45,12 @@ final class Kills {
         }
         long startedNanos = System.nanoTime();
         start(victim);
-        view.await("whole", WHOLE_LIMIT, now -> now.isWhole(cluster.workers()) && starts(now, victim) > starts);
+        view.await("whole", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()) && starts(now, victim) > starts);
         return new Outage(struck, victim, unwritable.toNanos() / 1e6, (System.nanoTime() - startedNanos) / 1e6);
     }
 
     private ClusterStatus awaitWhole() {
-        return view.await("whole", WHOLE_LIMIT, now -> now.isWhole(cluster.workers()));
+        return view.await("whole", WHOLE_LIMIT, now -> now.isHealthy(cluster.workers()));
     }
 
     private static long starts(ClusterStatus standing, String worker) {
@@ -66,9 +66,9 @@ final class Kills {
 
     private void kill(String worker) {
         // By the process itself: a command that does it would take part of the time that is measured.
-        folder.part(worker)
-                .livingProcess()
-                .map(PartProcess::pid)
+        folder.node(worker)
+                .liveProcess()
+                .map(NodeProcess::pid)
                 .flatMap(ProcessHandle::of)
                 .orElseThrow(() -> new IllegalStateException(worker + " does not run."))
                 .destroyForcibly();
@@ -77,7 +77,7 @@ final class Kills {
     private void start(String worker) {
         try {
             new ClusterControl(folder).start(worker);
-        } catch (CommandRefusedException refused) {
+        } catch (CommandFailedException refused) {
             throw new IllegalStateException(refused.getMessage(), refused);
         }
     }

@@ -10,9 +10,9 @@ import io.quorate.benchmarks.peers.StoreKind;
 import io.quorate.benchmarks.peers.Subject;
 import io.quorate.benchmarks.peers.Workspace;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.cluster.ClusterDirectory;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -43,7 +43,7 @@ public final class LostForGood {
                 ClusterProbe view = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("whole", HEALED_LIMIT, now -> now.isWhole(WORKERS));
+            ClusterStatus before = view.await("whole", HEALED_LIMIT, now -> now.isHealthy(WORKERS));
             events.accept("Measuring writes in calm…");
             Generator clients = cluster.throughFirst(LEFT);
             LoadResult calm = clients.run(WRITES, CALM, Span.UNHEARD);
@@ -55,7 +55,7 @@ public final class LostForGood {
                     copiedMebibytes(workspace, before, LOST),
                     calm,
                     span -> clients.run(WRITES, new Timing(Duration.ZERO, HEALED_LIMIT, 0), span),
-                    () -> view.await("whole again", HEALED_LIMIT, now -> now.isWhole(LEFT)));
+                    () -> view.await("whole again", HEALED_LIMIT, now -> now.isHealthy(LEFT)));
             LostWorkers.check(clients);
             return copying;
         }
@@ -63,8 +63,8 @@ public final class LostForGood {
 
     private static void stop(QuorateStore cluster) {
         try {
-            new ClusterControl(new ClusterFolder(cluster.data())).stop(LOST);
-        } catch (CommandRefusedException refused) {
+            new ClusterControl(new ClusterDirectory(cluster.data())).stop(LOST);
+        } catch (CommandFailedException refused) {
             throw new IllegalStateException(refused.getMessage(), refused);
         }
     }

@@ -49,7 +49,7 @@ public final class Upkeep {
                 ClusterProbe view = new ClusterProbe(cluster.controller())) {
             events.accept("Filling four workers…");
             cluster.generator(Subject.QUORATE).fill();
-            ClusterStatus before = view.await("whole", LIMIT, now -> now.isWhole(WORKERS));
+            ClusterStatus before = view.await("whole", LIMIT, now -> now.isHealthy(WORKERS));
             Upkeep upkeep = new Upkeep(cluster.throughFirst(WORKERS - 1), perSecond, events);
             upkeep.chore(
                     "backup",

@@ -13,17 +13,17 @@ class StandingTest {
 
     @Test
     void itIsWholeWhenNothingIsMissing() {
-        assertThat(standing(0, 0, 0).isWhole(2)).isTrue();
-        assertThat(standing(0, 0, 0).isWhole(3)).isFalse();
-        assertThat(standing(1, 0, 0).isWhole(2)).isFalse();
-        assertThat(standing(0, 1, 0).isWhole(2)).isFalse();
-        assertThat(standing(0, 0, 1).isWhole(2)).isFalse();
+        assertThat(standing(0, 0, 0).isHealthy(2)).isTrue();
+        assertThat(standing(0, 0, 0).isHealthy(3)).isFalse();
+        assertThat(standing(1, 0, 0).isHealthy(2)).isFalse();
+        assertThat(standing(0, 1, 0).isHealthy(2)).isFalse();
+        assertThat(standing(0, 0, 1).isHealthy(2)).isFalse();
     }
 
     @Test
     void nothingIsKnownWithoutAnAnswer() {
         ClusterStatus unknown = new ClusterStatus(MAPPER.createObjectNode(), MAPPER.createObjectNode());
-        assertThat(unknown.isWhole(0)).isFalse();
+        assertThat(unknown.isHealthy(0)).isFalse();
         assertThat(unknown.leader(0)).isEmpty();
         assertThat(unknown.worker("w1")).isEmpty();
         assertThat(unknown.partitionCount()).isZero();

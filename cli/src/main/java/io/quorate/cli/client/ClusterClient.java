@@ -1,7 +1,7 @@
 package io.quorate.cli.client;
 
 import io.quorate.api.Problem;
-import io.quorate.client.http.Trust;
+import io.quorate.client.http.ConnectionSecurity;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class ClusterClient implements AutoCloseable {
      * @param controllers their HTTP addresses
      * @param limit how long one request may take
      */
-    public ClusterClient(List<String> controllers, Duration limit, Trust trust) {
+    public ClusterClient(List<String> controllers, Duration limit, ConnectionSecurity trust) {
         this.http = new Http(trust);
         this.controllers = new CopyOnWriteArraySet<>(controllers);
         this.limit = limit;
@@ -51,33 +51,33 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** What a controller answers to a GET. */
-    public JsonNode controller(String target) throws AnswerRefusedException {
+    public JsonNode controller(String target) throws RequestFailedException {
         return ofController("GET", target, Optional.empty()).json();
     }
 
     /** Posts JSON to a controller. */
-    public JsonNode post(String target, Map<String, ?> body) throws AnswerRefusedException {
+    public JsonNode post(String target, Map<String, ?> body) throws RequestFailedException {
         return change("POST", target, body);
     }
 
     /** Sends JSON to a controller. */
-    public JsonNode change(String method, String target, Map<String, ?> body) throws AnswerRefusedException {
+    public JsonNode change(String method, String target, Map<String, ?> body) throws RequestFailedException {
         return ofController(method, target, Optional.of(MAPPER.writeValueAsString(body)))
                 .json();
     }
 
     /** Has a controller remove something. */
-    public JsonNode delete(String target) throws AnswerRefusedException {
+    public JsonNode delete(String target) throws RequestFailedException {
         return ofController("DELETE", target, Optional.empty()).json();
     }
 
-    private Http.Reply.Answered ofController(String method, String target, Optional<String> json)
-            throws AnswerRefusedException {
+    private Http.Reply.Response ofController(String method, String target, Optional<String> json)
+            throws RequestFailedException {
         List<String> failures = new ArrayList<>();
         for (String controller : controllers) {
-            Http.Reply reply = http.send(controller, new Http.Asked(method, target, json), limit);
+            Http.Reply reply = http.send(controller, new Http.Request(method, target, json), limit);
             switch (reply) {
-                case Http.Reply.Answered answered -> {
+                case Http.Reply.Response answered -> {
                     return successful(answered);
                 }
                 case Http.Reply.NotSent(String detail) -> failures.add(controller + ": " + detail);
@@ -89,36 +89,36 @@ public final class ClusterClient implements AutoCloseable {
                 }
             }
         }
-        throw AnswerRefusedException.unreached("No controller answers (" + String.join("; ", failures)
+        throw RequestFailedException.unreachable("No controller answers (" + String.join("; ", failures)
                 + "): start one, or name another with --controller or CONTROLLER. If most controllers are lost for"
                 + " good, see 'quorate controller recover --help'.");
     }
 
-    private static AnswerRefusedException lost(String whom, String detail) {
-        return AnswerRefusedException.unknown(whom + " did not answer (" + detail
+    private static RequestFailedException lost(String whom, String detail) {
+        return RequestFailedException.noResponse(whom + " did not answer (" + detail
                 + "): whether it was carried out is not known; look before you repeat it.");
     }
 
-    private static Http.Reply.Answered successful(Http.Reply.Answered answered) throws AnswerRefusedException {
+    private static Http.Reply.Response successful(Http.Reply.Response answered) throws RequestFailedException {
         if (!answered.isSuccess()) {
-            throw AnswerRefusedException.answered(answered);
+            throw RequestFailedException.fromResponse(answered);
         }
         return answered;
     }
 
     /** Asks any worker for something that every worker can do. */
-    public JsonNode anyWorker(String method, String target) throws AnswerRefusedException {
-        return worker(workersFor(""), new Http.Asked(method, target, Optional.empty()))
+    public JsonNode anyWorker(String method, String target) throws RequestFailedException {
+        return worker(workersFor(""), new Http.Request(method, target, Optional.empty()))
                 .json();
     }
 
     /** Sends a batch to any worker. */
-    public JsonNode batch(String body) throws AnswerRefusedException {
+    public JsonNode batch(String body) throws RequestFailedException {
         return batch("", body);
     }
 
     /** Sends a batch to any worker, to the one at that address if it is up. */
-    public JsonNode batch(String best, String body) throws AnswerRefusedException {
+    public JsonNode batch(String best, String body) throws RequestFailedException {
         List<String> workers = new ArrayList<>(batchWorkers);
         if (workers.isEmpty()) {
             workers.addAll(workersFor(""));
@@ -128,7 +128,7 @@ public final class ClusterClient implements AutoCloseable {
         long begunNanos = System.nanoTime();
         boolean smooth = false;
         try {
-            JsonNode answer = worker(workers, new Http.Asked("POST", "/batch", Optional.of(body)))
+            JsonNode answer = worker(workers, new Http.Request("POST", "/batch", Optional.of(body)))
                     .json();
             smooth = System.nanoTime() - begunNanos < SLOW_BATCH.toNanos();
             return answer;
@@ -144,7 +144,7 @@ public final class ClusterClient implements AutoCloseable {
      *
      * @param key empty for no key in particular
      */
-    public List<String> workersFor(String key) throws AnswerRefusedException {
+    public List<String> workersFor(String key) throws RequestFailedException {
         LinkedHashSet<String> workers = new LinkedHashSet<>();
         JsonNode registered = registered();
         if (!registered.isEmpty() && !key.isEmpty()) {
@@ -156,17 +156,17 @@ public final class ClusterClient implements AutoCloseable {
             }
         }
         if (workers.isEmpty()) {
-            throw AnswerRefusedException.unreached(
+            throw RequestFailedException.unreachable(
                     "No worker is registered yet: start one, for example with 'quorate worker'.");
         }
         return List.copyOf(workers);
     }
 
     /** Who may not see how the workers are still finds them in the map. */
-    private JsonNode registered() throws AnswerRefusedException {
+    private JsonNode registered() throws RequestFailedException {
         try {
             return controller("/workers").path("workers");
-        } catch (AnswerRefusedException refused) {
+        } catch (RequestFailedException refused) {
             if (refused.exitCode() != Problem.FORBIDDEN.exitCode()) {
                 throw refused;
             }
@@ -183,17 +183,17 @@ public final class ClusterClient implements AutoCloseable {
                 workers.add(primary);
             }
             map.path("replicas").forEach(replica -> workers.add(replica.asString("")));
-        } catch (AnswerRefusedException notYet) {
+        } catch (RequestFailedException notYet) {
             workers.clear();
         }
     }
 
     /** Asks the first of the workers that is reached. */
-    public Http.Reply.Answered worker(List<String> workers, Http.Asked asked) throws AnswerRefusedException {
+    public Http.Reply.Response worker(List<String> workers, Http.Request asked) throws RequestFailedException {
         List<String> failures = new ArrayList<>();
         for (String worker : workers) {
             switch (http.send(worker, asked, limit)) {
-                case Http.Reply.Answered answered -> {
+                case Http.Reply.Response answered -> {
                     return successful(answered);
                 }
                 case Http.Reply.NotSent(String detail) -> failures.add(worker + ": " + detail);
@@ -205,7 +205,7 @@ public final class ClusterClient implements AutoCloseable {
                 }
             }
         }
-        throw AnswerRefusedException.unreached(
+        throw RequestFailedException.unreachable(
                 "No worker answers (" + String.join("; ", failures) + "); it was not carried out.");
     }
 

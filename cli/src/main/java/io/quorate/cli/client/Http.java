@@ -1,7 +1,7 @@
 package io.quorate.cli.client;
 
-import io.quorate.client.http.Authority;
-import io.quorate.client.http.Trust;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -20,19 +20,19 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Http implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Trust trust;
+    private final ConnectionSecurity security;
     private final HttpClient client;
 
     /** Goes by the addresses, and signs nobody in. */
     public Http() {
-        this(Trust.PLAIN);
+        this(ConnectionSecurity.DEFAULT);
     }
 
-    public Http(Trust trust) {
-        this.trust = trust;
-        this.client = trust.client().connectTimeout(CONNECT_LIMIT).build();
+    public Http(ConnectionSecurity security) {
+        this.security = security;
+        this.client = security.client().connectTimeout(CONNECT_TIMEOUT).build();
     }
 
     /** What became of a request. */
@@ -43,7 +43,7 @@ public final class Http implements AutoCloseable {
          * @param status the HTTP status
          * @param text the body
          */
-        record Answered(int status, String text) implements Reply {
+        record Response(int status, String text) implements Reply {
             /** Whether the status is 2xx. */
             public boolean isSuccess() {
                 return status >= 200 && status < 300;
@@ -67,8 +67,8 @@ public final class Http implements AutoCloseable {
     }
 
     /** Sends a request without a body and with a wish for JSON. */
-    public Reply get(String address, String target, Duration limit) {
-        return send(address, new Asked("GET", target, Optional.empty()), limit);
+    public Reply get(String address, String target, Duration timeout) {
+        return send(address, new Request("GET", target, Optional.empty()), timeout);
     }
 
     /**
@@ -76,14 +76,14 @@ public final class Http implements AutoCloseable {
      *
      * @param json the body, if there is one
      */
-    public record Asked(String method, String target, Optional<String> json) {}
+    public record Request(String method, String target, Optional<String> json) {}
 
     /** Sends a request. */
-    public Reply send(String address, Asked asked, Duration limit) {
+    public Reply send(String address, Request asked, Duration timeout) {
         HttpRequest.Builder request;
         try {
-            request = trust.request(trust.resolve(address), asked.target())
-                    .timeout(limit)
+            request = security.request(security.resolve(address), asked.target())
+                    .timeout(timeout)
                     .header("Accept", "application/json");
         } catch (UnknownHostException e) {
             return new Reply.NotSent("the host name cannot be resolved");
@@ -98,9 +98,9 @@ public final class Http implements AutoCloseable {
         HttpRequest request = builder.build();
         try {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            return new Reply.Answered(response.statusCode(), response.body());
+            return new Reply.Response(response.statusCode(), response.body());
         } catch (SSLHandshakeException e) {
-            return new Reply.NotSent(Authority.reason(e) + " (see --ca)");
+            return new Reply.NotSent(CaCertificates.reason(e) + " (see --ca)");
         } catch (ConnectException | HttpConnectTimeoutException e) {
             return new Reply.NotSent(detail(e));
         } catch (IOException e) {

@@ -33,17 +33,17 @@ public final class KeyClient implements AutoCloseable {
     }
 
     /** What is found under the key. */
-    public ReadResult.Found read(Bytes key, ReadOptions options) throws AnswerRefusedException {
+    public ReadResult.Found read(Bytes key, ReadOptions options) throws RequestFailedException {
         return found(key, client.get(key, options));
     }
 
     /** The value that was read; a missing key is refused. */
-    public static ReadResult.Found found(Bytes key, ReadResult result) throws AnswerRefusedException {
+    public static ReadResult.Found found(Bytes key, ReadResult result) throws RequestFailedException {
         return switch (result) {
             case ReadResult.Found found -> found;
             case ReadResult.Missing _ ->
-                throw AnswerRefusedException.notApplied(Problem.KEY_NOT_FOUND, "There is no key " + key + ".");
-            case ReadResult.NotServed(Refusal why) -> throw AnswerRefusedException.notApplied(why);
+                throw RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "There is no key " + key + ".");
+            case ReadResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
         };
     }
 
@@ -53,98 +53,97 @@ public final class KeyClient implements AutoCloseable {
     }
 
     /** The number of keys that begin with the prefix. */
-    public long count(Bytes prefix) throws AnswerRefusedException {
+    public long count(Bytes prefix) throws RequestFailedException {
         return switch (client.count(prefix)) {
             case CountResult.Counted(long count) -> count;
-            case CountResult.NotServed(Refusal why) -> throw AnswerRefusedException.notApplied(why);
+            case CountResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
         };
     }
 
     /** What became of several writes and reads, each for itself. */
     public List<BatchItemResult> batch(List<BatchItem> items, Optional<String> idempotencyKey)
-            throws AnswerRefusedException {
-        return orMistake(
+            throws RequestFailedException {
+        return rejectingInvalidArguments(
                 () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
     }
 
     /** Does several writes of one partition, all or none. */
     public AtomicResult.Applied atomicBatch(List<Command> commands, Optional<String> idempotencyKey)
-            throws AnswerRefusedException {
-        AtomicResult result = orMistake(() -> idempotencyKey.isPresent()
+            throws RequestFailedException {
+        AtomicResult result = rejectingInvalidArguments(() -> idempotencyKey.isPresent()
                 ? client.atomicBatch(commands, idempotencyKey.get())
                 : client.atomicBatch(commands));
         return switch (result) {
             case AtomicResult.Applied applied -> applied;
             case AtomicResult.ConditionFailed(int item, Revision _) ->
-                throw AnswerRefusedException.notApplied(
+                throw RequestFailedException.notApplied(
                         Problem.CONDITION_FAILED,
                         "The condition of item " + item + " did not hold; nothing was written.");
-            case AtomicResult.NotApplied(Refusal why) -> throw AnswerRefusedException.notApplied(why);
-            case AtomicResult.Unknown(String _, String detail) -> throw AnswerRefusedException.undecided(detail);
+            case AtomicResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
+            case AtomicResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
         };
     }
 
     /** Stores a value. */
-    public WriteResult.Applied put(Bytes key, Value value, Lifetime lifetime, Terms terms)
-            throws AnswerRefusedException {
-        return write(new Command.Put(key, value, terms.condition(), lifetime), terms.options());
+    public WriteResult.Applied put(Bytes key, Value value, Lifetime ttl, Terms terms) throws RequestFailedException {
+        return write(new Command.Put(key, value, terms.condition(), ttl), terms.options());
     }
 
     /** Removes the key. */
-    public WriteResult.Applied delete(Bytes key, Terms terms) throws AnswerRefusedException {
+    public WriteResult.Applied delete(Bytes key, Terms terms) throws RequestFailedException {
         return write(new Command.Delete(key, terms.condition()), terms.options());
     }
 
     /** Adds to the number under the key. */
-    public WriteResult.Applied add(Bytes key, long amount, Terms terms) throws AnswerRefusedException {
+    public WriteResult.Applied add(Bytes key, long amount, Terms terms) throws RequestFailedException {
         return write(new Command.Add(key, amount, terms.condition()), terms.options());
     }
 
     /** Gives the key another lifetime. */
-    public WriteResult.Applied expire(Bytes key, Lifetime lifetime, Terms terms) throws AnswerRefusedException {
-        return write(new Command.Retime(key, lifetime, terms.condition()), terms.options());
+    public WriteResult.Applied expire(Bytes key, Lifetime ttl, Terms terms) throws RequestFailedException {
+        return write(new Command.Retime(key, ttl, terms.condition()), terms.options());
     }
 
     /** A verb writes once: a session for that would be one more round trip. */
-    private WriteResult.Applied write(Command command, WriteOptions options) throws AnswerRefusedException {
-        WriteOptions named = options.idempotencyKey().isPresent()
+    private WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
+        WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
                 : options.named(UUID.randomUUID().toString());
-        return onEnough(applied(orMistake(() -> client.write(command, named))), options.acks());
+        return requireAcks(applied(rejectingInvalidArguments(() -> client.write(command, idempotent))), options.acks());
     }
 
-    private static WriteResult.Applied onEnough(WriteResult.Applied applied, int wantedAcks)
-            throws AnswerRefusedException {
-        Optional<WriteResult.Copies> few =
-                applied.copies().filter(copies -> copies.acks() < Math.min(wantedAcks, copies.replicas()));
-        if (few.isPresent()) {
-            throw AnswerRefusedException.tooFewAcks(
+    private static WriteResult.Applied requireAcks(WriteResult.Applied applied, int requestedAcks)
+            throws RequestFailedException {
+        Optional<WriteResult.Copies> tooFew =
+                applied.copies().filter(copies -> copies.acks() < Math.min(requestedAcks, copies.replicas()));
+        if (tooFew.isPresent()) {
+            throw RequestFailedException.tooFewAcks(
                     "Written as revision %s and on %d of %d replicas; that more have it was not confirmed in time. Do not send it again."
                             .formatted(
                                     applied.revision(),
-                                    few.get().acks(),
-                                    few.get().replicas()));
+                                    tooFew.get().acks(),
+                                    tooFew.get().replicas()));
         }
         return applied;
     }
 
     /** The write that was applied; any other result is refused. */
-    public static WriteResult.Applied applied(WriteResult result) throws AnswerRefusedException {
+    public static WriteResult.Applied applied(WriteResult result) throws RequestFailedException {
         return switch (result) {
             case WriteResult.Applied applied -> applied;
             case WriteResult.ConditionFailed(Revision _) ->
-                throw AnswerRefusedException.notApplied(
+                throw RequestFailedException.notApplied(
                         Problem.CONDITION_FAILED, "The condition did not hold; nothing was written.");
-            case WriteResult.NotApplied(Refusal why) -> throw AnswerRefusedException.notApplied(why);
-            case WriteResult.Unknown(String _, String detail) -> throw AnswerRefusedException.undecided(detail);
+            case WriteResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
+            case WriteResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
         };
     }
 
-    private static <T> T orMistake(Supplier<T> call) throws AnswerRefusedException {
+    private static <T> T rejectingInvalidArguments(Supplier<T> call) throws RequestFailedException {
         try {
             return call.get();
-        } catch (IllegalArgumentException mistake) {
-            throw AnswerRefusedException.notApplied(Problem.BAD_REQUEST, String.valueOf(mistake.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, String.valueOf(invalid.getMessage()));
         }
     }
 

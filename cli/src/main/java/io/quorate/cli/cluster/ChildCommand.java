@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.server.config.MemoryShare;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The command that starts a part as a process of its own, from the same jars as this one. */
 public final class ChildCommand {
     /** The terminal's Ctrl-C reaches every process at once; parts are stopped in order by whoever started them. */
-    private static final List<String> DEAF_TO_THE_TERMINAL =
+    private static final List<String> IGNORE_TERMINAL_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh");
 
     /** Little memory and little work while idle; a later option of the same name wins. */
@@ -35,11 +35,11 @@ public final class ChildCommand {
             "-Xlog:cds*=off");
 
     /** Less is compiled into each method: five processes that compile at once would have no time to work. */
-    private static final List<String> SMALL_METHODS =
+    private static final List<String> LIMITED_INLINING =
             List.of("-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=600", "-XX:FreqInlineSize=50");
 
     /** Who has little to do needs no second compiler. */
-    private static final String FIRST_COMPILER_ALONE = "-XX:TieredStopAtLevel=1";
+    private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
     /** With a greater one a worker takes more memory and is no faster. */
     private static final long WORKER_YOUNG_BYTES = 32L << 20;
@@ -47,7 +47,7 @@ public final class ChildCommand {
     private static final long CONTROLLER_YOUNG_BYTES = 16L << 20;
 
     /** What a heap begins with beside its young generation. */
-    private static final long FIRST_OLD_GENERATION_BYTES = 32L << 20;
+    private static final long INITIAL_OLD_GENERATION_BYTES = 32L << 20;
 
     private static final long CONTROLLER_HEAP_BYTES = 256L << 20;
 
@@ -58,45 +58,45 @@ public final class ChildCommand {
      *
      * @param workers of the cluster, which share the machine's memory
      */
-    public static List<String> of(PartPlan part, Map<Setting, String> flags, int workers) {
-        List<String> command = new ArrayList<>(DEAF_TO_THE_TERMINAL);
+    public static List<String> of(NodePlan node, Map<Setting, String> flags, int workers) {
+        List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         command.add(java());
         command.addAll(JVM_FLAGS);
-        if (part.isWorker()) {
-            command.addAll(LargePages.options());
-            command.addAll(SMALL_METHODS);
+        if (node.isWorker()) {
+            command.addAll(HugePages.options());
+            command.addAll(LIMITED_INLINING);
         } else {
-            command.add(FIRST_COMPILER_ALONE);
+            command.add(C1_ONLY);
         }
-        List<String> further = furtherOptions();
+        List<String> extraOptions = userOptions();
         command.addAll(
-                part.isWorker()
-                        ? heap(workerHeapBytes(flags, workers), WORKER_YOUNG_BYTES, further)
-                        : heap(CONTROLLER_HEAP_BYTES, CONTROLLER_YOUNG_BYTES, further));
-        if (further.stream().noneMatch(ChildCommand::sizesGenerations)) {
-            archive().ifPresent(archive -> command.add("-XX:AOTCache=" + archive));
+                node.isWorker()
+                        ? heap(workerHeapBytes(flags, workers), WORKER_YOUNG_BYTES, extraOptions)
+                        : heap(CONTROLLER_HEAP_BYTES, CONTROLLER_YOUNG_BYTES, extraOptions));
+        if (extraOptions.stream().noneMatch(ChildCommand::sizesGenerations)) {
+            aotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
         }
-        command.addAll(further);
+        command.addAll(extraOptions);
         command.add("-cp");
         command.add(classPath());
         command.add("io.quorate.cli.Main");
-        command.add(part.role() == Role.WORKER ? "worker" : "controller");
+        command.add(node.role() == Role.WORKER ? "worker" : "controller");
         flags.forEach((setting, value) -> command.add(setting.flag() + "=" + value));
         return command;
     }
 
     /** The options for a heap. Where others size it too, its parts are left to the JVM, which refuses what does not fit. */
-    static List<String> heap(long bytes, long youngBytes, List<String> further) {
-        if (further.stream().anyMatch(option -> option.startsWith("-Xm") || option.contains("HeapSize"))) {
+    static List<String> heap(long bytes, long youngBytes, List<String> extraOptions) {
+        if (extraOptions.stream().anyMatch(option -> option.startsWith("-Xm") || option.contains("HeapSize"))) {
             return List.of("-Xmx" + bytes);
         }
         long young = Math.min(youngBytes, bytes / 3);
-        return List.of("-Xmx" + bytes, "-Xmn" + young, "-Xms" + Math.min(bytes, young + FIRST_OLD_GENERATION_BYTES));
+        return List.of("-Xmx" + bytes, "-Xmn" + young, "-Xms" + Math.min(bytes, young + INITIAL_OLD_GENERATION_BYTES));
     }
 
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {
-        String memory = flags.getOrDefault(Setting.MEMORY, Setting.MEMORY.fallback());
-        return MemoryShare.heapOfProcess(workers, Settings.bytes(memory));
+        String memory = flags.getOrDefault(Setting.MEMORY, Setting.MEMORY.defaultValue());
+        return MemoryBudget.heapOfProcess(workers, Settings.bytes(memory));
     }
 
     /** A JVM ends at once when its old generation begins with too little room for the objects of the cache. */
@@ -112,7 +112,7 @@ public final class ChildCommand {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
 
-    private static List<String> furtherOptions() {
+    private static List<String> userOptions() {
         String options = System.getenv("QUORATE_JAVA_OPTS");
         return options == null
                 ? List.of()
@@ -122,7 +122,7 @@ public final class ChildCommand {
     }
 
     /** What a rehearsal left beside the jars, if there was one. */
-    private static Optional<Path> archive() {
+    private static Optional<Path> aotCache() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .findFirst()
                 .map(jar -> Path.of(jar).toAbsolutePath().resolveSibling("quorate.aot"))

@@ -1,7 +1,7 @@
 package io.quorate.cli.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.quorate.cli.node.PartOptions;
+import io.quorate.cli.node.NodeOptions;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
@@ -51,9 +51,9 @@ public record ClusterPlan(
     /** The greatest first port that leaves room for all others. */
     public static final int MAX_PORT = 64_000;
 
-    private static final String PLAIN = "http://";
+    private static final String HTTP_SCHEME = "http://";
     private static final int CONTROLLER_STEP = 100;
-    private static final int PEER_DISTANCE = 1_000;
+    private static final int PEER_PORT_OFFSET = 1_000;
 
     public ClusterPlan {
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -66,44 +66,44 @@ public record ClusterPlan(
     }
 
     /** All parts, controllers first. */
-    public List<PartPlan> parts() {
-        List<PartPlan> parts = new ArrayList<>(controllerParts());
+    public List<NodePlan> nodes() {
+        List<NodePlan> nodes = new ArrayList<>(controllerNodes());
         for (int i = 1; i <= workers; i++) {
-            parts.add(new PartPlan("w" + i, Role.WORKER, port + i, port + PEER_DISTANCE + i, redisPort(i)));
+            nodes.add(new NodePlan("w" + i, Role.WORKER, port + i, port + PEER_PORT_OFFSET + i, redisPort(i)));
         }
-        return parts;
+        return nodes;
     }
 
     /** The first worker's is {@code REDIS_PORT}, the others follow it. */
     private OptionalInt redisPort(int worker) {
         OptionalInt first =
-                PartOptions.redisPort(Optional.ofNullable(settings.get(Setting.REDIS_PORT.variable())), port + 1);
+                NodeOptions.redisPort(Optional.ofNullable(settings.get(Setting.REDIS_PORT.variable())), port + 1);
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
     /** The controllers. */
-    public List<PartPlan> controllerParts() {
-        List<PartPlan> parts = new ArrayList<>();
+    public List<NodePlan> controllerNodes() {
+        List<NodePlan> nodes = new ArrayList<>();
         for (int i = 0; i < controllers; i++) {
             int http = port + i * CONTROLLER_STEP;
-            parts.add(new PartPlan("c" + (i + 1), Role.CONTROLLER, http, http + PEER_DISTANCE));
+            nodes.add(new NodePlan("c" + (i + 1), Role.CONTROLLER, http, http + PEER_PORT_OFFSET));
         }
-        return parts;
+        return nodes;
     }
 
     /** The part with that id. */
-    public Optional<PartPlan> part(String id) {
-        return parts().stream().filter(part -> part.id().equals(id)).findFirst();
+    public Optional<NodePlan> node(String id) {
+        return nodes().stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
     /** Where a part is reached from this machine. */
-    public String http(PartPlan part) {
-        return (secure ? "https://" : PLAIN) + reachableHost() + ":" + part.httpPort();
+    public String http(NodePlan node) {
+        return (secure ? "https://" : HTTP_SCHEME) + reachableHost() + ":" + node.httpPort();
     }
 
     /** Where Redis clients reach a part from this machine, if they do. */
-    public Optional<String> redis(PartPlan part) {
-        OptionalInt at = part.redisPort();
+    public Optional<String> redis(NodePlan node) {
+        OptionalInt at = node.redisPort();
         return at.isEmpty()
                 ? Optional.empty()
                 : Optional.of((secure ? "rediss://" : "redis://") + reachableHost() + ":" + at.getAsInt());
@@ -111,22 +111,22 @@ public record ClusterPlan(
 
     /** The HTTP addresses of all controllers. */
     public List<String> controllerAddresses() {
-        return controllerParts().stream().map(this::http).toList();
+        return controllerNodes().stream().map(this::http).toList();
     }
 
     String host() {
-        return settings.getOrDefault(Setting.HOST.variable(), Setting.HOST.fallback());
+        return settings.getOrDefault(Setting.HOST.variable(), Setting.HOST.defaultValue());
     }
 
     private String reachableHost() {
-        return PartOptions.reachable(host());
+        return NodeOptions.reachable(host());
     }
 
     /** The names under which clients come, which certificates have to have. */
-    List<String> names() {
+    List<String> hostNames() {
         String others = settings.getOrDefault(Setting.ALLOWED_HOSTS.variable(), "");
         return Stream.concat(
-                        Stream.of("localhost", "127.0.0.1", Urls.host(http(parts().getFirst()))),
+                        Stream.of("localhost", "127.0.0.1", Urls.host(http(nodes().getFirst()))),
                         Stream.of(others.split(",")))
                 .map(name -> name.strip().replaceAll("[\\[\\]]", ""))
                 .filter(name -> !name.isEmpty())
@@ -135,27 +135,27 @@ public record ClusterPlan(
     }
 
     /** The settings that a part is started with. */
-    public Map<Setting, String> flags(PartPlan part, Path dataDir) {
+    public Map<Setting, String> flags(NodePlan node, Path dataDir) {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
-        settings.forEach((variable, value) -> Setting.named(variable)
-                .filter(setting -> setting.isOf(part.role()))
+        settings.forEach((variable, value) -> Setting.forVariable(variable)
+                .filter(setting -> setting.appliesTo(node.role()))
                 .ifPresent(setting -> flags.put(setting, value)));
-        flags.put(Setting.ID, part.id());
-        flags.put(Setting.PORT, Integer.toString(part.httpPort()));
-        flags.put(Setting.PEER_PORT, Integer.toString(part.peerPort()));
+        flags.put(Setting.ID, node.id());
+        flags.put(Setting.PORT, Integer.toString(node.httpPort()));
+        flags.put(Setting.PEER_PORT, Integer.toString(node.peerPort()));
         flags.put(Setting.DATA_DIR, dataDir.toString());
         if (secure) {
-            flags.put(Setting.TLS_DIR, PartFolder.tls(dataDir).toString());
+            flags.put(Setting.TLS_DIR, NodeDirectory.tls(dataDir).toString());
         }
-        if (part.isWorker()) {
-            flags.put(Setting.ADDRESS, PLAIN + reachableHost() + ":" + part.httpPort());
+        if (node.isWorker()) {
+            flags.put(Setting.ADDRESS, HTTP_SCHEME + reachableHost() + ":" + node.httpPort());
             flags.put(Setting.CONTROLLER_ADDRESSES, String.join(",", controllerAddresses()));
             flags.put(Setting.STORAGE, storage);
             flags.put(
                     Setting.REDIS_PORT,
-                    part.redisPort().isPresent()
-                            ? Integer.toString(part.redisPort().getAsInt())
-                            : PartOptions.NO_REDIS);
+                    node.redisPort().isPresent()
+                            ? Integer.toString(node.redisPort().getAsInt())
+                            : NodeOptions.NO_REDIS);
             flags.remove(Setting.WRITE_QUORUM);
         } else {
             controllerFlags(flags);
@@ -174,10 +174,10 @@ public record ClusterPlan(
         if (controllers > 1) {
             flags.put(
                     Setting.CONTROLLERS,
-                    controllerParts().stream()
-                            .map(part -> new ControllerGroup.Member(
-                                    part.id(), reachableHost(), part.httpPort(), part.peerPort()))
-                            .map(ControllerGroup.Member::written)
+                    controllerNodes().stream()
+                            .map(node -> new ControllerGroup.Member(
+                                    node.id(), reachableHost(), node.httpPort(), node.peerPort()))
+                            .map(ControllerGroup.Member::format)
                             .collect(Collectors.joining(",")));
         }
     }

@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
@@ -28,7 +28,7 @@ public record ClusterRequest(
         boolean secure) {
     private static final int MAX_PORT = 65_535;
     private static final int DEFAULT_WORKERS = 4;
-    private static final Set<Setting> SHAPE = Set.of(Setting.PARTITIONS, Setting.STORAGE);
+    private static final Set<Setting> FIXED_AT_CREATION = Set.of(Setting.PARTITIONS, Setting.STORAGE);
 
     /** A cluster that is open to whoever reaches it. */
     public ClusterRequest(
@@ -37,8 +37,8 @@ public record ClusterRequest(
     }
 
     /** The plan of a new cluster. */
-    ClusterPlan create() throws CommandRefusedException {
-        return checked(new ClusterPlan(
+    ClusterPlan create() throws CommandFailedException {
+        return validated(new ClusterPlan(
                 controllers.orElse(1),
                 workers.orElse(DEFAULT_WORKERS),
                 port.orElse(ClusterPlan.DEFAULT_PORT),
@@ -47,24 +47,25 @@ public record ClusterRequest(
                 settings.number(Setting.WRITE_QUORUM),
                 settings.word(Setting.STORAGE),
                 false,
-                further(),
+                explicitSettings(),
                 secure));
     }
 
     /** The plan of the folder's cluster for another start; refused when that would be another cluster. */
-    ClusterPlan again(ClusterPlan existing, Path folder) throws CommandRefusedException {
-        same(folder, "--controllers", existing.controllers(), controllers);
-        same(folder, "--partitions", existing.partitions(), settings.givenNumber(Setting.PARTITIONS));
-        same(
-                folder,
+    ClusterPlan reopen(ClusterPlan existing, Path directory) throws CommandFailedException {
+        requireUnchanged(directory, "--controllers", existing.controllers(), controllers);
+        requireUnchanged(directory, "--partitions", existing.partitions(), settings.givenNumber(Setting.PARTITIONS));
+        requireUnchanged(
+                directory,
                 "--storage",
                 existing.storage(),
-                settings.given(Setting.STORAGE).map(ClusterRequest::word));
+                settings.given(Setting.STORAGE).map(ClusterRequest::lowerCase));
         if (!existing.created()) {
-            same(folder, "--replicas", existing.replicas(), settings.givenNumber(Setting.REPLICAS));
-            same(folder, "--write-quorum", existing.writeQuorum(), settings.givenNumber(Setting.WRITE_QUORUM));
+            requireUnchanged(directory, "--replicas", existing.replicas(), settings.givenNumber(Setting.REPLICAS));
+            requireUnchanged(
+                    directory, "--write-quorum", existing.writeQuorum(), settings.givenNumber(Setting.WRITE_QUORUM));
         }
-        return checked(new ClusterPlan(
+        return validated(new ClusterPlan(
                 existing.controllers(),
                 workers.orElse(existing.workers()),
                 port.orElse(existing.port()),
@@ -73,34 +74,34 @@ public record ClusterRequest(
                 existing.writeQuorum(),
                 existing.storage(),
                 existing.created(),
-                further(),
+                explicitSettings(),
                 secure || existing.secure()));
     }
 
-    private static String word(String text) {
+    private static String lowerCase(String text) {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    private static <T> void same(Path folder, String flag, T existing, Optional<T> asked)
-            throws CommandRefusedException {
-        if (asked.isPresent() && !asked.get().equals(existing)) {
-            throw new CommandRefusedException(
-                    "The cluster in " + folder + " was created with " + flag + " " + existing + ", not " + asked.get()
-                            + ": leave that out, or start another cluster in another folder with --data.");
+    private static <T> void requireUnchanged(Path directory, String flag, T existing, Optional<T> requested)
+            throws CommandFailedException {
+        if (requested.isPresent() && !requested.get().equals(existing)) {
+            throw new CommandFailedException("The cluster in " + directory + " was created with " + flag + " "
+                    + existing + ", not " + requested.get()
+                    + ": leave that out, or start another cluster in another folder with --data.");
         }
     }
 
-    private Map<String, String> further() {
-        TreeMap<String, String> further = new TreeMap<>();
+    private Map<String, String> explicitSettings() {
+        TreeMap<String, String> explicit = new TreeMap<>();
         for (Setting setting : Setting.of(Role.CLUSTER)) {
-            if (!SHAPE.contains(setting)) {
-                settings.given(setting).ifPresent(value -> further.put(setting.variable(), value));
+            if (!FIXED_AT_CREATION.contains(setting)) {
+                settings.given(setting).ifPresent(value -> explicit.put(setting.variable(), value));
             }
         }
-        return further;
+        return explicit;
     }
 
-    private ClusterPlan checked(ClusterPlan plan) throws CommandRefusedException {
+    private ClusterPlan validated(ClusterPlan plan) throws CommandFailedException {
         int count = plan.controllers();
         if (count != 1 && count != 3 && count != 5) {
             throw usage("--controllers is " + count + ": a cluster has 1, 3 or 5 controllers.");
@@ -111,8 +112,8 @@ public record ClusterRequest(
         if (plan.port() < 1 || plan.port() > ClusterPlan.MAX_PORT) {
             throw usage("--port is " + plan.port() + ": it must be from 1 to " + ClusterPlan.MAX_PORT + ".");
         }
-        if (plan.parts().stream()
-                .flatMapToInt(part -> part.redisPort().stream())
+        if (plan.nodes().stream()
+                .flatMapToInt(node -> node.redisPort().stream())
                 .anyMatch(port -> port > MAX_PORT)) {
             throw usage("REDIS_PORT is that of the first worker, and the others follow it: the greatest is " + MAX_PORT
                     + ".");
@@ -128,7 +129,7 @@ public record ClusterRequest(
         return plan;
     }
 
-    private static CommandRefusedException usage(String line) {
-        return CommandRefusedException.usage(line);
+    private static CommandFailedException usage(String line) {
+        return CommandFailedException.usage(line);
     }
 }

@@ -16,12 +16,12 @@ import tools.jackson.databind.json.JsonMapper;
  * @param processes whether its parts are processes of their own
  * @param process the {@code up} itself
  */
-record ControlFile(int format, int port, String token, boolean processes, PartProcess process) {
+record ControlFile(int format, int port, String token, boolean processes, NodeProcess process) {
     static final int FORMAT = 1;
     private static final JsonMapper MAPPER = new JsonMapper();
 
     void write(Path file) throws IOException {
-        ClusterFolder.writeSecret(file, MAPPER.writeValueAsString(this) + "\n");
+        ClusterDirectory.writeSecret(file, MAPPER.writeValueAsString(this) + "\n");
     }
 
     /** What the file says, if its {@code up} is alive. */

@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,16 +25,16 @@ final class ControlPort implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** A request to the running {@code up}. */
-    record Ask(String token, String action, String id) {}
+    record Request(String token, String action, String id) {}
 
     /** The answer, with a line for the person who asked. */
-    record Answer(boolean done, String line) {}
+    record Response(boolean done, String line) {}
 
     /** Carries out what is asked. */
     @FunctionalInterface
     interface Handler {
         /** Answers the line that says what was done. */
-        String handle(String action, String id) throws CommandRefusedException;
+        String handle(String action, String id) throws CommandFailedException;
     }
 
     private final ServerSocket server;
@@ -78,22 +78,22 @@ final class ControlPort implements AutoCloseable {
     private void serve(Socket socket) {
         try (socket) {
             socket.setSoTimeout(READ_MILLIS);
-            Ask ask = MAPPER.readValue(line(socket), Ask.class);
-            boolean known = MessageDigest.isEqual(
-                    ask.token().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
-            if (known) {
-                write(socket, answer(ask));
+            Request request = MAPPER.readValue(readLine(socket), Request.class);
+            boolean authenticated = MessageDigest.isEqual(
+                    request.token().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
+            if (authenticated) {
+                write(socket, respond(request));
             }
         } catch (IOException | JacksonException unreadable) {
             org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("A caller was not understood", unreadable);
         }
     }
 
-    private Answer answer(Ask ask) {
+    private Response respond(Request request) {
         try {
-            return new Answer(true, handler.handle(ask.action(), ask.id()));
-        } catch (CommandRefusedException refused) {
-            return new Answer(false, String.valueOf(refused.getMessage()));
+            return new Response(true, handler.handle(request.action(), request.id()));
+        } catch (CommandFailedException refused) {
+            return new Response(false, String.valueOf(refused.getMessage()));
         }
     }
 
@@ -103,7 +103,7 @@ final class ControlPort implements AutoCloseable {
         writer.flush();
     }
 
-    private static String line(Socket socket) throws IOException {
+    private static String readLine(Socket socket) throws IOException {
         Reader reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         StringBuilder line = new StringBuilder();
         int next = reader.read();
@@ -115,22 +115,21 @@ final class ControlPort implements AutoCloseable {
     }
 
     /** Asks a running {@code up}; answers its line. */
-    static String ask(ControlFile control, String action, String id, int patienceMillis)
-            throws CommandRefusedException {
+    static String call(ControlFile control, String action, String id, int timeoutMillis) throws CommandFailedException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), control.port())) {
-            socket.setSoTimeout(patienceMillis);
-            write(socket, new Ask(control.token(), action, id));
-            String line = line(socket);
+            socket.setSoTimeout(timeoutMillis);
+            write(socket, new Request(control.token(), action, id));
+            String line = readLine(socket);
             if (line.isEmpty()) {
                 throw new IOException("it did not answer");
             }
-            Answer answer = MAPPER.readValue(line, Answer.class);
-            if (!answer.done()) {
-                throw new CommandRefusedException(answer.line());
+            Response response = MAPPER.readValue(line, Response.class);
+            if (!response.done()) {
+                throw new CommandFailedException(response.line());
             }
-            return answer.line();
+            return response.line();
         } catch (IOException | JacksonException e) {
-            throw new CommandRefusedException("The running 'quorate up' (process "
+            throw new CommandFailedException("The running 'quorate up' (process "
                     + control.process().pid() + ") does not answer (" + e.getMessage() + "): try again.");
         }
     }

@@ -1,11 +1,11 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.Http;
-import io.quorate.cli.node.Part;
-import io.quorate.client.http.Trust;
-import io.quorate.server.config.SettingsRefusedException;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.cli.node.Node;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -27,18 +27,18 @@ import org.slf4j.LoggerFactory;
 public final class RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
     private static final Duration READY_POLL = Duration.ofMillis(50);
-    private static final int TIMES_THE_ANSWER = 2;
+    private static final int POLL_BACKOFF_FACTOR = 2;
 
-    private final ClusterFolder folder;
-    private final ClusterFolder.Hold hold;
+    private final ClusterDirectory directory;
+    private final ClusterDirectory.Lock lock;
     private final ClusterPlan plan;
-    private final Trust trust;
+    private final ConnectionSecurity trust;
     private final boolean processes;
     private final Events events;
-    private final PartFactory factory;
-    private final FirstAdministrator administrator;
-    private final Map<String, Part> parts = new ConcurrentHashMap<>();
-    private final CountDownLatch ending = new CountDownLatch(1);
+    private final NodeFactory factory;
+    private final AdminBootstrap administrator;
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final CountDownLatch shutdown = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private final AtomicBoolean ready = new AtomicBoolean();
     private final AtomicBoolean stopped = new AtomicBoolean();
@@ -47,78 +47,84 @@ public final class RunningCluster {
     /** What the person who started it is told. */
     public interface Events {
         /** A part ended by itself; the others go on. */
-        void partEnded(String id, String line);
+        void nodeExited(String id, String line);
 
         /** A part was stopped or started because somebody asked. */
         void changed(String line);
     }
 
     private RunningCluster(
-            ClusterFolder folder,
-            ClusterFolder.Hold hold,
+            ClusterDirectory directory,
+            ClusterDirectory.Lock lock,
             ClusterPlan plan,
-            Trust trust,
+            ConnectionSecurity trust,
             boolean processes,
             Events events) {
-        this.folder = folder;
-        this.hold = hold;
+        this.directory = directory;
+        this.lock = lock;
         this.plan = plan;
         this.trust = trust;
         this.processes = processes;
         this.events = events;
-        this.factory =
-                processes ? new ChildParts() : new InnerParts(plan.parts().size());
-        this.administrator = new FirstAdministrator(plan, folder.secure());
+        this.factory = processes
+                ? new ChildNodeFactory()
+                : new EmbeddedNodeFactory(plan.nodes().size());
+        this.administrator = new AdminBootstrap(plan, directory.secure());
     }
 
     /**
      * Takes the folder and decides what the cluster consists of; nothing is started yet.
      *
      * @param processes whether each part is a process of its own
-     * @throws CommandRefusedException when the folder or a port does not allow it
+     * @throws CommandFailedException when the folder or a port does not allow it
      */
-    public static RunningCluster prepare(ClusterFolder folder, ClusterRequest request, boolean processes, Events events)
-            throws CommandRefusedException {
-        ClusterFolder.Hold hold = folder.hold();
+    public static RunningCluster prepare(
+            ClusterDirectory directory, ClusterRequest request, boolean processes, Events events)
+            throws CommandFailedException {
+        ClusterDirectory.Lock lock = directory.lock();
         RunningCluster cluster = null;
         try {
-            Optional<ClusterPlan> existing = folder.plan();
-            ClusterPlan plan = existing.isPresent() ? request.again(existing.get(), folder.root()) : request.create();
+            Optional<ClusterPlan> existing = directory.plan();
+            ClusterPlan plan =
+                    existing.isPresent() ? request.reopen(existing.get(), directory.root()) : request.create();
             boolean changes = existing.filter(
                             before -> before.port() != plan.port() || before.secure() != plan.secure())
                     .isPresent();
-            checkNobodyInTheWay(folder, plan, processes, changes);
-            Trust trust = plan.secure() ? certified(folder, existing, plan) : Trust.PLAIN;
-            folder.save(plan);
-            cluster = new RunningCluster(folder, hold, plan, trust, processes, events);
+            checkNoConflicts(directory, plan, processes, changes);
+            ConnectionSecurity trust =
+                    plan.secure() ? issueCertificates(directory, existing, plan) : ConnectionSecurity.DEFAULT;
+            directory.save(plan);
+            cluster = new RunningCluster(directory, lock, plan, trust, processes, events);
             return cluster;
         } catch (IOException e) {
-            throw unusable(folder, e);
+            throw unusable(directory, e);
         } finally {
             if (cluster == null) {
-                release(hold);
+                release(lock);
             }
         }
     }
 
-    private static Trust certified(ClusterFolder folder, Optional<ClusterPlan> existing, ClusterPlan plan)
-            throws CommandRefusedException {
-        boolean sameNames =
-                existing.filter(before -> before.names().equals(plan.names())).isPresent();
-        folder.secure().certify(plan, !sameNames);
-        return folder.secure().trust();
+    private static ConnectionSecurity issueCertificates(
+            ClusterDirectory directory, Optional<ClusterPlan> existing, ClusterPlan plan)
+            throws CommandFailedException {
+        boolean sameNames = existing.filter(before -> before.hostNames().equals(plan.hostNames()))
+                .isPresent();
+        directory.secure().issueCertificates(plan, !sameNames);
+        return directory.secure().trust();
     }
 
-    private static void checkNobodyInTheWay(ClusterFolder folder, ClusterPlan plan, boolean processes, boolean changes)
-            throws CommandRefusedException {
-        List<PartPlan> free = new ArrayList<>();
-        for (PartPlan part : plan.parts()) {
-            Optional<PartProcess> living = folder.part(part.id()).livingProcess();
-            if (living.isEmpty()) {
-                free.add(part);
+    private static void checkNoConflicts(
+            ClusterDirectory directory, ClusterPlan plan, boolean processes, boolean changes)
+            throws CommandFailedException {
+        List<NodePlan> free = new ArrayList<>();
+        for (NodePlan node : plan.nodes()) {
+            Optional<NodeProcess> live = directory.node(node.id()).liveProcess();
+            if (live.isEmpty()) {
+                free.add(node);
             } else if (!processes || changes) {
-                throw new CommandRefusedException(part.id() + " of this cluster runs as process "
-                        + living.get().pid() + " already: end it with 'quorate down'"
+                throw new CommandFailedException(node.id() + " of this cluster runs as process "
+                        + live.get().pid() + " already: end it with 'quorate down'"
                         + (changes
                                 ? " before the cluster moves to other ports or becomes secure."
                                 : ", or add --processes."));
@@ -127,9 +133,9 @@ public final class RunningCluster {
         PortCheck.check(plan.host(), free);
     }
 
-    private static void release(ClusterFolder.Hold hold) {
+    private static void release(ClusterDirectory.Lock lock) {
         try {
-            hold.close();
+            lock.close();
         } catch (IOException e) {
             LOG.debug("The folder's lock ends with the process", e);
         }
@@ -138,26 +144,26 @@ public final class RunningCluster {
     /**
      * Starts all parts; on return each answers on its ports.
      *
-     * @throws CommandRefusedException when a part does not start; nothing runs then
+     * @throws CommandFailedException when a part does not start; nothing runs then
      */
-    public void start() throws CommandRefusedException, SettingsRefusedException {
-        boolean begun = false;
+    public void start() throws CommandFailedException, InvalidSettingsException {
+        boolean started = false;
         try {
-            for (PartPlan part : plan.parts()) {
-                PartFolder own = folder.part(part.id());
-                own.create();
+            for (NodePlan node : plan.nodes()) {
+                NodeDirectory nodeDirectory = directory.node(node.id());
+                nodeDirectory.create();
                 if (!processes) {
-                    own.forget();
+                    nodeDirectory.removeProcessFiles();
                 }
-                parts.put(part.id(), factory.make(plan, part, own, this::ended));
+                nodes.put(node.id(), factory.create(plan, node, nodeDirectory, this::ended));
             }
             startAll();
             openControl();
-            begun = true;
+            started = true;
         } catch (IOException e) {
-            throw unusable(folder, e);
+            throw unusable(directory, e);
         } finally {
-            if (!begun) {
+            if (!started) {
                 stopAll();
             }
         }
@@ -166,37 +172,38 @@ public final class RunningCluster {
     private void openControl() throws IOException {
         ControlPort opened = ControlPort.open(this::handle);
         control = opened;
-        PartProcess self = PartProcess.of(ProcessHandle.current(), List.of("up"));
-        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), processes, self).write(folder.controlFile());
+        NodeProcess self = NodeProcess.of(ProcessHandle.current(), List.of("up"));
+        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), processes, self)
+                .write(directory.controlFile());
     }
 
-    private static CommandRefusedException unusable(ClusterFolder folder, IOException e) {
-        return new CommandRefusedException(
-                "Cannot use the folder " + folder.root() + " (" + e.getMessage() + "): choose another with --data.");
+    private static CommandFailedException unusable(ClusterDirectory directory, IOException e) {
+        return new CommandFailedException(
+                "Cannot use the folder " + directory.root() + " (" + e.getMessage() + "): choose another with --data.");
     }
 
-    private void startAll() throws CommandRefusedException {
-        ConcurrentLinkedQueue<String> refusals = new ConcurrentLinkedQueue<>();
-        forEach(part -> true, part -> {
+    private void startAll() throws CommandFailedException {
+        ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
+        forEach(node -> true, node -> {
             try {
-                part.start();
-            } catch (StartRefusedException e) {
-                refusals.add(String.valueOf(e.getMessage()));
+                node.start();
+            } catch (StartupException e) {
+                errors.add(String.valueOf(e.getMessage()));
             }
         });
-        String first = refusals.peek();
+        String first = errors.peek();
         if (first != null && !stopped.get()) {
-            throw new CommandRefusedException(first);
+            throw new CommandFailedException(first);
         }
     }
 
     /** Does the step for all these parts at once and waits until it is done. */
-    private void forEach(Predicate<PartPlan> which, java.util.function.Consumer<Part> step) {
-        List<Thread> threads = plan.parts().stream()
-                .filter(which)
-                .map(plan -> parts.get(plan.id()))
+    private void forEach(Predicate<NodePlan> filter, java.util.function.Consumer<Node> step) {
+        List<Thread> threads = plan.nodes().stream()
+                .filter(filter)
+                .map(plan -> nodes.get(plan.id()))
                 .filter(java.util.Objects::nonNull)
-                .map(part -> Thread.ofPlatform().name("of-" + part.id()).start(() -> step.accept(part)))
+                .map(node -> Thread.ofPlatform().name("of-" + node.id()).start(() -> step.accept(node)))
                 .toList();
         try {
             for (Thread thread : threads) {
@@ -207,15 +214,15 @@ public final class RunningCluster {
         }
     }
 
-    private void ended(Part part, String line) {
+    private void ended(Node node, String line) {
         if (stopped.get()) {
             return;
         }
         if (ready.get()) {
-            events.partEnded(part.id(), line);
+            events.nodeExited(node.id(), line);
         } else {
-            failure.compareAndSet(null, part.id() + ": " + line);
-            ending.countDown();
+            failure.compareAndSet(null, node.id() + ": " + line);
+            shutdown.countDown();
         }
     }
 
@@ -224,34 +231,34 @@ public final class RunningCluster {
      *
      * @return what is missing when the limit has passed; empty when nothing is
      */
-    public List<String> awaitReady(Duration limit) {
+    public List<String> awaitReady(Duration timeout) {
         try (Http http = new Http(trust)) {
-            Readiness readiness = new Readiness(http, plan, administrator::missing);
-            long deadlineNanos = System.nanoTime() + limit.toNanos();
-            long askedNanos = System.nanoTime();
-            List<String> missing = readiness.missing();
-            while (!missing.isEmpty() && System.nanoTime() < deadlineNanos && !ended(pauseSince(askedNanos))) {
-                askedNanos = System.nanoTime();
-                missing = readiness.missing();
+            ReadinessCheck readiness = new ReadinessCheck(http, plan, administrator::advance);
+            long deadlineNanos = System.nanoTime() + timeout.toNanos();
+            long polledNanos = System.nanoTime();
+            List<String> missing = readiness.unmetConditions();
+            while (!missing.isEmpty() && System.nanoTime() < deadlineNanos && !ended(pauseSince(polledNanos))) {
+                polledNanos = System.nanoTime();
+                missing = readiness.unmetConditions();
             }
             if (missing.isEmpty()) {
-                becameReady();
+                markReady();
             }
             return missing;
         }
     }
 
     /** With thousands of partitions the question takes the controller a while: it is to have time for its work, too. */
-    private static Duration pauseSince(long askedNanos) {
-        Duration share = Duration.ofNanos(System.nanoTime() - askedNanos).multipliedBy(TIMES_THE_ANSWER);
+    private static Duration pauseSince(long polledNanos) {
+        Duration share = Duration.ofNanos(System.nanoTime() - polledNanos).multipliedBy(POLL_BACKOFF_FACTOR);
         return share.compareTo(READY_POLL) > 0 ? share : READY_POLL;
     }
 
-    private void becameReady() {
+    private void markReady() {
         ready.set(true);
         if (!plan.created()) {
             try {
-                folder.save(plan.asCreated());
+                directory.save(plan.asCreated());
             } catch (IOException e) {
                 LOG.warn("cluster.json could not be written; the next start tells the controllers everything again", e);
             }
@@ -259,9 +266,9 @@ public final class RunningCluster {
     }
 
     /** Waits up to the limit and answers whether the cluster is to end. */
-    public boolean ended(Duration limit) {
+    public boolean ended(Duration timeout) {
         try {
-            return ending.await(limit.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS);
+            return shutdown.await(timeout.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
@@ -282,46 +289,46 @@ public final class RunningCluster {
         return plan;
     }
 
-    private String handle(String action, String id) throws CommandRefusedException {
+    private String handle(String action, String id) throws CommandFailedException {
         return switch (action) {
             case "down" -> {
-                ending.countDown();
+                shutdown.countDown();
                 yield "stopping";
             }
-            case "stop" -> stop(part(id));
-            case "start" -> start(part(id));
-            default -> throw new CommandRefusedException("The running 'quorate up' does not know '" + action + "'.");
+            case "stop" -> stop(node(id));
+            case "start" -> start(node(id));
+            default -> throw new CommandFailedException("The running 'quorate up' does not know '" + action + "'.");
         };
     }
 
-    private Part part(String id) throws CommandRefusedException {
-        Part part = parts.get(id);
-        if (part == null) {
-            throw ClusterControl.noSuchPart(id, plan);
+    private Node node(String id) throws CommandFailedException {
+        Node node = nodes.get(id);
+        if (node == null) {
+            throw ClusterControl.noSuchNode(id, plan);
         }
-        return part;
+        return node;
     }
 
-    private String stop(Part part) {
-        if (!part.isRunning()) {
-            return part.id() + " does not run";
+    private String stop(Node node) {
+        if (!node.isRunning()) {
+            return node.id() + " does not run";
         }
-        part.stop();
-        events.changed(part.id() + " was stopped");
-        return part.id() + " is stopped";
+        node.stop();
+        events.changed(node.id() + " was stopped");
+        return node.id() + " is stopped";
     }
 
-    private String start(Part part) throws CommandRefusedException {
-        if (part.isRunning()) {
-            return part.id() + " runs already";
+    private String start(Node node) throws CommandFailedException {
+        if (node.isRunning()) {
+            return node.id() + " runs already";
         }
         try {
-            part.start();
-        } catch (StartRefusedException e) {
-            throw new CommandRefusedException(String.valueOf(e.getMessage()));
+            node.start();
+        } catch (StartupException e) {
+            throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
-        events.changed(part.id() + " was started");
-        return part.id() + " is started";
+        events.changed(node.id() + " was started");
+        return node.id() + " is started";
     }
 
     /** Stops the workers, then the controllers, each within a bounded time, and lets the folder go. */
@@ -333,15 +340,15 @@ public final class RunningCluster {
         if (opened != null) {
             opened.close();
         }
-        forEach(PartPlan::isWorker, Part::stop);
-        forEach(part -> !part.isWorker(), Part::stop);
+        forEach(NodePlan::isWorker, Node::stop);
+        forEach(node -> !node.isWorker(), Node::stop);
         factory.close();
         try {
-            Files.deleteIfExists(folder.controlFile());
+            Files.deleteIfExists(directory.controlFile());
         } catch (IOException e) {
             LOG.debug("control.json stays; it names a process that has ended", e);
         }
-        release(hold);
-        ending.countDown();
+        release(lock);
+        shutdown.countDown();
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -26,35 +26,35 @@ public final class Signals {
     }
 
     /** Sends the signal if the process is the one named. */
-    public static void send(PartProcess process, Signal signal) throws CommandRefusedException {
+    public static void send(NodeProcess process, Signal signal) throws CommandFailedException {
         if (!process.isAlive()) {
-            throw new CommandRefusedException("Process " + process.pid() + " has ended already.");
+            throw new CommandFailedException("Process " + process.pid() + " has ended already.");
         }
         try {
             // The shell's own kill: not every system has it as a program.
             Process kill = new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + process.pid())
                     .redirectErrorStream(true)
                     .start();
-            String said = new String(kill.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+            String output = new String(kill.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
             if (!kill.waitFor(SIGNAL_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new CommandRefusedException("Process " + process.pid() + " could not be sent SIG" + signal + " ("
-                        + said.strip() + "): it may belong to another user.");
+                throw new CommandFailedException("Process " + process.pid() + " could not be sent SIG" + signal + " ("
+                        + output.strip() + "): it may belong to another user.");
             }
         } catch (IOException e) {
-            throw new CommandRefusedException("No signal can be sent on this system: " + e.getMessage());
+            throw new CommandFailedException("No signal can be sent on this system: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandRefusedException("Interrupted.");
+            throw new CommandFailedException("Interrupted.");
         }
     }
 
     /** Waits until the process has ended; answers whether it did in time. */
-    public static boolean awaitEnd(PartProcess process, Duration limit) {
-        return await(() -> !process.isAlive(), limit);
+    public static boolean awaitExit(NodeProcess process, Duration timeout) {
+        return await(() -> !process.isAlive(), timeout);
     }
 
-    static boolean await(BooleanSupplier condition, Duration limit) {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
+    static boolean await(BooleanSupplier condition, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNanos > 0) {
                 return false;

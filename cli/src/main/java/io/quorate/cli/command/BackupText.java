@@ -8,14 +8,14 @@ import tools.jackson.databind.JsonNode;
 public final class BackupText {
     private BackupText() {}
 
-    public static String of(JsonNode standing) {
+    public static String of(JsonNode status) {
         List<String> lines =
-                new ArrayList<>(List.of(standing.has("backup") ? backup(standing.path("backup")) : "backup: none"));
-        JsonNode restore = standing.path("restore");
+                new ArrayList<>(List.of(status.has("backup") ? backup(status.path("backup")) : "backup: none"));
+        JsonNode restore = status.path("restore");
         if (!List.of("", "done", "refused").contains(restore.path("stage").asString(""))) {
             lines.add("restore from " + restore.path("target").asString("") + ": " + stage(restore));
         }
-        standing.path("problems").forEach(problem -> lines.add("  held up by " + problem.asString("")));
+        status.path("problems").forEach(problem -> lines.add("  held up by " + problem.asString("")));
         return String.join(System.lineSeparator(), lines);
     }
 

@@ -1,16 +1,16 @@
 package io.quorate.cli.command;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.ClusterClient;
-import io.quorate.cli.client.SignIn;
-import io.quorate.cli.cluster.ClusterFolder;
-import io.quorate.cli.cluster.SecureFolder;
+import io.quorate.cli.client.CredentialsFile;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.SecurityFiles;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.http.Address;
-import io.quorate.client.http.Authority;
-import io.quorate.client.http.Trust;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.Setting;
-import io.quorate.server.config.SettingsRefusedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** Which cluster a verb is about. */
 public final class ControllerOption {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     @Option(
             names = "--controller",
@@ -41,7 +41,7 @@ public final class ControllerOption {
             defaultValue = "${env:CA_FILE}",
             description =
                     "Asks by TLS, and trusts the certificates of the authority in this file, in PEM. Variable: CA_FILE.")
-    private @Nullable Path authority;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--credentials",
@@ -56,23 +56,23 @@ public final class ControllerOption {
     public static ControllerOption of(String controllers, @Nullable Path authority, @Nullable Path credentials) {
         ControllerOption other = new ControllerOption();
         other.controllers = controllers;
-        other.authority = authority;
+        other.caFile = authority;
         other.credentials = credentials;
         return other;
     }
 
-    public ClusterClient client() throws SettingsRefusedException, CommandRefusedException {
+    public ClusterClient client() throws InvalidSettingsException, CommandFailedException {
         List<String> controllers = addresses();
         try {
-            Trust trust = Trust.of(
-                    authority().map(Authority::trusted),
-                    signIn().map(SignIn::credentials),
+            ConnectionSecurity trust = ConnectionSecurity.of(
+                    caFile().map(CaCertificates::trusted),
+                    credentialsFile().map(CredentialsFile::credentials),
                     controllers.stream()
                             .flatMap(url -> Address.parse(url).stream())
                             .toList());
-            return new ClusterClient(controllers, LIMIT, trust);
+            return new ClusterClient(controllers, REQUEST_TIMEOUT, trust);
         } catch (IllegalArgumentException unusable) {
-            throw CommandRefusedException.usage(String.valueOf(unusable.getMessage()));
+            throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
         }
     }
 
@@ -81,34 +81,38 @@ public final class ControllerOption {
      *
      * @throws IllegalArgumentException when a file cannot be used
      */
-    public void addTrust(QuorateClientBuilder client) throws CommandRefusedException {
-        authority().ifPresent(client::certificateAuthority);
-        signIn().ifPresent(who -> who.addTo(client));
+    public void configureSecurity(QuorateClientBuilder client) throws CommandFailedException {
+        caFile().ifPresent(client::certificateAuthority);
+        credentialsFile().ifPresent(login -> login.addTo(client));
     }
 
-    private Optional<Path> authority() {
-        return Optional.ofNullable(authority).or(() -> own().map(SecureFolder::authority));
+    private Optional<Path> caFile() {
+        return Optional.ofNullable(caFile).or(() -> localSecureCluster().map(SecurityFiles::caCertificate));
     }
 
-    private Optional<SignIn> signIn() throws CommandRefusedException {
-        Optional<Path> file = Optional.ofNullable(credentials).or(() -> own().map(SecureFolder::credentials));
-        return file.isPresent() ? Optional.of(SignIn.in(file.get())) : Optional.empty();
+    private Optional<CredentialsFile> credentialsFile() throws CommandFailedException {
+        Optional<Path> file =
+                Optional.ofNullable(credentials).or(() -> localSecureCluster().map(SecurityFiles::credentials));
+        return file.isPresent() ? Optional.of(CredentialsFile.read(file.get())) : Optional.empty();
     }
 
     /** The secure cluster that is asked if nobody says which one, or that somebody names by its folder. */
-    private Optional<SecureFolder> own() {
-        boolean others = controllers != null || (data == null && variable().isPresent());
-        return others ? Optional.empty() : Optional.of(new SecureFolder(root())).filter(SecureFolder::isShut);
+    private Optional<SecurityFiles> localSecureCluster() {
+        boolean remote =
+                controllers != null || (data == null && environmentAddresses().isPresent());
+        return remote
+                ? Optional.empty()
+                : Optional.of(new SecurityFiles(root())).filter(SecurityFiles::isAuthenticationRequired);
     }
 
-    private static Optional<String> variable() {
+    private static Optional<String> environmentAddresses() {
         return Optional.ofNullable(System.getenv(Setting.CONTROLLER_ADDRESSES.variable()))
                 .filter(text -> !text.isBlank());
     }
 
     /** The folder of the cluster, for a verb that needs one. */
-    ClusterFolder folder() {
-        return new ClusterFolder(root());
+    ClusterDirectory directory() {
+        return new ClusterDirectory(root());
     }
 
     private Path root() {
@@ -116,18 +120,18 @@ public final class ControllerOption {
     }
 
     /** The controllers' addresses, without a slash at the end. */
-    public List<String> addresses() throws SettingsRefusedException, CommandRefusedException {
-        if (controllers == null && (data != null || own().isPresent())) {
-            return folder().existingPlan().controllerAddresses();
+    public List<String> addresses() throws InvalidSettingsException, CommandFailedException {
+        if (controllers == null && (data != null || localSecureCluster().isPresent())) {
+            return directory().existingPlan().controllerAddresses();
         }
         String given = Optional.ofNullable(controllers)
-                .or(ControllerOption::variable)
-                .orElse(Setting.CONTROLLER_ADDRESSES.fallback());
+                .or(ControllerOption::environmentAddresses)
+                .orElse(Setting.CONTROLLER_ADDRESSES.defaultValue());
         List<String> addresses = new ArrayList<>();
         for (String address : given.split(",", -1)) {
             addresses.add(Address.parse(address.strip())
                     .map(Address::toString)
-                    .orElseThrow(() -> new SettingsRefusedException("'" + address
+                    .orElseThrow(() -> new InvalidSettingsException("'" + address
                             + "' is not the address of a controller: give --controller or CONTROLLER http:// or"
                             + " https://, a host and a port, with commas between several.")));
         }

@@ -22,17 +22,17 @@ public final class Output {
             paramLabel = "text|json",
             defaultValue = "text",
             description = "How it prints: text, or json for one JSON object per line. Default: text.")
-    private Form form = Form.text;
+    private Format format = Format.text;
 
     /** The two ways to print. */
-    enum Form {
+    enum Format {
         text,
         json
     }
 
     /** Whether programs read it. */
     public boolean isJson() {
-        return form == Form.json;
+        return format == Format.json;
     }
 
     /** Prints one thing: a line of text, or an object. */
@@ -41,7 +41,7 @@ public final class Output {
     }
 
     /** Whether nobody takes any more what is printed, as in {@code quorate watch | head}. */
-    public boolean isAbandoned() {
+    public boolean isClosed() {
         return spec.commandLine().getOut().checkError() || System.out.checkError();
     }
 

@@ -1,8 +1,8 @@
 /**
  * What the verbs of the command line share.
  *
- * <p>A verb that asks a running cluster extends {@link io.quorate.cli.command.AskingVerb}, or
- * {@link io.quorate.cli.command.ClientVerb} if it asks the controllers. It prints with
+ * <p>A verb that asks a running cluster extends {@link io.quorate.cli.command.RemoteCommand}, or
+ * {@link io.quorate.cli.command.ClientCommand} if it asks the controllers. It prints with
  * {@link io.quorate.cli.command.Output#print}, as text or as JSON, and what a worker refuses becomes its exit code.
  *
  * <p>The verbs themselves are in rooms that do not use each other: {@code key} (read and write keys), {@code run} (run a

@@ -3,12 +3,12 @@ package io.quorate.cli.lab;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.cli.Build;
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.LabLink;
 import io.quorate.simulation.lab.Lesson;
-import io.quorate.simulation.lab.Showing;
-import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.lab.Playback;
+import io.quorate.simulation.recording.RecordingBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The lab's HTTP server. It keeps nothing between requests, reads only its own jar, and connects to nobody. */
 public final class LabServer implements AutoCloseable {
     /** A run takes a core, and memory until it is sent. Further ones wait. */
-    private static final int RUNS_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_RUNS = 2;
 
     private static final int MAX_CONNECTIONS = 512;
     private static final int MAX_EXCHANGE_SECONDS = 120;
@@ -41,7 +41,7 @@ public final class LabServer implements AutoCloseable {
 
     private final JsonMapper json =
             JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE).build();
-    private final Semaphore runs = new Semaphore(RUNS_AT_ONCE, true);
+    private final Semaphore runs = new Semaphore(MAX_CONCURRENT_RUNS, true);
     private final HttpServer server;
 
     /** Begins to listen. */
@@ -69,7 +69,7 @@ public final class LabServer implements AutoCloseable {
             String path = exchange.getRequestURI().getRawPath();
             switch (path) {
                 case "/" -> file(exchange, "/lab/index.html");
-                case "/lab/api/about" -> document(exchange, about());
+                case "/lab/api/about" -> sendJson(exchange, about());
                 case "/lab/api/run" -> run(exchange);
                 default -> file(exchange, path);
             }
@@ -81,30 +81,31 @@ public final class LabServer implements AutoCloseable {
                 "build",
                 Build.name(),
                 "longest",
-                Reel.MAX_MILLIS,
+                RecordingBuilder.MAX_MILLIS,
                 "lessons",
                 Lesson.all().stream()
                         .map(lesson -> Map.of("name", lesson.name(), "title", lesson.title()))
                         .toList(),
                 "plants",
-                Arrays.stream(Plant.values()).collect(Collectors.toMap(Plant::written, Plant::words)));
+                Arrays.stream(InjectedBug.values())
+                        .collect(Collectors.toMap(InjectedBug::cliName, InjectedBug::description)));
     }
 
     private void run(HttpExchange exchange) throws IOException {
         if ("cross-site".equals(exchange.getRequestHeaders().getFirst("Sec-Fetch-Site"))) {
-            refuse(exchange, 403, "Only the lab's own page may ask for a run.");
+            sendError(exchange, 403, "Only the lab's own page may ask for a run.");
             return;
         }
         runs.acquireUninterruptibly();
         try {
-            document(
+            sendJson(
                     exchange,
-                    Showing.of(new LabLink(
+                    Playback.of(new LabLink(
                             Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""))));
         } catch (BadLinkException bad) {
-            refuse(exchange, 400, String.valueOf(bad.getMessage()));
+            sendError(exchange, 400, String.valueOf(bad.getMessage()));
         } catch (RuntimeException bug) {
-            refuse(exchange, 500, "The lab has a bug that this link shows: " + bug);
+            sendError(exchange, 500, "The lab has a bug that this link shows: " + bug);
         } finally {
             runs.release();
         }
@@ -114,22 +115,22 @@ public final class LabServer implements AutoCloseable {
         Matcher name = FILE.matcher(path);
         try (InputStream in = name.matches() ? LabServer.class.getResourceAsStream(path) : null) {
             if (in == null) {
-                refuse(exchange, 404, "The lab has no such page. It begins at /.");
+                sendError(exchange, 404, "The lab has no such page. It begins at /.");
             } else {
-                answer(exchange, 200, TYPES.getOrDefault(name.group(1), TEXT), in.readAllBytes());
+                respond(exchange, 200, TYPES.getOrDefault(name.group(1), TEXT), in.readAllBytes());
             }
         }
     }
 
-    private void document(HttpExchange exchange, Object value) throws IOException {
-        answer(exchange, 200, "application/json", json.writeValueAsBytes(value));
+    private void sendJson(HttpExchange exchange, Object value) throws IOException {
+        respond(exchange, 200, "application/json", json.writeValueAsBytes(value));
     }
 
-    private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
-        answer(exchange, status, TEXT, why.getBytes(StandardCharsets.UTF_8));
+    private static void sendError(HttpExchange exchange, int status, String message) throws IOException {
+        respond(exchange, status, TEXT, message.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void answer(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
         Map.of(
                         "Content-Type",
                         type + "; charset=utf-8",

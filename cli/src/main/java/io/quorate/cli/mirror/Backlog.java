@@ -24,22 +24,22 @@ final class Backlog {
     private final LongSupplier clockMillis;
     private final SequencedMap<Bytes, Long> keys = new LinkedHashMap<>();
     private final Map<Side, Long> comparisons = new EnumMap<>(Side.class);
-    private final Map<Side, Long> heard = new EnumMap<>(Side.class);
+    private final Map<Side, Long> onWatchEvent = new EnumMap<>(Side.class);
     private final Set<Side> watched = EnumSet.noneOf(Side.class);
-    private long takenSinceMillis = Long.MAX_VALUE;
+    private long inProgressSinceMillis = Long.MAX_VALUE;
 
     /** Keys to look at, and sides to compare. */
     record Work(List<Bytes> keys, List<Side> sides) {}
 
     Backlog(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
-        Stream.of(Side.values()).forEach(side -> heard.put(side, clockMillis.getAsLong()));
+        Stream.of(Side.values()).forEach(side -> onWatchEvent.put(side, clockMillis.getAsLong()));
     }
 
     /** A watch has said something. What came before its first event has to be found by a comparison. */
-    synchronized void heard(Side side, Optional<Bytes> changed) {
+    synchronized void onWatchEvent(Side side, Optional<Bytes> changed) {
         long now = clockMillis.getAsLong();
-        long last = Objects.requireNonNull(heard.put(side, now));
+        long last = Objects.requireNonNull(onWatchEvent.put(side, now));
         if (watched.add(side) || (changed.isPresent() && keys.size() >= MAX_KEYS)) {
             comparisons.putIfAbsent(side, last);
         } else {
@@ -53,15 +53,15 @@ final class Backlog {
     }
 
     /** Waits for work. What was taken before counts as done. */
-    synchronized Work take(int mostKeys) throws InterruptedException {
-        takenSinceMillis = Long.MAX_VALUE;
+    synchronized Work take(int maxKeys) throws InterruptedException {
+        inProgressSinceMillis = Long.MAX_VALUE;
         while (keys.isEmpty() && comparisons.isEmpty()) {
             wait();
         }
-        takenSinceMillis = oldestMillis();
+        inProgressSinceMillis = oldestMillis();
         Work work = new Work(
                 keys.keySet().stream()
-                        .limit(comparisons.isEmpty() ? mostKeys : MAX_KEYS)
+                        .limit(comparisons.isEmpty() ? maxKeys : MAX_KEYS)
                         .toList(),
                 List.copyOf(comparisons.keySet()));
         work.keys().forEach(keys::remove);
@@ -70,19 +70,19 @@ final class Backlog {
     }
 
     /** Puts keys back that are not equal yet. */
-    synchronized void again(List<Bytes> some) {
-        some.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
+    synchronized void requeue(List<Bytes> changedKeys) {
+        changedKeys.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
     }
 
     private long oldestMillis() {
         return Stream.concat(keys.values().stream().limit(1), comparisons.values().stream())
-                .reduce(takenSinceMillis, Math::min);
+                .reduce(inProgressSinceMillis, Math::min);
     }
 
     /** How long the oldest change that may be missing has waited; 0 only if there is none. */
     synchronized long lagMillis() {
         long now = clockMillis.getAsLong();
-        long oldest = heard.entrySet().stream()
+        long oldest = onWatchEvent.entrySet().stream()
                 .filter(last -> !watched.contains(last.getKey()) || now - last.getValue() > SILENCE_MILLIS)
                 .map(Map.Entry::getValue)
                 .reduce(oldestMillis(), Math::min);

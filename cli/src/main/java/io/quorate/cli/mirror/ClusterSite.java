@@ -5,10 +5,10 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
-import io.quorate.cli.transfer.Reading;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.transfer.ParseResult;
 import io.quorate.cli.transfer.RecordLine;
 import io.quorate.client.QuorateClient;
 import io.quorate.core.cluster.ClusterMap;
@@ -26,16 +26,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ClusterSite(String id, ClusterClient http, QuorateClient client) implements Site {
     /** Asks who the cluster is, and whether it can be mirrored. */
-    public static ClusterSite of(ClusterClient http, QuorateClient client) throws AnswerRefusedException {
+    public static ClusterSite of(ClusterClient http, QuorateClient client) throws RequestFailedException {
         return new ClusterSite(health(http).path("cluster").asString(""), http, client);
     }
 
     /** A controller that is not active may not have applied a salvage yet. */
-    private static JsonNode health(ClusterClient http) throws AnswerRefusedException {
+    private static JsonNode health(ClusterClient http) throws RequestFailedException {
         JsonNode health = http.controller("/health");
         if (!health.path("active").asBoolean(false)
-                || health.path("clusterLevel").asInt(0) < ClusterMap.LEVEL_OF_REGIONS) {
-            throw AnswerRefusedException.notApplied(
+                || health.path("clusterLevel").asInt(0) < ClusterMap.REGIONS_LEVEL) {
+            throw RequestFailedException.notApplied(
                     Problem.NOT_READY,
                     "The cluster of " + health.path("address").asString("a controller")
                             + " is still starting, or has nodes that do not answer or run an older release:"
@@ -45,13 +45,13 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
     }
 
     @Override
-    public long aheadMillis() throws AnswerRefusedException {
+    public long aheadMillis() throws RequestFailedException {
         JsonNode clock = health(http).path("wallMillis");
         return clock.isNumber() ? clock.asLong() - System.currentTimeMillis() : 0;
     }
 
     @Override
-    public List<String> rollbacks() throws AnswerRefusedException {
+    public List<String> rollbacks() throws RequestFailedException {
         JsonNode health = health(http);
         if (!health.path("cluster").asString("").equals(id)) {
             throw Reconciler.stopped("Another cluster answers in place of " + id);
@@ -63,7 +63,7 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
     }
 
     @Override
-    public List<Optional<Record>> read(List<Bytes> keys) throws AnswerRefusedException {
+    public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
         List<Optional<Record>> records = new ArrayList<>();
         for (JsonNode item : batch(keys.stream().map(key -> item("get", key)).toList())) {
             records.add(
@@ -72,17 +72,17 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
         return records;
     }
 
-    private static Record record(ObjectNode item) throws AnswerRefusedException {
+    private static Record record(ObjectNode item) throws RequestFailedException {
         long modifiedMillis = item.path("modifiedMillis").asLong(0);
         if (RecordLine.read(item.retain(RecordLine.MEMBERS))
-                instanceof Reading.Found(KeyedRecord(Bytes _, Record read))) {
+                instanceof ParseResult.Parsed(KeyedRecord(Bytes _, Record read))) {
             return new Record(read.value(), read.revision(), modifiedMillis, read.expiresMillis(), "");
         }
         throw notUnderstood();
     }
 
     @Override
-    public List<Optional<Revision>> write(List<Copy> copies) throws AnswerRefusedException {
+    public List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException {
         JsonNode items = batch(copies.stream().map(ClusterSite::item).toList());
         List<Optional<Revision>> revisions = new ArrayList<>();
         for (Copy copy : copies) {
@@ -102,9 +102,9 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
                 .map(Record::expiresMillis)
                 .filter(millis -> millis != Record.NEVER)
                 .ifPresent(millis -> item.put("expiresMillis", millis));
-        return copy.over().equals(Revision.NONE)
+        return copy.expected().equals(Revision.NONE)
                 ? item.put("ifNoneMatch", "*")
-                : item.put("ifMatch", copy.over().toString());
+                : item.put("ifMatch", copy.expected().toString());
     }
 
     private static ObjectNode item(String operation, Bytes key) {
@@ -113,7 +113,7 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
         return item;
     }
 
-    private JsonNode batch(List<ObjectNode> items) throws AnswerRefusedException {
+    private JsonNode batch(List<ObjectNode> items) throws RequestFailedException {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putArray("items").addAll(items);
         JsonNode answers = http.batch(body.toString()).path("items");
@@ -124,15 +124,15 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
     }
 
     /** False for the expected problem; any other is thrown. */
-    private static boolean succeeded(JsonNode item, Problem expected) throws AnswerRefusedException {
+    private static boolean succeeded(JsonNode item, Problem expected) throws RequestFailedException {
         int status = item.path("status").asInt(0);
         if (status / 100 != 2 && status != expected.httpStatus()) {
-            throw AnswerRefusedException.answered(new Http.Reply.Answered(status, item.toString()));
+            throw RequestFailedException.fromResponse(new Http.Reply.Response(status, item.toString()));
         }
         return status / 100 == 2;
     }
 
-    private static AnswerRefusedException notUnderstood() {
-        return AnswerRefusedException.undecided("The answer to a batch is not understood.");
+    private static RequestFailedException notUnderstood() {
+        return RequestFailedException.unknownOutcome("The answer to a batch is not understood.");
     }
 }

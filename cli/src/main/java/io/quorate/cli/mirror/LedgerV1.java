@@ -3,12 +3,12 @@ package io.quorate.cli.mirror;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.client.ListedKey;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
-import io.quorate.server.files.Folders;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.files.Directories;
+import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.rocksdb.RocksLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +33,7 @@ import org.rocksdb.WriteBatch;
  */
 public final class LedgerV1 implements AutoCloseable {
     /** What a mirror does with a new ledger, for whoever has to choose. */
-    static final String STARTING_OVER = "With a new --state folder the mirror deletes nothing that it finds: with"
+    static final String NEW_LEDGER_ADVICE = "With a new --state folder the mirror deletes nothing that it finds: with"
             + " --both-ways it copies such writes back, and without, the source's versions replace the others.";
 
     private static final Pattern HEADER = Pattern.compile("(?s)(?:1 |2\n(.+?\n)\n)(.*)");
@@ -47,51 +47,51 @@ public final class LedgerV1 implements AutoCloseable {
     private final RocksDB db;
     private final Set<String> rollbacks = new HashSet<>();
 
-    private LedgerV1(Path folder) throws RocksDBException {
-        this.db = RocksDB.open(options, folder.toString());
+    private LedgerV1(Path directory) throws RocksDBException {
+        this.db = RocksDB.open(options, directory.toString());
     }
 
     /**
-     * @param purpose what is mirrored; the ledger of anything else is refused, since it would have keys deleted
+     * @param identity what is mirrored; the ledger of anything else is refused, since it would have keys deleted
      * @param fromRollbacks those of the source so far; only a new ledger records them, as it has no key that they affect
      * @param toRollbacks the same of the other cluster
      */
-    public static LedgerV1 open(Path folder, String purpose, List<String> fromRollbacks, List<String> toRollbacks)
-            throws CommandRefusedException {
+    public static LedgerV1 open(Path directory, String identity, List<String> fromRollbacks, List<String> toRollbacks)
+            throws CommandFailedException {
         try {
             RocksLibrary.load();
-            LedgerV1 ledger = new LedgerV1(
-                    Folders.ensurePrivate(Folders.createPrivate(folder).resolve("ledger")));
-            byte[] kept = ledger.db.get(new byte[0]);
-            String header = kept == null
-                    ? header(purpose, fromRollbacks, toRollbacks)
-                    : new String(kept, StandardCharsets.UTF_8);
+            LedgerV1 ledger = new LedgerV1(Directories.ensurePrivate(
+                    Directories.createPrivate(directory).resolve("ledger")));
+            byte[] stored = ledger.db.get(new byte[0]);
+            String header = stored == null
+                    ? header(identity, fromRollbacks, toRollbacks)
+                    : new String(stored, StandardCharsets.UTF_8);
             Matcher parts = HEADER.matcher(header);
-            if (!parts.matches() || !parts.group(2).equals(purpose)) {
+            if (!parts.matches() || !parts.group(2).equals(identity)) {
                 ledger.close();
-                throw CommandRefusedException.usage(folder
+                throw CommandFailedException.usage(directory
                         + " is for other clusters, another prefix, or a newer release: name another folder with"
                         + " --state. If a cluster was replaced, the other may have the only copy of some writes. "
-                        + STARTING_OVER);
+                        + NEW_LEDGER_ADVICE);
             }
             ledger.rollbacks.addAll(
                     Objects.requireNonNullElse(parts.group(1), "").lines().toList());
             ledger.db.put(ledger.synced, new byte[0], header.getBytes(StandardCharsets.UTF_8));
             return ledger;
-        } catch (RocksDBException | IOException | StoreRefusedException e) {
-            throw new CommandRefusedException(
-                    folder + " cannot be opened, or another mirror uses it: " + e.getMessage());
+        } catch (RocksDBException | IOException | StoreOpenException e) {
+            throw new CommandFailedException(
+                    directory + " cannot be opened, or another mirror uses it: " + e.getMessage());
         }
     }
 
     /** Version 1 has only the purpose. Version 2 puts a line for each rollback and an empty line before it. */
-    static String header(String purpose, List<String> fromRollbacks, List<String> toRollbacks) {
+    static String header(String identity, List<String> fromRollbacks, List<String> toRollbacks) {
         StringBuilder lines = new StringBuilder();
         for (Side side : Side.values()) {
             side.pick(fromRollbacks, toRollbacks)
                     .forEach(rollback -> lines.append(line(side, rollback)).append('\n'));
         }
-        return (lines.isEmpty() ? "1 " : "2\n" + lines + "\n") + purpose;
+        return (lines.isEmpty() ? "1 " : "2\n" + lines + "\n") + identity;
     }
 
     private static String line(Side side, String rollback) {
@@ -99,27 +99,27 @@ public final class LedgerV1 implements AutoCloseable {
     }
 
     /** Whether that side's rollback came before this ledger. */
-    boolean knows(Side side, String rollback) {
+    boolean hasRollback(Side side, String rollback) {
         return rollbacks.contains(line(side, rollback));
     }
 
-    Agreement of(Bytes key) {
+    MergeBase get(Bytes key) {
         try {
-            byte[] kept = db.get(key.toArray());
-            return kept == null ? Agreement.NONE : decode(Bytes.wrap(kept));
+            byte[] stored = db.get(key.toArray());
+            return stored == null ? MergeBase.NONE : decode(Bytes.wrap(stored));
         } catch (RocksDBException e) {
-            throw broken(e);
+            throw storageFailure(e);
         }
     }
 
     /** They are on disk on return. */
-    void keep(Map<Bytes, Agreement> agreements) {
-        if (agreements.isEmpty()) {
+    void save(Map<Bytes, MergeBase> bases) {
+        if (bases.isEmpty()) {
             return;
         }
         try (WriteBatch batch = new WriteBatch()) {
-            for (Map.Entry<Bytes, Agreement> each : agreements.entrySet()) {
-                if (each.getValue().equals(Agreement.NONE)) {
+            for (Map.Entry<Bytes, MergeBase> each : bases.entrySet()) {
+                if (each.getValue().equals(MergeBase.NONE)) {
                     batch.delete(each.getKey().toArray());
                 } else {
                     batch.put(each.getKey().toArray(), encode(each.getValue()).toArray());
@@ -127,7 +127,7 @@ public final class LedgerV1 implements AutoCloseable {
             }
             db.write(synced, batch);
         } catch (RocksDBException e) {
-            throw broken(e);
+            throw storageFailure(e);
         }
     }
 
@@ -140,7 +140,7 @@ public final class LedgerV1 implements AutoCloseable {
                     differing.accept(Bytes.wrap(rows.key()));
                 }
                 boolean known = rows.isValid() && Bytes.wrap(rows.key()).equals(listed.key());
-                if (!known || !decode(Bytes.wrap(rows.value())).holds(side, listed.revision())) {
+                if (!known || !decode(Bytes.wrap(rows.value())).isUnchanged(side, listed.revision())) {
                     differing.accept(listed.key());
                 }
                 if (known) {
@@ -152,36 +152,37 @@ public final class LedgerV1 implements AutoCloseable {
             }
             rows.status();
         } catch (RocksDBException e) {
-            throw broken(e);
+            throw storageFailure(e);
         }
     }
 
-    static Bytes encode(Agreement agreement) {
+    static Bytes encode(MergeBase base) {
         ByteWriter writer = new ByteWriter();
-        for (Agreement.Half half : List.of(agreement.from(), agreement.to())) {
-            writer.nonNegative(half.revision().term());
-            writer.nonNegative(half.revision().index());
-            writer.list(half.sent(), Agreement.MAX_SENT, ByteWriter::fixed64);
+        for (MergeBase.SideState state : List.of(base.from(), base.to())) {
+            writer.nonNegative(state.revision().term());
+            writer.nonNegative(state.revision().index());
+            writer.list(state.sent(), MergeBase.MAX_SENT, ByteWriter::fixed64);
         }
-        if (agreement.expiresMillis() != Record.NEVER) {
+        if (base.expiresMillis() != Record.NEVER) {
             // Release 0.2.0 ignores what follows the two halves.
-            writer.fixed64(agreement.expiresMillis());
+            writer.fixed64(base.expiresMillis());
         }
         return writer.toBytes();
     }
 
-    static Agreement decode(Bytes row) {
+    static MergeBase decode(Bytes row) {
         ByteReader reader = new ByteReader(row);
-        return new Agreement(half(reader), half(reader), reader.remaining() > 0 ? reader.fixed64() : Record.NEVER);
+        return new MergeBase(
+                readSide(reader), readSide(reader), reader.remaining() > 0 ? reader.fixed64() : Record.NEVER);
     }
 
-    private static Agreement.Half half(ByteReader reader) {
-        return new Agreement.Half(
+    private static MergeBase.SideState readSide(ByteReader reader) {
+        return new MergeBase.SideState(
                 new Revision(reader.nonNegative(), reader.nonNegative()),
-                reader.list(Agreement.MAX_SENT, Long.BYTES, ByteReader::fixed64));
+                reader.list(MergeBase.MAX_SENT, Long.BYTES, ByteReader::fixed64));
     }
 
-    private static UncheckedIOException broken(RocksDBException e) {
+    private static UncheckedIOException storageFailure(RocksDBException e) {
         return new UncheckedIOException(e.getMessage(), new IOException(e));
     }
 

@@ -6,7 +6,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.transfer.Patience;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListingEndedException;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /** Watches both clusters and works the backlog off. It waits out whatever may pass, for as long as it takes. */
 public final class Mirror {
-    private static final int BATCHES_AT_ONCE = 16;
-    private static final int ROUND_KEYS = BATCHES_AT_ONCE * WriteRequest.MAX_COMMANDS;
+    private static final int CONCURRENT_BATCHES = 16;
+    private static final int ROUND_KEYS = CONCURRENT_BATCHES * WriteRequest.MAX_COMMANDS;
     private static final long PAUSE_MILLIS = 1_000;
 
     private final ClusterSite from;
@@ -34,7 +34,7 @@ public final class Mirror {
     private final LedgerV1 ledger;
     private final Reconciler reconciler;
     private final Backlog backlog = new Backlog(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    private final CompletableFuture<AnswerRefusedException> end = new CompletableFuture<>();
+    private final CompletableFuture<RequestFailedException> stopped = new CompletableFuture<>();
 
     private volatile String trouble = "";
 
@@ -44,7 +44,7 @@ public final class Mirror {
      * @param copied writes and deletions since its start
      * @param trouble what it waits for; empty for nothing
      */
-    public record Standing(long lagMillis, long copied, String trouble) {}
+    public record Status(long lagMillis, long copied, String trouble) {}
 
     public Mirror(ClusterSite from, ClusterSite to, Bytes prefix, boolean bothWays, LedgerV1 ledger) {
         this.from = from;
@@ -54,36 +54,36 @@ public final class Mirror {
         this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis);
     }
 
-    public Standing standing() {
+    public Status status() {
         long lagMillis = backlog.lagMillis();
-        return new Standing(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
+        return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
     }
 
     /** Begins on threads of its own; the answer completes with the reason if it cannot go on. */
-    public CompletableFuture<AnswerRefusedException> start() {
+    public CompletableFuture<RequestFailedException> start() {
         Thread.Builder builder = Thread.ofPlatform()
                 .daemon()
                 .name("mirror")
-                .uncaughtExceptionHandler((_, failure) -> end.complete(AnswerRefusedException.notApplied(
+                .uncaughtExceptionHandler((_, failure) -> stopped.complete(RequestFailedException.notApplied(
                         Problem.INTERNAL, "The mirror cannot go on, and loses nothing: " + failure.getMessage())));
         Stream.of(Side.values()).forEach(side -> builder.start(() -> watch(side)));
         builder.start(this::work);
-        return end;
+        return stopped;
     }
 
     private void watch(Side side) {
-        while (!end.isDone()) {
+        while (!stopped.isDone()) {
             try (Watch watch =
                     side.pick(from, to).client().watch(WatchOptions.of(prefix).withoutValues())) {
                 for (WatchEvent event : watch) {
-                    backlog.heard(
+                    backlog.onWatchEvent(
                             side,
                             event instanceof WatchEvent.Change change ? Optional.of(change.key()) : Optional.empty());
                 }
             } catch (WatchEndedException ended) {
                 backlog.watchEnded(side);
                 if (!ended.why().is(Problem.POSITION_GONE)) {
-                    waitOut(AnswerRefusedException.notApplied(ended.why()));
+                    pauseOrStop(RequestFailedException.notApplied(ended.why()));
                 }
             }
         }
@@ -91,7 +91,7 @@ public final class Mirror {
 
     private void work() {
         try {
-            while (!end.isDone()) {
+            while (!stopped.isDone()) {
                 Backlog.Work work = backlog.take(ROUND_KEYS);
                 round(work.keys());
                 work.sides().forEach(this::compare);
@@ -103,11 +103,11 @@ public final class Mirror {
     }
 
     private void compare(Side side) {
-        while (!end.isDone()) {
+        while (!stopped.isDone()) {
             List<Bytes> differing = new ArrayList<>();
             try {
                 ClusterSite site = side.pick(from, to);
-                reconciler.confirm(side);
+                reconciler.requireNoRollback(side);
                 ledger.compare(
                         side, site.client().list(ListOptions.of(prefix).pageSize(ScanRequest.MAX_LIMIT)), key -> {
                             differing.add(key);
@@ -119,9 +119,9 @@ public final class Mirror {
                 round(differing);
                 return;
             } catch (ListingEndedException ended) {
-                waitOut(AnswerRefusedException.notApplied(ended.why()));
-            } catch (AnswerRefusedException refused) {
-                waitOut(refused);
+                pauseOrStop(RequestFailedException.notApplied(ended.why()));
+            } catch (RequestFailedException failure) {
+                pauseOrStop(failure);
             }
         }
     }
@@ -129,38 +129,38 @@ public final class Mirror {
     private void round(List<Bytes> keys) {
         keys.stream()
                 .gather(Gatherers.windowFixed(WriteRequest.MAX_COMMANDS))
-                .gather(Gatherers.mapConcurrent(BATCHES_AT_ONCE, this::reconcile))
-                .forEach(backlog::again);
+                .gather(Gatherers.mapConcurrent(CONCURRENT_BATCHES, this::reconcile))
+                .forEach(backlog::requeue);
     }
 
     /** A batch whose values are too large together is done in halves. */
     private List<Bytes> reconcile(List<Bytes> keys) {
-        while (!end.isDone()) {
+        while (!stopped.isDone()) {
             try {
                 return reconciler.reconcile(keys);
-            } catch (AnswerRefusedException refused) {
-                if (refused.exitCode() == ExitCode.USAGE && keys.size() > 1) {
+            } catch (RequestFailedException failure) {
+                if (failure.exitCode() == ExitCode.USAGE && keys.size() > 1) {
                     return keys.stream()
                             .gather(Gatherers.windowFixed(Math.ceilDiv(keys.size(), 2)))
                             .flatMap(half -> reconcile(half).stream())
                             .toList();
                 }
-                waitOut(
-                        refused.exitCode() == ExitCode.USAGE
-                                ? refused.advising("The key is " + keys.getFirst() + ".")
-                                : refused);
+                pauseOrStop(
+                        failure.exitCode() == ExitCode.USAGE
+                                ? failure.withAdvice("The key is " + keys.getFirst() + ".")
+                                : failure);
             }
         }
         return List.of();
     }
 
-    private void waitOut(AnswerRefusedException refused) {
-        if (Patience.passes(refused.exitCode()) || refused.exitCode() == Problem.DISK_FULL.exitCode()) {
+    private void pauseOrStop(RequestFailedException failure) {
+        if (Patience.passes(failure.exitCode()) || failure.exitCode() == Problem.DISK_FULL.exitCode()) {
             // Without the advice behind the cause, which is for whoever repeats things by hand.
-            trouble = String.valueOf(refused.getMessage()).replaceFirst("\\): [^)]*$", ")");
+            trouble = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
             Pause.millis(PAUSE_MILLIS);
         } else {
-            end.complete(refused);
+            stopped.complete(failure);
         }
     }
 }

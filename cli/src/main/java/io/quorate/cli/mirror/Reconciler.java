@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Makes keys equal on both sides. It may be broken off anywhere and repeated. Thread-safe for different keys. */
 final class Reconciler {
     /** Covers the error of comparing clocks, and the difference between the nodes of one cluster. */
-    private static final long CLOCK_SLACK_MILLIS = 2_000;
+    private static final long CLOCK_TOLERANCE_MILLIS = 2_000;
 
     final AtomicLong copied = new AtomicLong();
 
@@ -28,7 +28,7 @@ final class Reconciler {
     private final boolean bothWays;
     private final LongSupplier clock;
 
-    private record Step(Side target, Site.Copy copy, Agreement before, long expiresMillis) {}
+    private record Step(Side target, Site.Copy copy, MergeBase before, long expiresMillis) {}
 
     Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
         this.clock = clock;
@@ -39,59 +39,59 @@ final class Reconciler {
     }
 
     /** Answers the keys that somebody changed meanwhile, which need another look. */
-    List<Bytes> reconcile(List<Bytes> keys) throws AnswerRefusedException {
+    List<Bytes> reconcile(List<Bytes> keys) throws RequestFailedException {
         List<Optional<Record>> allFrom = from.read(keys);
         List<Optional<Record>> allTo = to.read(keys);
         long aheadMillis = aheadMillis(allFrom, allTo);
-        Map<Bytes, Agreement> noted = new HashMap<>();
+        Map<Bytes, MergeBase> updates = new HashMap<>();
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Bytes key = keys.get(i);
             Optional<Record> atFrom = allFrom.get(i);
             Optional<Record> atTo = allTo.get(i);
-            Agreement before = ledger.of(key);
-            expectNoOlder(Side.FROM, before, atFrom);
-            expectNoOlder(Side.TO, before, atTo);
-            if (Agreement.areEqual(atFrom, atTo)) {
-                Agreement equal = Agreement.of(Agreement.revisionOf(atFrom), Agreement.revisionOf(atTo));
+            MergeBase before = ledger.get(key);
+            requireNoRegression(Side.FROM, before, atFrom);
+            requireNoRegression(Side.TO, before, atTo);
+            if (MergeBase.areEqual(atFrom, atTo)) {
+                MergeBase equal = MergeBase.of(MergeBase.revisionOf(atFrom), MergeBase.revisionOf(atTo));
                 if (!equal.expiring(before.expiresMillis()).equals(before)) {
-                    noted.put(key, equal.expiring(expiry(atFrom, aheadMillis)));
+                    updates.put(key, equal.expiring(expiry(atFrom, aheadMillis)));
                 }
                 continue;
             }
             if (bothWays && (atFrom.isEmpty() || atTo.isEmpty()) && isDue(before.expiresMillis())) {
                 // The missing one may have expired by a wrong clock, which is no reason to delete the other.
-                before = Agreement.NONE;
+                before = MergeBase.NONE;
                 if (isDue(expiry(atFrom.or(() -> atTo), aheadMillis))) {
-                    noted.put(key, before);
+                    updates.put(key, before);
                     continue;
                 }
             }
-            if (bothWays || atFrom.isPresent() || !before.equals(Agreement.NONE)) {
+            if (bothWays || atFrom.isPresent() || !before.equals(MergeBase.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
                 Optional<Record> replaced = target.pick(atFrom, atTo);
-                noted.put(key, before.sending(target, version, replaced));
+                updates.put(key, before.sending(target, version, replaced));
                 steps.add(new Step(
                         target,
-                        new Site.Copy(key, version, Agreement.revisionOf(replaced)),
+                        new Site.Copy(key, version, MergeBase.revisionOf(replaced)),
                         before,
                         expiry(version, aheadMillis)));
             }
         }
-        ledger.keep(noted);
-        List<Bytes> again = new ArrayList<>();
+        ledger.save(updates);
+        List<Bytes> conflicts = new ArrayList<>();
         for (Side target : Side.values()) {
-            again.addAll(write(
+            conflicts.addAll(write(
                     target,
                     steps.stream().filter(step -> step.target() == target).toList()));
         }
-        return again;
+        return conflicts;
     }
 
     /** How far the foremost of the two clusters' clocks is ahead of the mirror's, if that matters for these records. */
     private long aheadMillis(List<Optional<Record>> allFrom, List<Optional<Record>> allTo)
-            throws AnswerRefusedException {
+            throws RequestFailedException {
         boolean expires =
                 Stream.concat(allFrom.stream(), allTo.stream()).anyMatch(record -> expiry(record, 0) != Record.NEVER);
         return bothWays && expires ? Math.max(0, Math.max(from.aheadMillis(), to.aheadMillis())) : 0;
@@ -105,26 +105,26 @@ final class Reconciler {
     }
 
     private boolean isDue(long expiresMillis) {
-        return expiresMillis != Record.NEVER && expiresMillis <= clock.getAsLong() + CLOCK_SLACK_MILLIS;
+        return expiresMillis != Record.NEVER && expiresMillis <= clock.getAsLong() + CLOCK_TOLERANCE_MILLIS;
     }
 
     /**
      * Refuses if a side that is copied from has lost writes since the ledger began, which would look like deletions. Asked
      * after that side was read, it covers everything that the read can have seen.
      */
-    void confirm(Side side) throws AnswerRefusedException {
+    void requireNoRollback(Side side) throws RequestFailedException {
         for (String rollback : side.pick(from, to).rollbacks()) {
-            if (isSource(side) && !ledger.knows(side, rollback)) {
+            if (isSource(side) && !ledger.hasRollback(side, rollback)) {
                 throw stopped(name(side) + " was " + rollback);
             }
         }
     }
 
     /** A cluster that was started from old copies of its folders reports no rollback, but its revisions go back. */
-    private void expectNoOlder(Side side, Agreement agreed, Optional<Record> now) throws AnswerRefusedException {
-        Revision copied = side.pick(agreed.from(), agreed.to()).revision();
+    private void requireNoRegression(Side side, MergeBase base, Optional<Record> now) throws RequestFailedException {
+        Revision copied = side.pick(base.from(), base.to()).revision();
         if (isSource(side) && now.isPresent() && now.get().revision().compareTo(copied) < 0) {
-            confirm(side);
+            requireNoRollback(side);
             throw stopped(name(side) + " has a key at revision " + now.get().revision() + " that was at " + copied);
         }
     }
@@ -137,37 +137,37 @@ final class Reconciler {
         return side.pick("The source cluster", "The cluster of --to");
     }
 
-    static AnswerRefusedException stopped(String cause) {
-        return AnswerRefusedException.notApplied(
+    static RequestFailedException stopped(String cause) {
+        return RequestFailedException.notApplied(
                 Problem.INTERNAL,
                 cause + ". The mirror has stopped, because the other cluster may have the only copy of some writes. "
-                        + LedgerV1.STARTING_OVER);
+                        + LedgerV1.NEW_LEDGER_ADVICE);
     }
 
-    private List<Bytes> write(Side target, List<Step> steps) throws AnswerRefusedException {
+    private List<Bytes> write(Side target, List<Step> steps) throws RequestFailedException {
         if (steps.isEmpty()) {
             return List.of();
         }
-        confirm(target.other());
+        requireNoRollback(target.other());
         Iterator<Optional<Revision>> written = target.pick(from, to)
                 .write(steps.stream().map(Step::copy).toList())
                 .iterator();
-        Map<Bytes, Agreement> agreed = new HashMap<>();
-        List<Bytes> again = new ArrayList<>();
+        Map<Bytes, MergeBase> base = new HashMap<>();
+        List<Bytes> conflicts = new ArrayList<>();
         for (Step step : steps) {
-            Revision source = Agreement.revisionOf(step.copy().version());
+            Revision source = MergeBase.revisionOf(step.copy().version());
             Optional<Revision> copy = written.next();
-            agreed.put(
+            base.put(
                     step.copy().key(),
-                    copy.map(now -> target.pick(Agreement.of(now, source), Agreement.of(source, now))
+                    copy.map(now -> target.pick(MergeBase.of(now, source), MergeBase.of(source, now))
                                     .expiring(step.expiresMillis()))
                             .orElse(step.before()));
             if (copy.isEmpty()) {
-                again.add(step.copy().key());
+                conflicts.add(step.copy().key());
             }
         }
-        ledger.keep(agreed);
-        copied.addAndGet((long) steps.size() - again.size());
-        return again;
+        ledger.save(base);
+        copied.addAndGet((long) steps.size() - conflicts.size());
+        return conflicts;
     }
 }

@@ -27,14 +27,14 @@ public final class EventLoops {
     private EventLoops() {}
 
     /** Opens a loop for each part in this process, but no more than there are cores: further ones would only take turns. */
-    public static Vertx open(int parts) {
+    public static Vertx open(int nodes) {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true");
         Security.setProperty("networkaddress.cache.ttl", Integer.toString(NAME_CACHE_SECONDS));
         Security.setProperty("networkaddress.cache.negative.ttl", Integer.toString(NAME_CACHE_SECONDS));
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
-                .setEventLoopPoolSize(Math.min(parts, Runtime.getRuntime().availableProcessors()))
+                .setEventLoopPoolSize(Math.min(nodes, Runtime.getRuntime().availableProcessors()))
                 .setWorkerPoolSize(BLOCKING_THREADS)
                 .setInternalBlockingPoolSize(BLOCKING_THREADS)
                 .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
@@ -42,13 +42,13 @@ public final class EventLoops {
                 .setFileSystemOptions(new FileSystemOptions()
                         .setClassPathResolvingEnabled(false)
                         .setFileCachingEnabled(false)));
-        letTheAcceptorSleep(vertx);
-        ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(EventLoops::stoodStill);
+        suppressAcceptorWakeups(vertx);
+        ((VertxInternal) vertx).blockedThreadChecker().setThreadBlockedHandler(EventLoops::logBlocked);
         return vertx;
     }
 
     /** Tells the operator in one line; what the loop was doing goes to the debug log. */
-    static void stoodStill(BlockedThreadEvent event) {
+    static void logBlocked(BlockedThreadEvent event) {
         LOG.warn(
                 "This process has not answered for {} ms: its machine is too busy, or its disk too slow",
                 TimeUnit.NANOSECONDS.toMillis(event.duration()));
@@ -60,7 +60,7 @@ public final class EventLoops {
     }
 
     /** A loop of Netty wakes up once a second to look for tasks, unless one is planned. */
-    private static void letTheAcceptorSleep(Vertx vertx) {
+    private static void suppressAcceptorWakeups(Vertx vertx) {
         ScheduledFuture<?> _ = ((VertxInternal) vertx)
                 .acceptorEventLoopGroup()
                 .scheduleAtFixedRate(() -> {}, ACCEPTOR_SLEEP_HOURS, ACCEPTOR_SLEEP_HOURS, TimeUnit.HOURS);

@@ -21,9 +21,9 @@ public record CsvLayout(List<String> preamble, char separator, boolean padded) {
      * The layout of the text that begins with {@code head}; empty if it is not CSV.
      *
      * @param isKeyColumn recognizes the column that every header has
-     * @param named whether the name of the file says that it is CSV
+     * @param hasCsvExtension whether the name of the file says that it is CSV
      */
-    public static Optional<CsvLayout> of(String head, Predicate<String> isKeyColumn, boolean named) {
+    public static Optional<CsvLayout> of(String head, Predicate<String> isKeyColumn, boolean hasCsvExtension) {
         List<String> lines = head.lines().toList();
         List<String> beforeJson = lines.stream()
                 .takeWhile(line -> !JSON.matcher(line).lookingAt())
@@ -40,7 +40,7 @@ public record CsvLayout(List<String> preamble, char separator, boolean padded) {
         return beforeJson.stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .findFirst()
-                .filter(line -> named
+                .filter(line -> hasCsvExtension
                         || (beforeJson.size() == lines.size()
                                 && SEPARATOR.matcher(line).find()))
                 .map(line -> around(line, lines));

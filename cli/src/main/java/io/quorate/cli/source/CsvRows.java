@@ -24,7 +24,7 @@ import tools.jackson.dataformat.csv.CsvSchema;
  */
 public final class CsvRows implements AutoCloseable {
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
-    private static final String LITERAL = " If quotes are ordinary characters in this file, add --quotes none";
+    private static final String QUOTES_HINT = " If quotes are ordinary characters in this file, add --quotes none";
 
     private final CsvLayout layout;
     private final Quotes quotes;
@@ -41,7 +41,7 @@ public final class CsvRows implements AutoCloseable {
 
         record Cells(long line, List<String> cells) implements Row {}
 
-        record Broken(long line, String why) implements Row {}
+        record Broken(long line, String reason) implements Row {}
     }
 
     private static final class RowTooLongException extends IOException {
@@ -96,12 +96,13 @@ public final class CsvRows implements AutoCloseable {
                 throw unreadable.getCause();
             }
             return Optional.of(new Row.Broken(
-                    line, "a quote is not closed, or the row has more than " + maxRowChars + " characters." + LITERAL));
+                    line,
+                    "a quote is not closed, or the row has more than " + maxRowChars + " characters." + QUOTES_HINT));
         } catch (JacksonException malformed) {
             return Optional.of(new Row.Broken(
                     line,
                     "it is not CSV: a quote is not closed at the end of its cell. Inside a quoted cell, write a quote"
-                            + " as \"\"." + LITERAL));
+                            + " as \"\"." + QUOTES_HINT));
         }
     }
 
@@ -117,12 +118,12 @@ public final class CsvRows implements AutoCloseable {
         String span = "a quote on this line is not closed until line " + last;
         if (cells.size() != columns) {
             return new Row.Broken(
-                    first, span + ", which gives " + cells.size() + " cells instead of " + columns + "." + LITERAL);
+                    first, span + ", which gives " + cells.size() + " cells instead of " + columns + "." + QUOTES_HINT);
         }
         return quotes == Quotes.AUTO && looksLikeRows(text)
                 ? new Row.Broken(
                         first,
-                        span + ", and these lines look like separate rows." + LITERAL
+                        span + ", and these lines look like separate rows." + QUOTES_HINT
                                 + "; if the cell does span several lines, add --quotes csv")
                 : new Row.Cells(first, cells);
     }

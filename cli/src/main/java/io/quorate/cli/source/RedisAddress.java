@@ -1,6 +1,6 @@
 package io.quorate.cli.source;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Printable;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
     }
 
     /** @param otherPassword is used unless the URL has {@code user:password} */
-    public static RedisAddress parse(String text, Optional<String> otherPassword) throws CommandRefusedException {
+    public static RedisAddress parse(String text, Optional<String> otherPassword) throws CommandFailedException {
         Matcher url = URL.matcher(text);
         if (!url.matches()) {
             throw malformed();
@@ -52,19 +52,19 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
                 login.length > 1 ? decoded(login[1]) : otherPassword.orElse(first));
     }
 
-    private static int database(Matcher url) throws CommandRefusedException {
+    private static int database(Matcher url) throws CommandFailedException {
         Optional<Integer> database = Optional.ofNullable(url.group("db")).map(Integer::valueOf);
         for (String parameter :
                 Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
             if (parameter.matches("db=\\d{1,9}")) {
                 int named = Integer.parseInt(parameter.substring("db=".length()));
                 if (database.orElse(named) != named) {
-                    throw CommandRefusedException.usage(
+                    throw CommandFailedException.usage(
                             "The address names two databases, " + database.orElseThrow() + " and " + named + ".");
                 }
                 database = Optional.of(named);
             } else if (!parameter.isEmpty()) {
-                throw CommandRefusedException.usage(
+                throw CommandFailedException.usage(
                         "The parameter '" + Printable.of(parameter.split("=", 2)[0])
                                 + "' of the address is not supported; only db=NUMBER is. Put a password into"
                                 + " REDISCLI_AUTH. For TLS, use rediss:// with --redis-ca, --redis-cert and"
@@ -74,7 +74,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
         return database.orElse(0);
     }
 
-    private static String decoded(String text) throws CommandRefusedException {
+    private static String decoded(String text) throws CommandFailedException {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {
@@ -82,8 +82,8 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
         }
     }
 
-    private static CommandRefusedException malformed() {
-        return CommandRefusedException.usage("The address must have the form redis://[USER:PASSWORD@]HOST[:PORT]"
+    private static CommandFailedException malformed() {
+        return CommandFailedException.usage("The address must have the form redis://[USER:PASSWORD@]HOST[:PORT]"
                 + "[/DATABASE], or rediss:// for TLS. Percent-encode @, /, ?, # and % in a password, or put it into"
                 + " REDISCLI_AUTH.");
     }

@@ -1,6 +1,6 @@
 package io.quorate.cli.source;
 
-import io.quorate.server.tls.CertificateRefusedException;
+import io.quorate.server.tls.InvalidCertificateException;
 import io.quorate.server.tls.PemFiles;
 import java.io.IOException;
 import java.net.Socket;
@@ -36,25 +36,25 @@ public final class RedisSockets implements JedisSocketFactory {
     private final Optional<SSLContext> tls;
 
     /**
-     * @param authority the CAs to trust instead of the system's, in PEM
+     * @param ca the CAs to trust instead of the system's, in PEM
      * @param certificate the client certificate, in PEM
      * @param key its private key, unless that is in the same file
      */
-    public RedisSockets(RedisAddress address, Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
-            throws CertificateRefusedException {
+    public RedisSockets(RedisAddress address, Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)
+            throws InvalidCertificateException {
         this.address = address;
-        this.tls = address.tls() ? Optional.of(context(authority, certificate, key)) : Optional.empty();
+        this.tls = address.tls() ? Optional.of(context(ca, certificate, key)) : Optional.empty();
     }
 
-    private static SSLContext context(Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
-            throws CertificateRefusedException {
+    private static SSLContext context(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key)
+            throws InvalidCertificateException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     certificate.isEmpty()
                             ? null
                             : new KeyManager[] {PemFiles.keyManager(certificate.get(), key.orElse(certificate.get()))},
-                    authority.isEmpty() ? null : new TrustManager[] {PemFiles.trustManager(authority.get())},
+                    ca.isEmpty() ? null : new TrustManager[] {PemFiles.trustManager(ca.get())},
                     null);
             return context;
         } catch (GeneralSecurityException e) {
@@ -79,42 +79,42 @@ public final class RedisSockets implements JedisSocketFactory {
 
     @Override
     public Socket createSocket() {
-        Socket plain =
+        Socket plaintext =
                 new DefaultJedisSocketFactory(new HostAndPort(address.host(), address.port()), config()).createSocket();
         try {
-            return tls.isPresent() ? secured(plain, tls.get()) : plain;
+            return tls.isPresent() ? startTls(plaintext, tls.get()) : plaintext;
         } catch (IOException | CertificateParsingException failed) {
-            IOUtils.closeQuietly(plain);
+            IOUtils.closeQuietly(plaintext);
             throw new JedisConnectionException(failed);
         }
     }
 
     /** The failure with its cause and its remedy, as the end of a sentence. */
-    public IOException explained(JedisException failure) {
+    public IOException withAdvice(JedisException failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        String why = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
-        if (why.startsWith("NOAUTH")) {
-            why = "it asks for a password: put that into REDISCLI_AUTH";
-        } else if (why.startsWith("MOVED")) {
-            why = "it is a replica in a Redis Cluster, or its slots are moving: import from each primary";
-        } else if (why.contains("PKIX path building")) {
-            why = "its certificate is not from a trusted CA: name the CA's certificate with --redis-ca";
+        String reason = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
+        if (reason.startsWith("NOAUTH")) {
+            reason = "it asks for a password: put that into REDISCLI_AUTH";
+        } else if (reason.startsWith("MOVED")) {
+            reason = "it is a replica in a Redis Cluster, or its slots are moving: import from each primary";
+        } else if (reason.contains("PKIX path building")) {
+            reason = "its certificate is not from a trusted CA: name the CA's certificate with --redis-ca";
         } else if (cause instanceof UnknownHostException) {
-            why = "the host " + address.host() + " is unknown";
-        } else if (why.contains("subject alternative") || why.contains("No name matching")) {
-            why = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
+            reason = "the host " + address.host() + " is unknown";
+        } else if (reason.contains("subject alternative") || reason.contains("No name matching")) {
+            reason = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
         } else if (failure instanceof JedisConnectionException && failure.getSuppressed().length == 0) {
-            why += address.tls()
+            reason += address.tls()
                     ? ". If the server requires a client certificate, name one that it trusts with --redis-cert and"
                             + " --redis-key; if it has no TLS, use redis://"
                     : ". If the server requires TLS, use rediss://";
         }
-        return new IOException(why, failure);
+        return new IOException(reason, failure);
     }
 
-    private Socket secured(Socket plain, SSLContext context) throws IOException, CertificateParsingException {
+    private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateParsingException {
         SSLSocket socket =
-                (SSLSocket) context.getSocketFactory().createSocket(plain, address.host(), address.port(), true);
+                (SSLSocket) context.getSocketFactory().createSocket(plaintext, address.host(), address.port(), true);
         // The JDK's check rejects every name with an underscore, whatever the certificate says.
         boolean checkedByJdk = !address.host().contains("_");
         SSLParameters parameters = socket.getSSLParameters();

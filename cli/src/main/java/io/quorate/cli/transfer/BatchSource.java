@@ -7,8 +7,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.cli.FileFailure;
-import io.quorate.cli.transfer.ImportProgress.Place;
-import io.quorate.cli.transfer.RecordSource.Read;
+import io.quorate.cli.transfer.ImportProgress.Position;
+import io.quorate.cli.transfer.RecordSource.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class BatchSource {
     static final int MAX_BYTES = 1 << 20;
 
     /** So many lines or files are passed over before it is kept that they are. */
-    private static final int MAX_PASSED = 10_000;
+    private static final int MAX_ENTRIES_PER_BATCH = 10_000;
 
     /** The years 2001 to 5138 in seconds. As milliseconds they end in 1973, and every such key would be dropped. */
     private static final long MIN_EPOCH_SECONDS = 1_000_000_000L;
@@ -43,147 +43,148 @@ final class BatchSource {
     private final boolean stopsAtMalformed;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
-    private Optional<Read> waiting = Optional.empty();
+    private Optional<Entry> lookahead = Optional.empty();
     private final CRC32C checksum = new CRC32C();
     private long number;
 
     /** One record of a batch. */
-    record Item(String where, KeyedRecord record) {}
+    record Item(String location, KeyedRecord record) {}
 
     /**
      * A batch.
      *
      * @param items may be none
-     * @param passed what was left out among them
+     * @param skipped what was left out among them
      * @param after where the next batch begins
      * @param malformed what is no record, at which the import ends
      * @param isLast whether there is no further one
      */
-    record Batch(List<Item> items, ImportCounts passed, Place after, Optional<String> malformed, boolean isLast) {}
+    record Batch(List<Item> items, ImportCounts skipped, Position after, Optional<String> malformed, boolean isLast) {}
 
     /**
      * @param notes is told what is left out because it is no record
      */
-    BatchSource(RecordSource source, ImportPlan plan, LongSupplier clockMillis, Consumer<String> notes) {
+    BatchSource(RecordSource source, ImportOptions options, LongSupplier clockMillis, Consumer<String> notes) {
         this.source = source;
-        this.keyPrefix = Bytes.utf8(plan.keyPrefix());
-        this.stopsAtMalformed = !plan.skipMalformed() && !plan.dryRun();
+        this.keyPrefix = Bytes.utf8(options.keyPrefix());
+        this.stopsAtMalformed = !options.skipMalformed() && !options.dryRun();
         this.clockMillis = clockMillis;
         this.notes = notes;
     }
 
     /** Skips the records before the place, and returns whether they are the ones that it was taken after. */
-    boolean skipTo(Place place) throws IOException {
+    boolean skipTo(Position place) throws IOException {
         while (number < place.number()) {
-            Optional<Read> next = source.next();
-            if (next.isEmpty() || next.get().reading() instanceof Reading.Broken) {
+            Optional<Entry> next = source.next();
+            if (next.isEmpty() || next.get().result() instanceof ParseResult.Fatal) {
                 return false;
             }
-            pass(next.get().reading());
+            advance(next.get().result());
         }
-        return place().equals(place);
+        return position().equals(place);
     }
 
-    private Place place() {
-        return new Place(number, Long.toHexString(checksum.getValue()));
+    private Position position() {
+        return new Position(number, Long.toHexString(checksum.getValue()));
     }
 
     /** The checksum covers what is imported and not how it is spelled, so it serves every format. */
-    private void pass(Reading reading) {
-        if (reading instanceof Reading.Nothing) {
+    private void advance(ParseResult result) {
+        if (result instanceof ParseResult.Blank) {
             return;
         }
         number++;
-        sum(number);
-        if (reading instanceof Reading.Found(KeyedRecord(Bytes key, Record record))) {
+        addToChecksum(number);
+        if (result instanceof ParseResult.Parsed(KeyedRecord(Bytes key, Record record))) {
             Value value = record.value();
             for (Bytes each : List.of(key, value.bytes(), Bytes.utf8(value.contentType()))) {
-                sum(each.length());
+                addToChecksum(each.length());
                 checksum.update(each.toArray());
             }
-            sum(record.expiresMillis());
+            addToChecksum(record.expiresMillis());
         }
     }
 
-    private void sum(long field) {
+    private void addToChecksum(long field) {
         checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(field).flip());
     }
 
     /** A source that fails ends the import like a broken record, so that what was written is reported. */
-    private Optional<Read> read() {
+    private Optional<Entry> read() {
         try {
             return source.next();
         } catch (IOException unreadable) {
-            return Optional.of(new Read("record " + (number + 1), new Reading.Broken(FileFailure.reason(unreadable))));
+            return Optional.of(
+                    new Entry("record " + (number + 1), new ParseResult.Fatal(FileFailure.reason(unreadable))));
         }
     }
 
-    Batch next(int mostRecords) {
+    Batch next(int maxRecords) {
         List<Item> items = new ArrayList<>();
         Set<Bytes> keys = new HashSet<>();
-        ImportCounts passed = ImportCounts.NONE;
+        ImportCounts skipped = ImportCounts.NONE;
         long bytes = 0;
-        for (int lines = 0; items.size() < mostRecords && lines < MAX_PASSED; lines++) {
-            Optional<Read> next = waiting.isPresent() ? waiting : read();
-            waiting = Optional.empty();
+        for (int lines = 0; items.size() < maxRecords && lines < MAX_ENTRIES_PER_BATCH; lines++) {
+            Optional<Entry> next = lookahead.isPresent() ? lookahead : read();
+            lookahead = Optional.empty();
             if (next.isEmpty()) {
-                return new Batch(items, passed, place(), Optional.empty(), true);
+                return new Batch(items, skipped, position(), Optional.empty(), true);
             }
-            Read read = next.get();
-            switch (prefixed(plausible(read.reading()))) {
-                case Reading.Nothing _ -> {}
-                case Reading.Broken(String why) -> {
-                    return new Batch(items, passed, place(), Optional.of(read.where() + ": " + why), true);
+            Entry entry = next.get();
+            switch (prefixed(rejectExpiryInSeconds(entry.result()))) {
+                case ParseResult.Blank _ -> {}
+                case ParseResult.Fatal(String reason) -> {
+                    return new Batch(items, skipped, position(), Optional.of(entry.location() + ": " + reason), true);
                 }
-                case Reading.Unfit(String why) -> {
-                    notes.accept(read.where() + ": " + why);
-                    passed = passed.plus(ImportCounts.REFUSED);
+                case ParseResult.Unsupported(String reason) -> {
+                    notes.accept(entry.location() + ": " + reason);
+                    skipped = skipped.plus(ImportCounts.REFUSED);
                 }
-                case Reading.Malformed(String why) -> {
-                    String line = read.where() + ": " + why;
+                case ParseResult.Malformed(String reason) -> {
+                    String line = entry.location() + ": " + reason;
                     if (stopsAtMalformed) {
-                        return new Batch(items, passed, place(), Optional.of(line), true);
+                        return new Batch(items, skipped, position(), Optional.of(line), true);
                     }
                     notes.accept(line);
-                    passed = passed.plus(ImportCounts.MALFORMED);
+                    skipped = skipped.plus(ImportCounts.MALFORMED);
                 }
-                case Reading.Found(KeyedRecord record)
-                when record.record().expiredAt(clockMillis.getAsLong()) -> passed = passed.plus(ImportCounts.EXPIRED);
-                case Reading.Found(KeyedRecord record) -> {
+                case ParseResult.Parsed(KeyedRecord record)
+                when record.record().expiredAt(clockMillis.getAsLong()) -> skipped = skipped.plus(ImportCounts.EXPIRED);
+                case ParseResult.Parsed(KeyedRecord record) -> {
                     bytes += record.key().length()
                             + record.record().value().bytes().length();
                     if (!items.isEmpty() && (bytes > MAX_BYTES || keys.contains(record.key()))) {
-                        waiting = next;
-                        return new Batch(items, passed, place(), Optional.empty(), false);
+                        lookahead = next;
+                        return new Batch(items, skipped, position(), Optional.empty(), false);
                     }
                     keys.add(record.key());
-                    items.add(new Item(read.where(), record));
+                    items.add(new Item(entry.location(), record));
                 }
             }
-            pass(read.reading());
+            advance(entry.result());
         }
-        return new Batch(items, passed, place(), Optional.empty(), false);
+        return new Batch(items, skipped, position(), Optional.empty(), false);
     }
 
-    private static Reading plausible(Reading reading) {
-        return reading instanceof Reading.Found(KeyedRecord(Bytes _, Record record))
+    private static ParseResult rejectExpiryInSeconds(ParseResult result) {
+        return result instanceof ParseResult.Parsed(KeyedRecord(Bytes _, Record record))
                         && record.expiresMillis() >= MIN_EPOCH_SECONDS
                         && record.expiresMillis() < MAX_EPOCH_SECONDS
-                ? new Reading.Malformed(
+                ? new ParseResult.Malformed(
                         "expiresMillis " + record.expiresMillis() + " looks like seconds: multiply it by 1000")
-                : reading;
+                : result;
     }
 
-    private Reading prefixed(Reading reading) {
-        if (keyPrefix.isEmpty() || !(reading instanceof Reading.Found(KeyedRecord record))) {
-            return reading;
+    private ParseResult prefixed(ParseResult result) {
+        if (keyPrefix.isEmpty() || !(result instanceof ParseResult.Parsed(KeyedRecord record))) {
+            return result;
         }
         byte[] key = new byte[keyPrefix.length() + record.key().length()];
         keyPrefix.copyTo(key, 0);
         record.key().copyTo(key, keyPrefix.length());
         return key.length > Limits.MAX_KEY_BYTES
-                ? new Reading.Malformed(
+                ? new ParseResult.Malformed(
                         "with its prefix the key has " + key.length + " bytes, more than " + Limits.MAX_KEY_BYTES)
-                : new Reading.Found(new KeyedRecord(Bytes.wrap(key), record.record()));
+                : new ParseResult.Parsed(new KeyedRecord(Bytes.wrap(key), record.record()));
     }
 }

@@ -6,8 +6,8 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.Http;
+import io.quorate.cli.client.RequestFailedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class BatchWrites {
 
     private static final int ANY_PARTITION = -1;
 
-    private final ImportRun.Door door;
+    private final Importer.Door door;
     private final Patience patience;
     private final LongSupplier clockMillis;
     private final boolean onlyAbsent;
@@ -48,7 +48,7 @@ final class BatchWrites {
     /**
      * @param onlyAbsent whether only keys that do not exist are to be written
      */
-    BatchWrites(ImportRun.Door door, Patience patience, LongSupplier clockMillis, boolean onlyAbsent, int partitions) {
+    BatchWrites(Importer.Door door, Patience patience, LongSupplier clockMillis, boolean onlyAbsent, int partitions) {
         this.partitions = partitions;
         this.door = door;
         this.patience = patience;
@@ -62,46 +62,47 @@ final class BatchWrites {
     }
 
     /** What became of each, in their order. */
-    List<Fate> write(List<KeyedRecord> records) {
-        List<Fate> fates = new ArrayList<>(once(records));
+    List<RecordOutcome> write(List<KeyedRecord> records) {
+        List<RecordOutcome> outcomes = new ArrayList<>(once(records));
         String before = "";
         for (int attempt = 1; attempt < patience.attempts(); attempt++) {
-            List<Integer> open = IntStream.range(0, fates.size())
-                    .filter(i -> mayPass(fates.get(i)))
+            List<Integer> open = IntStream.range(0, outcomes.size())
+                    .filter(i -> mayPass(outcomes.get(i)))
                     .boxed()
                     .toList();
             if (open.isEmpty()
-                    || !(fates.get(open.getFirst()) instanceof Fate.Undone(int _, boolean _, String reason))
+                    || !(outcomes.get(open.getFirst()) instanceof RecordOutcome.Failed(int _, boolean _, String reason))
                     || !patience.pause(attempt, reason, before)) {
                 break;
             }
             before = reason;
-            List<Fate> again = once(open.stream().map(records::get).toList());
+            List<RecordOutcome> again = once(open.stream().map(records::get).toList());
             for (int i = 0; i < open.size(); i++) {
                 int which = open.get(i);
-                fates.set(which, after(fates.get(which), again.get(i)));
+                outcomes.set(which, after(outcomes.get(which), again.get(i)));
             }
         }
-        return fates;
+        return outcomes;
     }
 
-    private static boolean mayPass(Fate fate) {
-        return fate instanceof Fate.Undone undone && Patience.passes(undone.exitCode());
+    private static boolean mayPass(RecordOutcome outcome) {
+        return outcome instanceof RecordOutcome.Failed undone && Patience.passes(undone.exitCode());
     }
 
     /** What was sent once without an answer may have been written, whatever is said the next time. */
-    private static Fate after(Fate before, Fate now) {
-        if (!(before instanceof Fate.Undone(int _, boolean unknown, String _) && unknown)) {
+    private static RecordOutcome after(RecordOutcome before, RecordOutcome now) {
+        if (!(before instanceof RecordOutcome.Failed(int _, boolean unknown, String _) && unknown)) {
             return now;
         }
         return switch (now) {
-            case Fate.Undone(int _, boolean _, String detail) -> new Fate.Undone(ExitCode.UNKNOWN, true, detail);
-            case Fate.Existing _, Fate.WrittenOrExisting _ -> new Fate.WrittenOrExisting();
-            case Fate.Written _, Fate.Refused _ -> now;
+            case RecordOutcome.Failed(int _, boolean _, String detail) ->
+                new RecordOutcome.Failed(ExitCode.UNKNOWN, true, detail);
+            case RecordOutcome.Existing _, RecordOutcome.WrittenOrExisting _ -> new RecordOutcome.WrittenOrExisting();
+            case RecordOutcome.Written _, RecordOutcome.Rejected _ -> now;
         };
     }
 
-    private List<Fate> once(List<KeyedRecord> records) {
+    private List<RecordOutcome> once(List<KeyedRecord> records) {
         record Request(int partition, List<KeyedRecord> records) {}
         boolean apart = partitions > 0 && records.size() / partitions >= MIN_RECORDS_APART;
         Partitioning partitioning = new Partitioning(Math.max(1, partitions));
@@ -111,56 +112,59 @@ final class BatchWrites {
                 .forEach((partition, all) -> all.stream()
                         .gather(Gatherers.windowFixed(BatchSource.MAX_RECORDS))
                         .forEach(some -> requests.add(new Request(partition, some))));
-        Iterator<Fate> told = requests.stream()
+        Iterator<RecordOutcome> told = requests.stream()
                 .gather(Gatherers.mapConcurrent(REQUESTS_AT_ONCE, each -> send(each.partition(), each.records())))
                 .flatMap(List::stream)
                 .toList()
                 .iterator();
-        Map<Bytes, Fate> fates = new HashMap<>();
-        requests.forEach(request -> request.records().forEach(each -> fates.put(each.key(), told.next())));
+        Map<Bytes, RecordOutcome> outcomes = new HashMap<>();
+        requests.forEach(request -> request.records().forEach(each -> outcomes.put(each.key(), told.next())));
         return records.stream()
-                .map(each -> Objects.requireNonNull(fates.get(each.key())))
+                .map(each -> Objects.requireNonNull(outcomes.get(each.key())))
                 .toList();
     }
 
     /** A batch that is refused as a whole for what one of its items is, is sent again in halves. */
-    private List<Fate> send(int partition, List<KeyedRecord> records) {
+    private List<RecordOutcome> send(int partition, List<KeyedRecord> records) {
 
         try {
             JsonNode items = door.batch(partition, body(records)).path("items");
             return items.size() == records.size()
-                    ? items.valueStream().map(BatchWrites::fate).toList()
-                    : all(records, new Fate.Undone(ExitCode.UNKNOWN, true, "The answer to a batch is not understood."));
-        } catch (AnswerRefusedException refused) {
+                    ? items.valueStream().map(BatchWrites::outcome).toList()
+                    : all(
+                            records,
+                            new RecordOutcome.Failed(
+                                    ExitCode.UNKNOWN, true, "The answer to a batch is not understood."));
+        } catch (RequestFailedException refused) {
             if (refused.exitCode() != ExitCode.USAGE || records.size() == 1) {
-                return all(records, fate(refused));
+                return all(records, outcome(refused));
             }
             int half = records.size() / 2;
-            List<Fate> fates = new ArrayList<>(send(partition, records.subList(0, half)));
-            fates.addAll(send(partition, records.subList(half, records.size())));
-            return fates;
+            List<RecordOutcome> outcomes = new ArrayList<>(send(partition, records.subList(0, half)));
+            outcomes.addAll(send(partition, records.subList(half, records.size())));
+            return outcomes;
         }
     }
 
-    private static List<Fate> all(List<KeyedRecord> records, Fate fate) {
-        return Collections.nCopies(records.size(), fate);
+    private static List<RecordOutcome> all(List<KeyedRecord> records, RecordOutcome outcome) {
+        return Collections.nCopies(records.size(), outcome);
     }
 
-    private static Fate fate(JsonNode item) {
+    private static RecordOutcome outcome(JsonNode item) {
         int status = item.path("status").asInt(0);
         if (status >= 200 && status < 300) {
-            return new Fate.Written();
+            return new RecordOutcome.Written();
         }
         return status == CONDITION_FAILED
-                ? new Fate.Existing()
-                : fate(AnswerRefusedException.answered(new Http.Reply.Answered(status, item.toString())));
+                ? new RecordOutcome.Existing()
+                : outcome(RequestFailedException.fromResponse(new Http.Reply.Response(status, item.toString())));
     }
 
-    private static Fate fate(AnswerRefusedException refused) {
+    private static RecordOutcome outcome(RequestFailedException refused) {
         String detail = String.valueOf(refused.getMessage());
         return refused.exitCode() == ExitCode.USAGE
-                ? new Fate.Refused(refused.exitCode(), detail)
-                : new Fate.Undone(refused.exitCode(), refused.isUnknown(), detail);
+                ? new RecordOutcome.Rejected(refused.exitCode(), detail)
+                : new RecordOutcome.Failed(refused.exitCode(), refused.isUnknown(), detail);
     }
 
     private String body(List<KeyedRecord> records) {

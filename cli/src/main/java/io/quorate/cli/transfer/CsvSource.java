@@ -32,7 +32,7 @@ final class CsvSource implements RecordSource {
     private static final Pattern INTEGER = Pattern.compile("(\\d{1,18})(\\.0+)?");
 
     private final CsvRows rows;
-    private final Set<String> remarks = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private List<String> header = List.of();
     private List<String> columns = List.of();
 
@@ -43,7 +43,7 @@ final class CsvSource implements RecordSource {
                 .replaceWith(Character.toString(UNDECODABLE));
         this.rows = new CsvRows(new InputStreamReader(in, decoder), layout, quotes, RecordLine.MAX_BYTES);
         if (layout.preamble().stream().anyMatch(line -> line.matches("(?!#|sep=).*[\\p{L}\\d].*"))) {
-            remarks.add(
+            warnings.add(
                     "The text above the header in line " + (layout.preamble().size() + 1) + " was skipped.");
         }
     }
@@ -60,28 +60,29 @@ final class CsvSource implements RecordSource {
     }
 
     @Override
-    public Optional<Read> next() throws IOException {
+    public Optional<Entry> next() throws IOException {
         return rows.next()
-                .map(row -> new Read(
+                .map(row -> new Entry(
                         "line " + row.line(),
                         switch (row) {
-                            case CsvRows.Row.Broken(long _, String why) -> new Reading.Broken(why);
+                            case CsvRows.Row.Broken(long _, String reason) -> new ParseResult.Fatal(reason);
                             case CsvRows.Row.Cells(long _, List<String> cells) ->
                                 header.isEmpty() ? header(cells) : row(cells);
                         }));
     }
 
-    private Reading header(List<String> cells) {
+    private ParseResult header(List<String> cells) {
         header = cells;
         columns = cells.stream().map(CsvSource::member).toList();
-        return headerFault()
-                .<Reading>map(fault -> new Reading.Broken(fault + ". The first row of a CSV file must name the columns"
-                        + " key and value, and may name " + EXPIRES + " and contentType; it has "
-                        + String.join(", ", cells)))
-                .orElseGet(Reading.Nothing::new);
+        return headerError()
+                .<ParseResult>map(
+                        error -> new ParseResult.Fatal(error + ". The first row of a CSV file must name the columns"
+                                + " key and value, and may name " + EXPIRES + " and contentType; it has "
+                                + String.join(", ", cells)))
+                .orElseGet(ParseResult.Blank::new);
     }
 
-    private Optional<String> headerFault() {
+    private Optional<String> headerError() {
         if (columns.stream().noneMatch(CsvSource::isKeyColumn)) {
             return Optional.of("this is not a header with a column key");
         }
@@ -98,23 +99,23 @@ final class CsvSource implements RecordSource {
                 : Optional.of("there is no column value");
     }
 
-    private Reading row(List<String> cells) {
+    private ParseResult row(List<String> cells) {
         if (cells.stream().allMatch(String::isEmpty)
                 || (cells.size() == 1 && cells.getFirst().isBlank())) {
-            return new Reading.Nothing();
+            return new ParseResult.Blank();
         }
         if (cells.stream().anyMatch(cell -> cell.codePoints().anyMatch(each -> each == UNDECODABLE))) {
-            return new Reading.Broken("it is not UTF-8 or UTF-16; save the file as UTF-8 (\"CSV UTF-8\" in Excel)");
+            return new ParseResult.Fatal("it is not UTF-8 or UTF-16; save the file as UTF-8 (\"CSV UTF-8\" in Excel)");
         }
         if (isHeaderOfAppendedFile(cells)) {
-            return new Reading.Nothing();
+            return new ParseResult.Blank();
         }
         if (cells.equals(header)) {
-            remarks.add("A row repeats the header and was imported as a record. Delete its key if it is not one.");
+            warnings.add("A row repeats the header and was imported as a record. Delete its key if it is not one.");
         }
         if (cells.size() > columns.size()
                 || !columns.subList(cells.size(), columns.size()).stream().allMatch(String::isEmpty)) {
-            return new Reading.Malformed("it has " + cells.size() + " cells, and the header " + columns.size());
+            return new ParseResult.Malformed("it has " + cells.size() + " cells, and the header " + columns.size());
         }
         return record(cells);
     }
@@ -129,7 +130,7 @@ final class CsvSource implements RecordSource {
         return unmarked.equals(header);
     }
 
-    private Reading record(List<String> cells) {
+    private ParseResult record(List<String> cells) {
         ObjectNode record = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i < cells.size(); i++) {
             String column = columns.get(i);
@@ -137,9 +138,9 @@ final class CsvSource implements RecordSource {
             if (!column.isEmpty()) {
                 put(record, column, cell);
             } else if (!cell.isBlank() && i == 0) {
-                remarks.add("The first column has no name, like the row index of pandas or R, and was skipped.");
+                warnings.add("The first column has no name, like the row index of pandas or R, and was skipped.");
             } else if (!cell.isBlank()) {
-                return new Reading.Malformed("cell " + (i + 1) + " is not empty, but its column has no name");
+                return new ParseResult.Malformed("cell " + (i + 1) + " is not empty, but its column has no name");
             }
         }
         if (!record.has("value") && !record.has("valueBase64")) {
@@ -147,7 +148,7 @@ final class CsvSource implements RecordSource {
         }
         return record.has("key") || record.has("keyBase64")
                 ? RecordLine.read(record)
-                : new Reading.Malformed("its key is empty");
+                : new ParseResult.Malformed("its key is empty");
     }
 
     /** An empty cell sets nothing, so that a table may have both {@code value} and {@code valueBase64}. */
@@ -168,8 +169,8 @@ final class CsvSource implements RecordSource {
     }
 
     @Override
-    public List<String> remarks() {
-        return List.copyOf(remarks);
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     @Override

@@ -1,30 +1,30 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
 
 /** Records that are the elements of an array, or each on several lines. Not thread-safe. */
 final class DocumentSource implements RecordSource {
-    private final WrittenJson documents;
+    private final JsonDocuments documents;
 
     DocumentSource(Reader reader) {
-        this.documents = new WrittenJson(reader, RecordLine.MAX_BYTES);
+        this.documents = new JsonDocuments(reader, RecordLine.MAX_BYTES);
     }
 
     @Override
-    public Optional<Read> next() throws IOException {
+    public Optional<Entry> next() throws IOException {
         try {
             return documents.next().map(RecordLine::read).map(this::read);
         } catch (MalformedJsonException malformed) {
-            return Optional.of(read(new Reading.Broken("it is not JSON: " + malformed.getMessage())));
+            return Optional.of(read(new ParseResult.Fatal("it is not JSON: " + malformed.getMessage())));
         }
     }
 
-    private Read read(Reading reading) {
-        return new Read("line " + documents.line(), reading);
+    private Entry read(ParseResult result) {
+        return new Entry("line " + documents.line(), result);
     }
 
     @Override

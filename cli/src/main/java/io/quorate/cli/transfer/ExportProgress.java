@@ -27,7 +27,7 @@ record ExportProgress(
     }
 
     /** The progress after one more page. */
-    ExportProgress then(String next, long pageKeys, long bytesNow, String from) {
+    ExportProgress afterPage(String next, long pageKeys, long bytesNow, String from) {
         return new ExportProgress(FORMAT, prefix, next, keys + pageKeys, bytesNow, from);
     }
 }

@@ -13,13 +13,13 @@ public interface ExportTarget extends AutoCloseable {
      * @param resume whether to go on where an interrupted export ended, if there is one
      * @return where the export begins
      */
-    ExportProgress begin(String prefix, boolean resume) throws IOException, TransferRefusedException;
+    ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException;
 
     /** Writes a page; answers how many bytes of lines there are now. */
     long write(List<KeyedRecord> page) throws IOException;
 
     /** Makes what was written durable, and with it how far that is. */
-    void keep(ExportProgress progress) throws IOException;
+    void saveProgress(ExportProgress progress) throws IOException;
 
     /** Makes all that was written whole: it gets its name. */
     void finish() throws IOException;

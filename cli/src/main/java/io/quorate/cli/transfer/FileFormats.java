@@ -2,7 +2,7 @@ package io.quorate.cli.transfer;
 
 import io.quorate.cli.source.CsvLayout;
 import io.quorate.cli.source.Quotes;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ final class FileFormats {
 
     /** The records of the stream, which may be compressed with gzip. */
     static RecordSource open(InputStream in, String name, Quotes quotes) throws IOException {
-        BufferedInputStream all = new BufferedInputStream(WrittenText.unpacked(in));
+        BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);
         byte[] first = all.readNBytes(HEAD_BYTES);
         all.reset();
@@ -41,11 +41,11 @@ final class FileFormats {
                 throw new IOException(each.getValue());
             }
         }
-        Charset encoding = WrittenText.encoding(first);
+        Charset encoding = TextDecoding.encoding(first);
         String marked = new String(first, encoding);
         String head = marked.replaceFirst("^" + BYTE_ORDER_MARK, "");
-        if (ForeignExport.BEGINNING.matcher(head).lookingAt()) {
-            return new ForeignExport(WrittenText.reader(all));
+        if (EtcdOrConsulSource.SIGNATURE.matcher(head).lookingAt()) {
+            return new EtcdOrConsulSource(TextDecoding.reader(all));
         }
         Optional<CsvLayout> table = CsvLayout.of(head, CsvSource::isKeyColumn, name.matches("(?i).*\\.[ct]sv(\\.gz)?"));
         if (table.isPresent()) {
@@ -55,6 +55,6 @@ final class FileFormats {
         return encoding.equals(StandardCharsets.UTF_8)
                         && !OTHER_DOCUMENTS.matcher(head).lookingAt()
                 ? new LineSource(all)
-                : new DocumentSource(WrittenText.reader(all));
+                : new DocumentSource(TextDecoding.reader(all));
     }
 }

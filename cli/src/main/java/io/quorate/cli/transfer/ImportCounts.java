@@ -25,13 +25,13 @@ public record ImportCounts(
     static final ImportCounts UNKNOWN = new ImportCounts(0, 0, 0, 0, 0, 1, 0);
     static final ImportCounts WRITTEN_OR_EXISTING = new ImportCounts(0, 0, 0, 0, 0, 0, 1);
 
-    static ImportCounts of(Fate fate) {
-        return switch (fate) {
-            case Fate.Written _ -> WRITTEN;
-            case Fate.Existing _ -> EXISTING;
-            case Fate.WrittenOrExisting _ -> WRITTEN_OR_EXISTING;
-            case Fate.Refused _ -> REFUSED;
-            case Fate.Undone undone -> undone.unknown() ? UNKNOWN : REFUSED;
+    static ImportCounts of(RecordOutcome outcome) {
+        return switch (outcome) {
+            case RecordOutcome.Written _ -> WRITTEN;
+            case RecordOutcome.Existing _ -> EXISTING;
+            case RecordOutcome.WrittenOrExisting _ -> WRITTEN_OR_EXISTING;
+            case RecordOutcome.Rejected _ -> REFUSED;
+            case RecordOutcome.Failed undone -> undone.unknown() ? UNKNOWN : REFUSED;
         };
     }
 
@@ -47,12 +47,12 @@ public record ImportCounts(
     }
 
     /** The number of records that were left out on purpose. */
-    long leftOut() {
+    long skipped() {
         return expired + existing + malformed;
     }
 
     public long total() {
-        return written + leftOut() + refused + unknown + writtenOrExisting;
+        return written + skipped() + refused + unknown + writtenOrExisting;
     }
 
     /** The counts as the members of a JSON object. */
@@ -70,7 +70,7 @@ public record ImportCounts(
 
     @Override
     public String toString() {
-        return written + " written, " + leftOut() + " left out (" + expired + " expired, " + existing
+        return written + " written, " + skipped() + " left out (" + expired + " expired, " + existing
                 + " there already, " + malformed + " malformed), " + refused + " refused, " + unknown + " unknown"
                 + (writtenOrExisting > 0 ? ", " + writtenOrExisting + " written or there already" : "");
     }

@@ -3,7 +3,7 @@ package io.quorate.cli.transfer;
 import io.quorate.api.KeyedRecord;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisSockets;
-import io.quorate.server.store.json.RecordFolder;
+import io.quorate.server.store.json.RecordDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public sealed interface ImportInput {
     }
 
     /** The standard input. */
-    record Flow(InputStream in, Quotes quotes) implements ImportInput {
+    record StandardInput(InputStream in, Quotes quotes) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
             return FileFormats.open(in, "", quotes);
@@ -42,7 +42,7 @@ public sealed interface ImportInput {
     }
 
     /** A file. */
-    record Lines(Path file, Quotes quotes) implements ImportInput {
+    record File(Path file, Quotes quotes) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
             InputStream in = Files.newInputStream(file);
@@ -69,11 +69,11 @@ public sealed interface ImportInput {
         }
 
         @Override
-        public Optional<Read> next() {
+        public Optional<Entry> next() {
             return Optional.of(records)
                     .filter(Iterator::hasNext)
                     .map(Iterator::next)
-                    .map(each -> new Read("key " + each.key(), new Reading.Found(each)));
+                    .map(each -> new Entry("key " + each.key(), new ParseResult.Parsed(each)));
         }
 
         @Override
@@ -81,15 +81,15 @@ public sealed interface ImportInput {
     }
 
     /** A folder with one JSON file per key. */
-    record Folder(Path folder) implements ImportInput {
+    record Directory(Path directory) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
-            return new FolderSource(new RecordFolder(folder));
+            return new DirectorySource(new RecordDirectory(directory));
         }
 
         @Override
         public Optional<Path> path() {
-            return Optional.of(folder);
+            return Optional.of(directory);
         }
     }
 }

@@ -9,13 +9,13 @@ import java.util.function.LongSupplier;
 
 /** Keeps beside what is imported how far that is, in {@code <name>.import-progress}. Not thread-safe. */
 final class ImportJournal {
-    private static final long KEEP_EVERY_MILLIS = 500;
+    private static final long SAVE_INTERVAL_MILLIS = 500;
 
-    private final Optional<TransferFile<ImportProgress>> file;
+    private final Optional<ProgressFile<ImportProgress>> file;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
-    private long keptMillis;
-    private boolean broken;
+    private long savedMillis;
+    private boolean unwritable;
 
     /**
      * @param path where, if its progress is to be kept
@@ -24,66 +24,66 @@ final class ImportJournal {
         this.file = path.map(at -> at.toAbsolutePath().normalize())
                 .filter(at -> at.getFileName() != null)
                 .map(at -> at.resolveSibling(at.getFileName() + ".import-progress"))
-                .map(at -> new TransferFile<>(at, ImportProgress.class));
+                .map(at -> new ProgressFile<>(at, ImportProgress.class));
         this.clockMillis = clockMillis;
         this.notes = notes;
     }
 
     /** Where to begin: where an import was interrupted, if that is wanted and there is one, else at the start. */
-    ImportProgress begin(ImportProgress start, boolean resume) throws IOException, TransferRefusedException {
+    ImportProgress open(ImportProgress start, boolean resume) throws IOException, InvalidTransferException {
         if (file.isEmpty()) {
             if (resume) {
-                throw new TransferRefusedException(
+                throw new InvalidTransferException(
                         "An import from the standard input cannot be continued: name a file or a folder.");
             }
             return start;
         }
         if (!resume) {
-            forget();
+            delete();
             return start;
         }
-        ImportProgress kept = file.get().kept().orElse(start);
+        ImportProgress saved = file.get().load().orElse(start);
         String path = file.get().path() + " ";
-        if (kept.format() == 1) {
+        if (saved.format() == 1) {
             notes.accept(path + "has no checksum of the records that were imported, so the import starts again.");
             return start;
         }
-        if (kept.format() != ImportProgress.FORMAT) {
-            throw new TransferRefusedException(path + "is of another release: begin without --resume.");
+        if (saved.format() != ImportProgress.FORMAT) {
+            throw new InvalidTransferException(path + "is of another release: begin without --resume.");
         }
-        if (!kept.keyPrefix().equals(start.keyPrefix())) {
-            throw new TransferRefusedException(path + "is of an import with --prefix-with '" + kept.keyPrefix()
+        if (!saved.keyPrefix().equals(start.keyPrefix())) {
+            throw new InvalidTransferException(path + "is of an import with --prefix-with '" + saved.keyPrefix()
                     + "': go on with that, or begin without --resume.");
         }
-        TransferFile.requireCluster(kept.cluster(), start.cluster());
-        return kept;
+        ProgressFile.requireCluster(saved.cluster(), start.cluster());
+        return saved;
     }
 
     /** Keeps how far it is, unless that was done a moment ago. */
-    void passed(ImportProgress progress) {
-        if (clockMillis.getAsLong() - keptMillis >= KEEP_EVERY_MILLIS) {
-            keep(progress);
+    void saveIfDue(ImportProgress progress) {
+        if (clockMillis.getAsLong() - savedMillis >= SAVE_INTERVAL_MILLIS) {
+            save(progress);
         }
     }
 
     /** Keeps how far the import has got; where nothing can be written, it goes on without that. */
-    void keep(ImportProgress progress) {
-        keptMillis = clockMillis.getAsLong();
-        if (file.isEmpty() || broken) {
+    void save(ImportProgress progress) {
+        savedMillis = clockMillis.getAsLong();
+        if (file.isEmpty() || unwritable) {
             return;
         }
         try {
-            file.get().keep(progress);
+            file.get().save(progress);
         } catch (IOException e) {
-            broken = true;
+            unwritable = true;
             notes.accept("How far it is cannot be kept (" + e + "): --resume will not go on from here.");
         }
     }
 
     /** Removes the file, as the import is complete. */
-    void forget() throws IOException {
+    void delete() throws IOException {
         if (file.isPresent() && Files.exists(file.get().path())) {
-            file.get().forget();
+            file.get().delete();
         }
     }
 }

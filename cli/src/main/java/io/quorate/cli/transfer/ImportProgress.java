@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param counts of the records before it
  */
 record ImportProgress(
-        int format, String keyPrefix, @Nullable String cluster, Place place, ImportCounts counts) {
+        int format, String keyPrefix, @Nullable String cluster, Position place, ImportCounts counts) {
     static final int FORMAT = 2;
 
     /**
@@ -21,13 +21,13 @@ record ImportProgress(
      * @param number how many records precede it, including malformed ones
      * @param checksum their CRC32C, in hexadecimal
      */
-    record Place(long number, @Nullable String checksum) {}
+    record Position(long number, @Nullable String checksum) {}
 
     static ImportProgress start(String keyPrefix, String cluster) {
-        return new ImportProgress(FORMAT, keyPrefix, cluster, new Place(0, "0"), ImportCounts.NONE);
+        return new ImportProgress(FORMAT, keyPrefix, cluster, new Position(0, "0"), ImportCounts.NONE);
     }
 
-    ImportProgress at(Place other, ImportCounts more) {
+    ImportProgress at(Position other, ImportCounts more) {
         return new ImportProgress(FORMAT, keyPrefix, cluster, other, counts.plus(more));
     }
 }

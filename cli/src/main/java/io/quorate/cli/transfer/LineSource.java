@@ -22,7 +22,7 @@ public final class LineSource implements RecordSource {
     }
 
     @Override
-    public Optional<Read> next() throws IOException {
+    public Optional<Entry> next() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         long length = 0;
         boolean ended = false;
@@ -43,7 +43,7 @@ public final class LineSource implements RecordSource {
             return Optional.empty();
         }
         number++;
-        return Optional.of(new Read("line " + number, reading(line, length)));
+        return Optional.of(new Entry("line " + number, parse(line, length)));
     }
 
     private boolean fill() throws IOException {
@@ -54,9 +54,10 @@ public final class LineSource implements RecordSource {
         return from < to;
     }
 
-    private Reading reading(ByteArrayOutputStream line, long length) {
+    private ParseResult parse(ByteArrayOutputStream line, long length) {
         if (length > RecordLine.MAX_BYTES) {
-            return new Reading.Unfit("it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
+            return new ParseResult.Unsupported(
+                    "it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
         }
         Bytes content = Bytes.wrap(line.toByteArray());
         // Any line may be the first of a file that was appended to another.

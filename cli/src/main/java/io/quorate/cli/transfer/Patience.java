@@ -3,7 +3,7 @@ package io.quorate.cli.transfer;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -31,17 +31,17 @@ public record Patience(int attempts, long firstPauseMillis, long maxPauseMillis,
 
     /** The reason for which a command waits, with a pointer to the details unless it has one. */
     public static String withAdvice(String reason) {
-        return Sentence.ended(reason)
+        return Sentence.terminated(reason)
                 + (reason.contains("quorate status") ? "" : " Run 'quorate status' to see what is unavailable.");
     }
 
     /** A request that may be refused. */
     public interface Asking<T> {
-        T ask() throws AnswerRefusedException;
+        T ask() throws RequestFailedException;
     }
 
     /** Asks until it is answered, or refused for good, or often enough. */
-    <T> T ask(Asking<T> asking) throws AnswerRefusedException {
+    <T> T ask(Asking<T> asking) throws RequestFailedException {
         return ask(asking, refused -> passes(refused.exitCode()));
     }
 
@@ -50,12 +50,12 @@ public record Patience(int attempts, long firstPauseMillis, long maxPauseMillis,
      *
      * @param mayAskAgain whether a refusal is one that passes, and leaves nothing behind that forbids to ask again
      */
-    public <T> T ask(Asking<T> asking, Predicate<AnswerRefusedException> mayAskAgain) throws AnswerRefusedException {
+    public <T> T ask(Asking<T> asking, Predicate<RequestFailedException> mayAskAgain) throws RequestFailedException {
         String before = "";
         for (int attempt = 1; ; attempt++) {
             try {
                 return asking.ask();
-            } catch (AnswerRefusedException refused) {
+            } catch (RequestFailedException refused) {
                 String reason = String.valueOf(refused.getMessage());
                 if (attempt == attempts || !mayAskAgain.test(refused) || !pause(attempt, reason, before)) {
                     throw refused;
@@ -67,7 +67,7 @@ public record Patience(int attempts, long firstPauseMillis, long maxPauseMillis,
 
     /** Whether what ended with this code may end otherwise in a moment. */
     public static boolean passes(int exitCode) {
-        return exitCode == ExitCode.UNREACHED || exitCode == ExitCode.UNKNOWN;
+        return exitCode == ExitCode.UNREACHABLE || exitCode == ExitCode.UNKNOWN;
     }
 
     /**

@@ -8,8 +8,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.cli.BytesMember;
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ public final class RecordLine {
     /** The longest line that is read: each byte of the longest key and value may be written as an escape. */
     static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
 
-    private static final String FORM = "; a record is such as {\"key\":\"a\",\"value\":\"1\"}";
+    private static final String EXAMPLE = "; a record is such as {\"key\":\"a\",\"value\":\"1\"}";
 
     public static final Set<String> MEMBERS =
             Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
@@ -38,11 +38,11 @@ public final class RecordLine {
     private RecordLine() {}
 
     /** What keeps an object from being a record. */
-    private static final class NoRecordException extends Exception {
+    private static final class InvalidRecordException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NoRecordException(String why) {
-            super(why);
+        InvalidRecordException(String reason) {
+            super(reason);
         }
     }
 
@@ -88,99 +88,100 @@ public final class RecordLine {
     }
 
     /** Reads a line. */
-    static Reading read(Bytes line) {
+    static ParseResult read(Bytes line) {
         Optional<String> text = line.asUtf8();
         if (text.isEmpty()) {
-            return new Reading.Malformed("it is not UTF-8");
+            return new ParseResult.Malformed("it is not UTF-8");
         }
         if (text.get().isBlank()) {
-            return new Reading.Nothing();
+            return new ParseResult.Blank();
         }
         try {
-            return read(WrittenJson.only(text.get()));
+            return read(JsonDocuments.only(text.get()));
         } catch (MalformedJsonException malformed) {
-            return new Reading.Malformed("it is not a JSON object: " + malformed.getMessage() + FORM);
+            return new ParseResult.Malformed("it is not a JSON object: " + malformed.getMessage() + EXAMPLE);
         }
     }
 
     /** Reads a JSON object. */
-    public static Reading read(JsonNode object) {
+    public static ParseResult read(JsonNode object) {
         try {
-            return new Reading.Found(record(object));
-        } catch (NoRecordException none) {
-            return new Reading.Malformed(String.valueOf(none.getMessage()));
+            return new ParseResult.Parsed(record(object));
+        } catch (InvalidRecordException invalid) {
+            return new ParseResult.Malformed(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private static KeyedRecord record(JsonNode object) throws NoRecordException {
+    private static KeyedRecord record(JsonNode object) throws InvalidRecordException {
         if (!object.isObject()) {
-            throw new NoRecordException("it is not a JSON object" + FORM);
+            throw new InvalidRecordException("it is not a JSON object" + EXAMPLE);
         }
         Optional<String> unknown = object.propertyNames().stream()
                 .filter(name -> !MEMBERS.contains(name))
                 .findFirst();
         if (unknown.isPresent()) {
-            throw new NoRecordException("there is no member '" + unknown.get() + "'" + FORM);
+            throw new InvalidRecordException("there is no member '" + unknown.get() + "'" + EXAMPLE);
         }
         // Scripts write null for what a record does not have. A value that is null is the text "null" by now.
         ObjectNode given = MAPPER.createObjectNode().setAll((ObjectNode) object);
         return givenRecord(given.removeNulls());
     }
 
-    private static KeyedRecord givenRecord(JsonNode object) throws NoRecordException {
+    private static KeyedRecord givenRecord(JsonNode object) throws InvalidRecordException {
         Bytes key = bytes(object, "key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
-            throw new NoRecordException("a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+            throw new InvalidRecordException("a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
         return new KeyedRecord(key, new Record(value(object), revision(object), 0, expiresMillis(object), ""));
     }
 
     /** Any JSON value stands for its text, as in a {@code PUT}; a key is a text. */
-    private static Bytes bytes(JsonNode object, String name) throws NoRecordException {
+    private static Bytes bytes(JsonNode object, String name) throws InvalidRecordException {
         return switch (BytesMember.of(object, name)) {
-            case BytesMember.Read _
+            case BytesMember.Present _
             when name.equals("key") && object.has(name) && !object.path(name).isString() ->
-                throw new NoRecordException("key is a text");
-            case BytesMember.Read(Bytes bytes) -> bytes;
-            case BytesMember.NotOnce _ ->
-                throw new NoRecordException("exactly one of " + name + " and " + name + "Base64 is needed");
-            case BytesMember.NotBase64 _ -> throw new NoRecordException(name + "Base64 is not Base64");
-            case BytesMember.HalfOfAPair _ ->
-                throw new NoRecordException(name + " has half of a surrogate pair, which no UTF-8 text can have");
+                throw new InvalidRecordException("key is a text");
+            case BytesMember.Present(Bytes bytes) -> bytes;
+            case BytesMember.BothOrNeither _ ->
+                throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is needed");
+            case BytesMember.NotBase64 _ -> throw new InvalidRecordException(name + "Base64 is not Base64");
+            case BytesMember.UnpairedSurrogate _ ->
+                throw new InvalidRecordException(name + " has half of a surrogate pair, which no UTF-8 text can have");
         };
     }
 
-    private static Value value(JsonNode object) throws NoRecordException {
+    private static Value value(JsonNode object) throws InvalidRecordException {
         Bytes bytes = bytes(object, "value");
         JsonNode type = object.path("contentType");
         if (type.isMissingNode()) {
             return object.has("value") ? new Value(bytes, "", ValueForm.JSON) : Value.raw(bytes, Value.OCTET_STREAM);
         }
-        boolean fits = type.isString()
+        boolean valid = type.isString()
                 && type.stringValue().length() <= Limits.MAX_CONTENT_TYPE_BYTES
                 && type.stringValue().chars().allMatch(c -> c >= ' ' && c < 0x7F);
-        if (!fits) {
-            throw new NoRecordException("contentType is a text of at most " + Limits.MAX_CONTENT_TYPE_BYTES
+        if (!valid) {
+            throw new InvalidRecordException("contentType is a text of at most " + Limits.MAX_CONTENT_TYPE_BYTES
                     + " printable ASCII characters");
         }
         return Value.raw(bytes, type.stringValue());
     }
 
-    private static Revision revision(JsonNode object) throws NoRecordException {
+    private static Revision revision(JsonNode object) throws InvalidRecordException {
         JsonNode revision = object.path("revision");
         return revision.isMissingNode()
                 ? Revision.NONE
                 : Revision.parse(revision.asString(""))
-                        .orElseThrow(() -> new NoRecordException("revision is a text such as 7-41"));
+                        .orElseThrow(() -> new InvalidRecordException("revision is a text such as 7-41"));
     }
 
-    private static long expiresMillis(JsonNode object) throws NoRecordException {
+    private static long expiresMillis(JsonNode object) throws InvalidRecordException {
         JsonNode expires = object.path("expiresMillis");
         if (expires.isMissingNode()) {
             return Record.NEVER;
         }
         if (!expires.canConvertToExactIntegral() || !expires.canConvertToLong() || expires.longValue() < 0) {
-            throw new NoRecordException("expiresMillis is an integer, the milliseconds since 1970, and not " + expires);
+            throw new InvalidRecordException(
+                    "expiresMillis is an integer, the milliseconds since 1970, and not " + expires);
         }
         return expires.longValue();
     }

@@ -9,15 +9,15 @@ public interface RecordSource extends AutoCloseable {
     /**
      * A line or file.
      *
-     * @param where it is, for people
+     * @param location it is, for people
      */
-    record Read(String where, Reading reading) {}
+    record Entry(String location, ParseResult result) {}
 
     /** The next one, after the last empty. */
-    Optional<Read> next() throws IOException;
+    Optional<Entry> next() throws IOException;
 
     /** What the source had that does not come along, in sentences. */
-    default List<String> remarks() {
+    default List<String> warnings() {
         return List.of();
     }
 

@@ -43,11 +43,11 @@ final class RedisSource implements RecordSource {
 
     private final boolean asJson;
     private final RedisSockets server;
-    private final List<String> remarks;
+    private final List<String> warnings;
     private final Deque<byte[]> page = new ArrayDeque<>();
     private byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
     private boolean lastPage;
-    private long askedMillis;
+    private long fetchedMillis;
 
     RedisSource(RedisSockets server, boolean asJson) throws IOException {
         this.server = server;
@@ -55,29 +55,29 @@ final class RedisSource implements RecordSource {
         try {
             this.redis = new Jedis(server, server.config());
             this.values = new Connection(server, server.config());
-            this.remarks = missingKeys();
+            this.warnings = incompleteSourceWarnings();
         } catch (JedisException e) {
-            throw server.explained(e);
+            throw server.withAdvice(e);
         }
     }
 
     @Override
-    public Optional<Read> next() throws IOException {
+    public Optional<Entry> next() throws IOException {
         try {
             while (page.isEmpty() && !lastPage) {
-                turnPage();
+                fetchPage();
             }
-            return Optional.ofNullable(page.poll()).map(key -> new Read("key " + Bytes.wrap(key), reading(key)));
+            return Optional.ofNullable(page.poll()).map(key -> new Entry("key " + Bytes.wrap(key), readValue(key)));
         } catch (JedisException e) {
-            throw server.explained(e);
+            throw server.withAdvice(e);
         }
     }
 
-    private void turnPage() {
+    private void fetchPage() {
         ScanResult<byte[]> found = redis.scan(cursor, new ScanParams().count(PAGE_KEYS));
         cursor = found.getCursorAsBytes();
         lastPage = found.isCompleteIteration();
-        askedMillis = System.currentTimeMillis();
+        fetchedMillis = System.currentTimeMillis();
         page.addAll(found.getResult());
         for (byte[] key : page) {
             values.sendCommand(Command.PTTL, key);
@@ -85,14 +85,14 @@ final class RedisSource implements RecordSource {
         }
     }
 
-    private Reading reading(byte[] key) {
-        long leftMillis = values.getIntegerReply();
-        long expiresMillis = leftMillis == NO_EXPIRY ? Record.NEVER : askedMillis + leftMillis;
+    private ParseResult readValue(byte[] key) {
+        long ttlMillis = values.getIntegerReply();
+        long expiresMillis = ttlMillis == NO_EXPIRY ? Record.NEVER : fetchedMillis + ttlMillis;
         try {
             byte[] value = values.getBinaryBulkReply();
             return value == null
-                    ? new Reading.Nothing()
-                    : Reading.of(key, Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
+                    ? new ParseResult.Blank()
+                    : ParseResult.of(key, Value.raw(Bytes.wrap(value), Value.OCTET_STREAM), expiresMillis);
         } catch (JedisDataException refused) {
             if (!String.valueOf(refused.getMessage()).startsWith("WRONGTYPE")) {
                 throw refused;
@@ -101,13 +101,13 @@ final class RedisSource implements RecordSource {
         }
     }
 
-    private Reading collection(byte[] key, long expiresMillis) {
+    private ParseResult collection(byte[] key, long expiresMillis) {
         String type = redis.type(key);
         if (type.equals("none")) {
-            return new Reading.Nothing();
+            return new ParseResult.Blank();
         }
         if (!asJson || !List.of("hash", "list", "set", "zset").contains(type)) {
-            return new Reading.Unfit(
+            return new ParseResult.Unsupported(
                     "it is a " + type + ", not a string; --as-json takes hashes, lists, sets and sorted sets");
         }
         ObjectNode object = MAPPER.createObjectNode();
@@ -123,9 +123,10 @@ final class RedisSource implements RecordSource {
                             .forEach(each -> object.put(text(each.getBinaryElement()), each.getScore()));
             }
         } catch (NoSuchElementException noText) {
-            return new Reading.Unfit("this " + type + " has bytes that are not UTF-8, which JSON cannot hold");
+            return new ParseResult.Unsupported(
+                    "this " + type + " has bytes that are not UTF-8, which JSON cannot hold");
         }
-        return Reading.of(key, Value.json((array.isEmpty() ? object : array).toString()), expiresMillis);
+        return ParseResult.of(key, Value.json((array.isEmpty() ? object : array).toString()), expiresMillis);
     }
 
     private static String text(byte[] bytes) {
@@ -133,12 +134,12 @@ final class RedisSource implements RecordSource {
     }
 
     @Override
-    public List<String> remarks() {
-        return remarks;
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** Warnings about keys that this server has, or knows of, and that the import does not see. */
-    private List<String> missingKeys() {
+    private List<String> incompleteSourceWarnings() {
         List<String> info;
         try {
             info = redis.info().lines().toList();

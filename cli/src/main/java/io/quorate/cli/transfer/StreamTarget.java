@@ -16,9 +16,9 @@ public final class StreamTarget implements ExportTarget {
     }
 
     @Override
-    public ExportProgress begin(String prefix, boolean resume) throws TransferRefusedException {
+    public ExportProgress open(String prefix, boolean resume) throws InvalidTransferException {
         if (resume) {
-            throw new TransferRefusedException("An export to the standard output cannot be continued: name a file.");
+            throw new InvalidTransferException("An export to the standard output cannot be continued: name a file.");
         }
         return ExportProgress.start(prefix);
     }
@@ -30,7 +30,7 @@ public final class StreamTarget implements ExportTarget {
     }
 
     @Override
-    public void keep(ExportProgress progress) {}
+    public void saveProgress(ExportProgress progress) {}
 
     @Override
     public void finish() {}

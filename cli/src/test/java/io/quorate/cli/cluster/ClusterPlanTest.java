@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
@@ -23,19 +23,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterPlanTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void portsAreWherePeopleExpectThem() throws Exception {
         ClusterPlan plan = request(3, 2, Map.of()).create();
 
-        assertThat(plan.parts())
+        assertThat(plan.nodes())
                 .containsExactly(
-                        new PartPlan("c1", Role.CONTROLLER, 8000, 9000),
-                        new PartPlan("c2", Role.CONTROLLER, 8100, 9100),
-                        new PartPlan("c3", Role.CONTROLLER, 8200, 9200),
-                        new PartPlan("w1", Role.WORKER, 8001, 9001, OptionalInt.of(7001)),
-                        new PartPlan("w2", Role.WORKER, 8002, 9002, OptionalInt.of(7002)));
+                        new NodePlan("c1", Role.CONTROLLER, 8000, 9000),
+                        new NodePlan("c2", Role.CONTROLLER, 8100, 9100),
+                        new NodePlan("c3", Role.CONTROLLER, 8200, 9200),
+                        new NodePlan("w1", Role.WORKER, 8001, 9001, OptionalInt.of(7001)),
+                        new NodePlan("w2", Role.WORKER, 8002, 9002, OptionalInt.of(7002)));
     }
 
     @Test
@@ -46,14 +46,14 @@ class ClusterPlanTest {
         assertThat(redisFlags(request(1, 2, Map.of("REDIS_PORT", "off")).create()))
                 .containsExactly("off", "off");
         assertThatThrownBy(() -> request(1, 3, Map.of("REDIS_PORT", "65534")).create())
-                .isInstanceOf(CommandRefusedException.class)
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("REDIS_PORT");
     }
 
     private List<String> redisFlags(ClusterPlan plan) {
-        return plan.parts().stream()
-                .filter(PartPlan::isWorker)
-                .map(part -> plan.flags(part, folder).getOrDefault(Setting.REDIS_PORT, ""))
+        return plan.nodes().stream()
+                .filter(NodePlan::isWorker)
+                .map(node -> plan.flags(node, directory).getOrDefault(Setting.REDIS_PORT, ""))
                 .toList();
     }
 
@@ -62,8 +62,8 @@ class ClusterPlanTest {
         ClusterPlan plan = request(3, 4, Map.of("STORAGE", "json", "HEARTBEAT_TIMEOUT", "3"))
                 .create();
 
-        Map<Setting, String> worker = plan.flags(plan.part("w2").orElseThrow(), folder);
-        Map<Setting, String> controller = plan.flags(plan.part("c2").orElseThrow(), folder);
+        Map<Setting, String> worker = plan.flags(plan.node("w2").orElseThrow(), directory);
+        Map<Setting, String> controller = plan.flags(plan.node("c2").orElseThrow(), directory);
 
         assertThat(worker)
                 .containsEntry(
@@ -83,21 +83,21 @@ class ClusterPlanTest {
     @Test
     void aClusterThatExistsIsNotToldItsReplicasAgain() throws Exception {
         ClusterPlan first = request(1, 4, Map.of("REPLICAS", "2")).create();
-        ClusterPlan again = request(1, 4, Map.of()).again(first.asCreated(), folder);
+        ClusterPlan again = request(1, 4, Map.of()).reopen(first.asCreated(), directory);
 
-        assertThat(again.flags(again.part("c1").orElseThrow(), folder))
+        assertThat(again.flags(again.node("c1").orElseThrow(), directory))
                 .doesNotContainKeys(Setting.REPLICAS, Setting.WRITE_QUORUM);
     }
 
     @Test
     void theFileKeepsThePlanInAFormatThatStays() throws Exception {
-        ClusterFolder cluster = new ClusterFolder(folder);
+        ClusterDirectory cluster = new ClusterDirectory(directory);
         ClusterPlan plan = request(1, 4, Map.of("REQUEST_TIMEOUT", "1.5")).create();
 
         cluster.save(plan);
 
         assertThat(cluster.plan()).contains(plan);
-        assertThat(Files.readString(folder.resolve("cluster.json"))).isEqualTo("""
+        assertThat(Files.readString(directory.resolve("cluster.json"))).isEqualTo("""
                         {
                           "format" : 1,
                           "controllers" : 1,
@@ -126,8 +126,8 @@ class ClusterPlanTest {
         ClusterRequest other = new ClusterRequest(
                 Optional.of(controllers), Optional.empty(), Optional.empty(), settings(Map.of(variable, value)));
 
-        assertThatThrownBy(() -> other.again(existing, folder))
-                .isInstanceOf(CommandRefusedException.class)
+        assertThatThrownBy(() -> other.reopen(existing, directory))
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("was created with " + named + ", not ");
     }
 
@@ -139,7 +139,8 @@ class ClusterPlanTest {
         ClusterRequest same =
                 new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()));
 
-        assertThat(same.again(moved.again(existing, folder), folder).port()).isEqualTo(9500);
+        assertThat(same.reopen(moved.reopen(existing, directory), directory).port())
+                .isEqualTo(9500);
     }
 
     @Test
@@ -150,20 +151,21 @@ class ClusterPlanTest {
         ClusterRequest same =
                 new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()));
 
-        assertThat(same.again(more.again(existing, folder), folder).workers()).isEqualTo(6);
+        assertThat(same.reopen(more.reopen(existing, directory), directory).workers())
+                .isEqualTo(6);
     }
 
     @Test
     void aFolderIsHeldByOne() throws Exception {
-        ClusterFolder cluster = new ClusterFolder(folder);
-        try (ClusterFolder.Hold first = cluster.hold()) {
+        ClusterDirectory cluster = new ClusterDirectory(directory);
+        try (ClusterDirectory.Lock first = cluster.lock()) {
             assertThat(first.root()).isEqualTo(cluster.root());
-            assertThatThrownBy(cluster::hold)
-                    .isInstanceOf(CommandRefusedException.class)
+            assertThatThrownBy(cluster::lock)
+                    .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("already");
-            assertThatThrownBy(cluster::hold).isInstanceOf(CommandRefusedException.class);
+            assertThatThrownBy(cluster::lock).isInstanceOf(CommandFailedException.class);
         }
-        cluster.hold().close();
+        cluster.lock().close();
     }
 
     private static ClusterRequest request(int controllers, int workers, Map<String, String> environment)

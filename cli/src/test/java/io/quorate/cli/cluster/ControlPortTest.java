@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How a running {@code up} is told what to do. */
 class ControlPortTest {
-    private static final int PATIENCE_MILLIS = 30_000;
-    private static final PartProcess SELF = PartProcess.of(ProcessHandle.current(), List.of("up"));
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final NodeProcess SELF = NodeProcess.of(ProcessHandle.current(), List.of("up"));
 
     @TempDir
     Path root;
@@ -24,20 +24,20 @@ class ControlPortTest {
         try (ControlPort port = ControlPort.open((action, id) -> action + " " + id)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
 
-            assertThat(ControlPort.ask(file, "stop", "w1", PATIENCE_MILLIS)).isEqualTo("stop w1");
+            assertThat(ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS)).isEqualTo("stop w1");
         }
     }
 
     @Test
     void aRefusalComesBackAsOne() throws Exception {
         ControlPort.Handler refusing = (action, id) -> {
-            throw new CommandRefusedException("not now");
+            throw new CommandFailedException("not now");
         };
         try (ControlPort port = ControlPort.open(refusing)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
 
-            assertThatThrownBy(() -> ControlPort.ask(file, "stop", "w1", PATIENCE_MILLIS))
-                    .isInstanceOf(CommandRefusedException.class)
+            assertThatThrownBy(() -> ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS))
+                    .isInstanceOf(CommandFailedException.class)
                     .hasMessage("not now");
         }
     }
@@ -50,8 +50,8 @@ class ControlPortTest {
         try (ControlPort port = ControlPort.open(never)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), "guessed", true, SELF);
 
-            assertThatThrownBy(() -> ControlPort.ask(file, "down", "", PATIENCE_MILLIS))
-                    .isInstanceOf(CommandRefusedException.class)
+            assertThatThrownBy(() -> ControlPort.call(file, "down", "", TIMEOUT_MILLIS))
+                    .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("does not answer");
         }
     }
@@ -73,7 +73,7 @@ class ControlPortTest {
     @Test
     void theFileOfAnUpThatHasEndedNamesNobody() throws Exception {
         Path file = root.resolve("control.json");
-        PartProcess gone = new PartProcess(SELF.pid(), 0, List.of("up"));
+        NodeProcess gone = new NodeProcess(SELF.pid(), 0, List.of("up"));
 
         new ControlFile(ControlFile.FORMAT, 1, "secret", false, gone).write(file);
 

@@ -3,10 +3,10 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.Http;
-import io.quorate.client.http.Trust;
+import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Settings;
@@ -33,23 +33,25 @@ class RunningClusterTest {
     @Test
     void aClusterServesStopsAPartStartsItAgainAndComesBackWithItsData() throws Exception {
         int port = freePort();
-        ClusterFolder folder = new ClusterFolder(root);
-        RunningCluster cluster = start(folder, Optional.of(port), Map.of("PARTITIONS", "8"));
-        try (ClusterClient client = new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, Trust.PLAIN)) {
+        ClusterDirectory directory = new ClusterDirectory(root);
+        RunningCluster cluster = start(directory, Optional.of(port), Map.of("PARTITIONS", "8"));
+        try (ClusterClient client =
+                new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(cluster.awaitReady(LIMIT)).isEmpty();
             put(client, "kept");
             assertThat(get(client)).isEqualTo("kept");
 
-            ClusterControl control = new ClusterControl(folder);
+            ClusterControl control = new ClusterControl(directory);
             assertThat(control.stop("w3")).isEqualTo("w3 is stopped");
             assertThat(control.stop("w3")).isEqualTo("w3 does not run");
             assertThat(control.start("w3")).isEqualTo("w3 is started");
             assertThat(said).containsExactly("w3 was stopped", "w3 was started");
             assertThatThrownBy(() -> control.kill("w1"))
-                    .isInstanceOf(CommandRefusedException.class)
+                    .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("--processes");
             assertThatThrownBy(() -> control.stop("w4")).hasMessageContaining("c1, w1, w2, w3");
-            assertThatThrownBy(() -> start(folder, Optional.empty(), Map.of())).hasMessageContaining("already");
+            assertThatThrownBy(() -> start(directory, Optional.empty(), Map.of()))
+                    .hasMessageContaining("already");
 
             Thread.ofPlatform().start(() -> {
                 if (cluster.ended(LIMIT)) {
@@ -61,8 +63,9 @@ class RunningClusterTest {
             cluster.stopAll();
         }
 
-        RunningCluster again = start(folder, Optional.empty(), Map.of());
-        try (ClusterClient client = new ClusterClient(again.plan().controllerAddresses(), LIMIT, Trust.PLAIN)) {
+        RunningCluster again = start(directory, Optional.empty(), Map.of());
+        try (ClusterClient client =
+                new ClusterClient(again.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
             assertThat(again.plan().partitions()).isEqualTo(8);
             assertThat(again.awaitReady(LIMIT)).isEmpty();
             assertThat(get(client)).isEqualTo("kept");
@@ -71,13 +74,13 @@ class RunningClusterTest {
         }
     }
 
-    private RunningCluster start(ClusterFolder folder, Optional<Integer> port, Map<String, String> environment)
+    private RunningCluster start(ClusterDirectory directory, Optional<Integer> port, Map<String, String> environment)
             throws Exception {
         Settings settings = Settings.of(Role.CLUSTER, Map.of(), environment, PropertiesFile.NONE);
         ClusterRequest request = new ClusterRequest(Optional.empty(), Optional.of(3), port, settings);
         RunningCluster.Events events = new RunningCluster.Events() {
             @Override
-            public void partEnded(String id, String line) {
+            public void nodeExited(String id, String line) {
                 said.add(id + ": " + line);
             }
 
@@ -86,19 +89,19 @@ class RunningClusterTest {
                 said.add(line);
             }
         };
-        RunningCluster cluster = RunningCluster.prepare(folder, request, false, events);
+        RunningCluster cluster = RunningCluster.prepare(directory, request, false, events);
         cluster.start();
         return cluster;
     }
 
     private static void put(ClusterClient client, String value) throws Exception {
         client.worker(
-                client.workersFor("k"), new Http.Asked("PUT", "/kv/k", Optional.of(ClusterClient.valueBody(value))));
+                client.workersFor("k"), new Http.Request("PUT", "/kv/k", Optional.of(ClusterClient.valueBody(value))));
     }
 
     private static String get(ClusterClient client) throws Exception {
         List<String> workers = client.workersFor("k");
-        return client.worker(workers, new Http.Asked("GET", "/kv/k", Optional.empty()))
+        return client.worker(workers, new Http.Request("GET", "/kv/k", Optional.empty()))
                 .json()
                 .path("value")
                 .asString("");

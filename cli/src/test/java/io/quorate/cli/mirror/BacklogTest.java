@@ -16,11 +16,11 @@ class BacklogTest {
 
     @Test
     void aWatchThatBeginsHasItsSideComparedAndWorkCountsUntilItIsDone() throws InterruptedException {
-        backlog.heard(Side.FROM, Optional.empty());
-        backlog.heard(Side.TO, Optional.empty());
+        backlog.onWatchEvent(Side.FROM, Optional.empty());
+        backlog.onWatchEvent(Side.TO, Optional.empty());
         assertThat(backlog.take(1).sides()).containsExactly(Side.FROM, Side.TO);
         millis.set(3_000);
-        backlog.heard(Side.TO, Optional.of(Bytes.utf8("k")));
+        backlog.onWatchEvent(Side.TO, Optional.of(Bytes.utf8("k")));
         assertThat(backlog.lagMillis()).isEqualTo(3_000);
         assertThat(backlog.take(1)).isEqualTo(new Backlog.Work(List.of(Bytes.utf8("k")), List.of()));
         millis.set(4_000);
@@ -31,10 +31,10 @@ class BacklogTest {
 
     @Test
     void tooManyKeysBecomeAComparison() throws InterruptedException {
-        backlog.heard(Side.FROM, Optional.empty());
+        backlog.onWatchEvent(Side.FROM, Optional.empty());
         backlog.take(1);
         IntStream.rangeClosed(0, Backlog.MAX_KEYS)
-                .forEach(i -> backlog.heard(Side.FROM, Optional.of(Bytes.utf8("k" + i))));
+                .forEach(i -> backlog.onWatchEvent(Side.FROM, Optional.of(Bytes.utf8("k" + i))));
         assertThat(backlog.take(1).sides()).containsExactly(Side.FROM);
     }
 }

@@ -7,8 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.ListedKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ class ReconcilerTest {
             records.remove(key);
             value.ifPresent(
                     given -> records.put(key, new Record(given, new Revision(1, clock), clock, expiresMillis, "")));
-            return Agreement.revisionOf(at(key));
+            return MergeBase.revisionOf(at(key));
         }
 
         @Override
@@ -80,18 +80,18 @@ class ReconcilerTest {
         }
 
         @Override
-        public List<Optional<Revision>> write(List<Copy> copies) throws AnswerRefusedException {
+        public List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException {
             beforeWrite.run();
             var revisions = copies.stream()
                     .map(copy -> Optional.of(copy.key())
-                            .filter(key -> !losesRequests && copy.over().equals(Agreement.revisionOf(at(key))))
+                            .filter(key -> !losesRequests && copy.expected().equals(MergeBase.revisionOf(at(key))))
                             .map(key -> store(
                                     key,
                                     copy.version().map(Record::value),
                                     copy.version().map(Record::expiresMillis).orElse(Record.NEVER))))
                     .toList();
             if (losesRequests || losesAnswers) {
-                throw AnswerRefusedException.undecided("lost");
+                throw RequestFailedException.unknownOutcome("lost");
             }
             return revisions;
         }
@@ -108,7 +108,7 @@ class ReconcilerTest {
     }
 
     @BeforeEach
-    void open() throws CommandRefusedException {
+    void open() throws CommandFailedException {
         ledger = LedgerV1.open(folder, "a b", List.of(), List.of());
     }
 
@@ -137,7 +137,7 @@ class ReconcilerTest {
                             .reconcile(List.copyOf(differing))
                             .isEmpty()
                     && differing.isEmpty();
-        } catch (AnswerRefusedException lost) {
+        } catch (RequestFailedException lost) {
             return false;
         }
     }
@@ -257,9 +257,9 @@ class ReconcilerTest {
 
     @Test
     void aRowKeepsItsForm() {
-        Agreement row = new Agreement(
-                new Agreement.Half(new Revision(1, 2), List.of()),
-                new Agreement.Half(new Revision(3, 300), List.of(-1L)),
+        MergeBase row = new MergeBase(
+                new MergeBase.SideState(new Revision(1, 2), List.of()),
+                new MergeBase.SideState(new Revision(3, 300), List.of(-1L)),
                 Record.NEVER);
         Bytes golden = Bytes.wrap(HexFormat.of().parseHex("01020003ac0201ffffffffffffffff"));
         assertThat(LedgerV1.encode(row)).isEqualTo(golden);
@@ -279,11 +279,11 @@ class ReconcilerTest {
                 .isEqualTo("rwx------");
     }
 
-    private void reconcile(boolean bothWays) throws AnswerRefusedException {
+    private void reconcile(boolean bothWays) throws RequestFailedException {
         new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY));
     }
 
-    private void reopen(Path state) throws CommandRefusedException {
+    private void reopen(Path state) throws CommandFailedException {
         ledger.close();
         ledger = LedgerV1.open(state, "a b", from.rollbacks, to.rollbacks);
     }
@@ -308,19 +308,19 @@ class ReconcilerTest {
     }
 
     @Test
-    void oneWayASalvagedTargetIsFilledAgain() throws AnswerRefusedException {
+    void oneWayASalvagedTargetIsFilledAgain() throws RequestFailedException {
         from.set(KEY, "a");
         reconcile(false);
         to.records.clear();
         to.rollbacks = List.of("salvaged at noon");
 
-        new Reconciler(from, to, ledger, false, () -> clock).confirm(Side.TO);
+        new Reconciler(from, to, ledger, false, () -> clock).requireNoRollback(Side.TO);
         reconcile(false);
         assertThat(to.text(KEY)).isEqualTo("a");
     }
 
     @Test
-    void aSourceOnOldFoldersDoesNotOverwriteWhatCameLater() throws AnswerRefusedException {
+    void aSourceOnOldFoldersDoesNotOverwriteWhatCameLater() throws RequestFailedException {
         from.set(KEY, "earlier");
         Map<Bytes, Record> oldFolders = Map.copyOf(from.records);
         from.set(KEY, "later");

@@ -18,7 +18,7 @@ class EventLoopsTest {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
-        EventLoops.stoodStill(new BlockedThreadEvent(Thread.currentThread(), 5_840_000_000L, 2_000_000_000, 0));
+        EventLoops.logBlocked(new BlockedThreadEvent(Thread.currentThread(), 5_840_000_000L, 2_000_000_000, 0));
         logger.detachAppender(lines);
 
         assertThat(lines.list).singleElement().satisfies(line -> {

@@ -3,7 +3,7 @@ package io.quorate.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ class RedisAddressTest {
         "redis://a%3Ab:c+d%40:e@host?db=4, redis://host:6379/4, a:b, c+d@:e",
         "redis://:secret@host/4?db=4, redis://host:6379/4, '', secret"
     })
-    void everyPartIsRead(String text, String shown, String user, String password) throws CommandRefusedException {
+    void everyPartIsRead(String text, String shown, String user, String password) throws CommandFailedException {
         assertThat(RedisAddress.parse(text, Optional.empty()))
                 .hasToString(shown)
                 .returns(user, RedisAddress::user)
@@ -26,7 +26,7 @@ class RedisAddressTest {
     }
 
     @Test
-    void aSingleWordIsTheUserIfThePasswordIsGivenElsewhere() throws CommandRefusedException {
+    void aSingleWordIsTheUserIfThePasswordIsGivenElsewhere() throws CommandFailedException {
         assertThat(RedisAddress.parse("redis://reader@host", Optional.of("secret")))
                 .isEqualTo(new RedisAddress(false, "host", 6_379, 0, "reader", "secret"));
     }

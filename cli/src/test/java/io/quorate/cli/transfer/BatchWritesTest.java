@@ -39,7 +39,7 @@ class BatchWritesTest {
         };
     }
 
-    private List<Fate> write(boolean onlyAbsent) {
+    private List<RecordOutcome> write(boolean onlyAbsent) {
         return new BatchWrites(cluster, new Patience(3, 0, 0), () -> NOW_MILLIS, onlyAbsent, 0)
                 .write(List.of(record("a"), record("b"), record("c")));
     }
@@ -49,10 +49,14 @@ class BatchWritesTest {
         losesAnswersAbout("a");
         cluster.put(Bytes.utf8("b"), SAME);
 
-        List<Fate> fates = write(true);
-        assertThat(fates).containsExactly(new Fate.WrittenOrExisting(), new Fate.Existing(), new Fate.Written());
+        List<RecordOutcome> outcomes = write(true);
+        assertThat(outcomes)
+                .containsExactly(
+                        new RecordOutcome.WrittenOrExisting(),
+                        new RecordOutcome.Existing(),
+                        new RecordOutcome.Written());
         assertThat(cluster.batches).containsExactly(3, 1);
-        assertThat(fates.stream().map(ImportCounts::of).reduce(ImportCounts.NONE, ImportCounts::plus))
+        assertThat(outcomes.stream().map(ImportCounts::of).reduce(ImportCounts.NONE, ImportCounts::plus))
                 .hasToString("1 written, 1 left out (0 expired, 1 there already, 0 malformed), 0 refused, 0 unknown,"
                         + " 1 written or there already");
     }
@@ -61,6 +65,6 @@ class BatchWritesTest {
     void aKeyThatIsWrittenAgainIsWritten() {
         losesAnswersAbout("a", "c");
 
-        assertThat(write(false)).containsOnly(new Fate.Written());
+        assertThat(write(false)).containsOnly(new RecordOutcome.Written());
     }
 }

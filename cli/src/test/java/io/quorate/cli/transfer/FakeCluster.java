@@ -1,8 +1,8 @@
 package io.quorate.cli.transfer;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.Http;
+import io.quorate.cli.client.RequestFailedException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Answers pages of keys and batches as a worker does, and fails when it is told to. Not thread-safe. */
-final class FakeCluster implements ExportRun.Pages, ImportRun.Door {
+final class FakeCluster implements Exporter.Pages, Importer.Door {
     static final long NOW_MILLIS = 1_700_000_000_000L;
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -48,16 +48,16 @@ final class FakeCluster implements ExportRun.Pages, ImportRun.Door {
         records.put(key, (ObjectNode) MAPPER.readTree(members));
     }
 
-    private void failIfToldTo() throws AnswerRefusedException {
+    private void failIfToldTo() throws RequestFailedException {
         if (failsAt == 0 && failures > 0) {
             failures--;
-            throw AnswerRefusedException.answered(new Http.Reply.Answered(failureStatus, failure));
+            throw RequestFailedException.fromResponse(new Http.Reply.Response(failureStatus, failure));
         }
         failsAt = Math.max(-1, failsAt - 1);
     }
 
     @Override
-    public JsonNode page(String target) throws AnswerRefusedException {
+    public JsonNode page(String target) throws RequestFailedException {
         failIfToldTo();
         pages++;
         Bytes prefix = Bytes.utf8(parameter(target, "prefix"));
@@ -93,7 +93,7 @@ final class FakeCluster implements ExportRun.Pages, ImportRun.Door {
     }
 
     @Override
-    public JsonNode batch(String body) throws AnswerRefusedException {
+    public JsonNode batch(String body) throws RequestFailedException {
         JsonNode asked = MAPPER.readTree(body).path("items");
         batches.add(asked.size());
         failIfToldTo();
@@ -123,8 +123,9 @@ final class FakeCluster implements ExportRun.Pages, ImportRun.Door {
         ObjectNode stored = item.deepCopy();
         List.of("op", "key", "keyBase64", "ifNoneMatch").forEach(stored::remove);
         if (stored.has("ttl")) {
-            long leftMillis = Long.parseLong(stored.remove("ttl").asString("").replace("ms", ""));
-            stored.put("expiresMillis", NOW_MILLIS + leftMillis);
+            long remainingMillis =
+                    Long.parseLong(stored.remove("ttl").asString("").replace("ms", ""));
+            stored.put("expiresMillis", NOW_MILLIS + remainingMillis);
         }
         records.put(key, stored);
         return told(201, "{\"outcome\":\"applied\"}");

@@ -20,8 +20,8 @@ class ImportProgressTest {
                 "counts":{"written":5,"expired":0,"existing":1,"malformed":0,"refused":0,"unknown":0}}
                 """);
 
-        assertThat(new TransferFile<>(file, ImportProgress.class)
-                        .kept()
+        assertThat(new ProgressFile<>(file, ImportProgress.class)
+                        .load()
                         .orElseThrow()
                         .counts())
                 .isEqualTo(new ImportCounts(5, 0, 1, 0, 0, 0, 0));

@@ -7,7 +7,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.cli.transfer.RecordSource.Read;
+import io.quorate.cli.transfer.RecordSource.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,31 +20,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What lines say, and where each ends. */
 class LineSourceTest {
-    private static List<Read> reads(byte[] content) throws IOException {
-        List<Read> reads = new ArrayList<>();
+    private static List<Entry> reads(byte[] content) throws IOException {
+        List<Entry> reads = new ArrayList<>();
         try (LineSource source = new LineSource(new ByteArrayInputStream(content))) {
-            for (Optional<Read> next = source.next(); next.isPresent(); next = source.next()) {
+            for (Optional<Entry> next = source.next(); next.isPresent(); next = source.next()) {
                 reads.add(next.get());
             }
         }
         return reads;
     }
 
-    private static List<Read> reads(String content) throws IOException {
+    private static List<Entry> reads(String content) throws IOException {
         return reads(content.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Reading only(String line) throws IOException {
-        List<Read> reads = reads(line);
+    private static ParseResult only(String line) throws IOException {
+        List<Entry> reads = reads(line);
         assertThat(reads).hasSize(1);
-        return reads.getFirst().reading();
+        return reads.getFirst().result();
     }
 
-    private static Reading found(Bytes key, Value value, long expiresMillis) {
-        return new Reading.Found(new KeyedRecord(key, new Record(value, Revision.NONE, 0, expiresMillis, "")));
+    private static ParseResult found(Bytes key, Value value, long expiresMillis) {
+        return new ParseResult.Parsed(new KeyedRecord(key, new Record(value, Revision.NONE, 0, expiresMillis, "")));
     }
 
-    private static Reading found(String key, String value) {
+    private static ParseResult found(String key, String value) {
         return found(Bytes.utf8(key), Value.json(value), Record.NEVER);
     }
 
@@ -52,10 +52,10 @@ class LineSourceTest {
     void linesEndWithOrWithoutAnEnd() throws IOException {
         assertThat(reads("\uFEFF{\"key\":\"a\",\"value\":\"1\"}\r\n\n  \n{\"key\":\"é\",\"value\":\"2\"}"))
                 .containsExactly(
-                        new Read("line 1", found("a", "1")),
-                        new Read("line 2", new Reading.Nothing()),
-                        new Read("line 3", new Reading.Nothing()),
-                        new Read("line 4", found("é", "2")));
+                        new Entry("line 1", found("a", "1")),
+                        new Entry("line 2", new ParseResult.Blank()),
+                        new Entry("line 3", new ParseResult.Blank()),
+                        new Entry("line 4", found("é", "2")));
         assertThat(reads("")).isEmpty();
     }
 
@@ -68,8 +68,8 @@ class LineSourceTest {
         content.append("{\"key\":\"long\",\"value\":\"%s\"}\n".formatted("é".repeat(100_000)));
         byte[] bytes = content.toString().getBytes(StandardCharsets.UTF_8);
 
-        List<Read> all = reads(bytes);
-        assertThat(all).hasSize(201).allMatch(read -> read.reading() instanceof Reading.Found);
+        List<Entry> all = reads(bytes);
+        assertThat(all).hasSize(201).allMatch(read -> read.result() instanceof ParseResult.Parsed);
     }
 
     @Test
@@ -82,7 +82,7 @@ class LineSourceTest {
         assertThat(only("{\"key\":\"k\",\"value\":42}")).isEqualTo(found("k", "42"));
         assertThat(only("{\"key\":\"k\",\"value\":{\"a\":1.50}}")).isEqualTo(found("k", "{\"a\":1.50}"));
         assertThat(only("{\"key\":\"k\",\"value\":\"v\",\"revision\":\"7-41\"}"))
-                .isEqualTo(new Reading.Found(new KeyedRecord(
+                .isEqualTo(new ParseResult.Parsed(new KeyedRecord(
                         Bytes.utf8("k"), new Record(Value.json("v"), new Revision(7, 41), 0, Record.NEVER, ""))));
     }
 
@@ -111,13 +111,13 @@ class LineSourceTest {
                 "{\"key\":\"k\",\"value\":1,\"expiresMillis\":-1} | expiresMillis is",
             })
     void whatIsNoRecordSaysWhy(String line, String why) throws IOException {
-        assertThat(((Reading.Malformed) only(line)).why()).contains(why);
+        assertThat(((ParseResult.Malformed) only(line)).reason()).contains(why);
     }
 
     @Test
     void bytesThatAreNoTextAreNoLine() throws IOException {
         byte[] line = "{\"key\":\"k\",\"value\":\"?\"}".getBytes(StandardCharsets.UTF_8);
         line[20] = (byte) 0xFF;
-        assertThat(reads(line).getFirst().reading()).isEqualTo(new Reading.Malformed("it is not UTF-8"));
+        assertThat(reads(line).getFirst().result()).isEqualTo(new ParseResult.Malformed("it is not UTF-8"));
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.client.call;
 import io.quorate.api.Problem;
 import io.quorate.client.Refusal;
 import io.quorate.client.http.Transport;
-import io.quorate.client.routing.Directory;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import java.util.concurrent.CompletableFuture;
@@ -13,82 +13,83 @@ import java.util.concurrent.TimeUnit;
 
 /** Admits calls and runs each on a thread that may block: the caller's own, or a virtual one. */
 public final class CallRunner implements AutoCloseable {
-    private final ClientCall.Ways ways;
+    private final ClientCall.Context context;
     private final Transport transport;
     private final CallTiming timing;
     private final ClientSettings settings;
-    private final Executor threads;
-    private final Semaphore places;
+    private final Executor executor;
+    private final Semaphore permits;
 
-    /** @param threads runs each task on a thread that may block */
+    /** @param executor runs each task on a thread that may block */
     public CallRunner(
-            Directory directory, Transport transport, CallTiming timing, ClientSettings settings, Executor threads) {
-        Attempts attempts = new Attempts(directory, transport, timing, settings);
-        this.ways = new ClientCall.Ways(attempts, new SessionWrites(attempts, directory, timing, settings));
+            Router router, Transport transport, CallTiming timing, ClientSettings settings, Executor executor) {
+        RetryLoop retryLoop = new RetryLoop(router, transport, timing, settings);
+        this.context = new ClientCall.Context(retryLoop, new SessionWrites(retryLoop, router, timing, settings));
         this.transport = transport;
         this.timing = timing;
         this.settings = settings;
-        this.threads = threads;
-        this.places = new Semaphore(settings.maxInFlight());
+        this.executor = executor;
+        this.permits = new Semaphore(settings.maxInFlight());
     }
 
     /** Carries the call out on the calling thread, which waits for a place within the deadline. */
-    public <T> T now(RoutedCall<T> routed) {
+    public <T> T call(RoutedCall<T> routed) {
         requireOpen();
         Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
         ClientCall<T> call = routed.call();
-        if (routed.wrong().isPresent()) {
-            return call.refused(routed.wrong().get());
+        if (routed.rejection().isPresent()) {
+            return call.rejected(routed.rejection().get());
         }
         try {
-            if (!places.tryAcquire(deadline.leftMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
-                return call.refused(noPlace());
+            if (!permits.tryAcquire(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
+                return call.rejected(overloaded());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return call.refused(Refusal.unreached("The thread was interrupted before a worker was asked."));
+            return call.rejected(Refusal.unreached("The thread was interrupted before a worker was asked."));
         }
         try {
-            return call.run(ways, routed.route(), deadline);
+            return call.run(context, routed.route(), deadline);
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
     /** Carries the call out on a thread of its own, if there is a place. */
-    public <T> CompletableFuture<T> later(RoutedCall<T> routed) {
+    public <T> CompletableFuture<T> callAsync(RoutedCall<T> routed) {
         requireOpen();
         Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
         ClientCall<T> call = routed.call();
-        if (routed.wrong().isPresent()) {
-            return CompletableFuture.completedFuture(call.refused(routed.wrong().get()));
+        if (routed.rejection().isPresent()) {
+            return CompletableFuture.completedFuture(
+                    call.rejected(routed.rejection().get()));
         }
-        if (!places.tryAcquire()) {
-            return CompletableFuture.completedFuture(call.refused(noPlace()));
+        if (!permits.tryAcquire()) {
+            return CompletableFuture.completedFuture(call.rejected(overloaded()));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
-        threads.execute(() -> complete(result, routed, deadline));
+        executor.execute(() -> complete(result, routed, deadline));
         return result;
     }
 
     /** Frees the place before it completes the future, so that the caller can make the next call at once. */
     private <T> void complete(CompletableFuture<T> result, RoutedCall<T> routed, Deadline deadline) {
         try {
-            T found;
+            T value;
             try {
-                found = routed.call().run(ways, routed.route(), deadline);
+                value = routed.call().run(context, routed.route(), deadline);
             } finally {
-                places.release();
+                permits.release();
             }
-            result.complete(found);
+            result.complete(value);
         } catch (RuntimeException | Error failure) {
             result.completeExceptionally(failure);
         }
     }
 
     /** The threads on which subscribers are told. */
-    public Executor threads() {
-        return threads;
+    public Executor executor() {
+        return executor;
     }
 
     /** @throws IllegalStateException when it is closed */
@@ -98,7 +99,7 @@ public final class CallRunner implements AutoCloseable {
         }
     }
 
-    private Refusal noPlace() {
+    private Refusal overloaded() {
         return Refusal.of(
                 Problem.OVERLOADED,
                 "This client already has " + settings.maxInFlight() + " calls under way, the most that it may have.");

@@ -9,14 +9,14 @@ interface ClientCall<T> {
     /**
      * What calls are carried out with.
      *
-     * @param attempts sends one request until it has a result
+     * @param retryLoop sends one request until it has a result
      * @param writes names writes
      */
-    record Ways(Attempts attempts, SessionWrites writes) {}
+    record Context(RetryLoop retryLoop, SessionWrites writes) {}
 
     /** Carries it out on the calling thread; an interrupt ends it and stays set. */
-    T run(Ways ways, Bytes key, Deadline deadline);
+    T run(Context context, Bytes key, Deadline deadline);
 
     /** The result when nothing was sent, for the given reason. */
-    T refused(Refusal why);
+    T rejected(Refusal why);
 }

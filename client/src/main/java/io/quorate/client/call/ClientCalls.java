@@ -25,7 +25,7 @@ import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ReadReplies;
-import io.quorate.client.protocol.SessionName;
+import io.quorate.client.protocol.SessionHeader;
 import io.quorate.client.timing.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -36,19 +36,19 @@ import java.util.function.LongSupplier;
 /** Checks what a caller asks for and makes a call of it, for the blocking and for the asynchronous client. */
 public final class ClientCalls {
     /** How many characters the number of an item adds to the name of its batch: {@code #} and three digits. */
-    private static final int ITEM_CHARS = 4;
+    private static final int ITEM_SUFFIX_CHARS = 4;
 
     private ClientCalls() {}
 
     /** A write that the client is to name. */
-    private record UnnamedWrite(WireRequest request) implements ClientCall<WriteResult> {
+    private record SessionWrite(WireRequest request) implements ClientCall<WriteResult> {
         @Override
-        public WriteResult run(Ways ways, Bytes key, Deadline deadline) {
-            return ways.writes().write(key, request, deadline);
+        public WriteResult run(Context context, Bytes key, Deadline deadline) {
+            return context.writes().write(key, request, deadline);
         }
 
         @Override
-        public WriteResult refused(Refusal why) {
+        public WriteResult rejected(Refusal why) {
             return new WriteResult.NotApplied(why);
         }
     }
@@ -59,55 +59,60 @@ public final class ClientCalls {
                 options.consistency() != Consistency.LINEARIZABLE,
                 ReadReplies::single,
                 ReadResult.NotServed::new);
-        return new RoutedCall<>(key, call, wrongKey(key));
+        return new RoutedCall<>(key, call, validateKey(key));
     }
 
     public static RoutedCall<PageResult> page(ListOptions options) {
-        return new RoutedCall<>(routeOf(options.prefix()), new RetryablePage(options), wrongPrefix(options.prefix()));
+        return new RoutedCall<>(
+                routeOf(options.prefix()), new RetryablePage(options), validatePrefix(options.prefix()));
     }
 
     public static RoutedCall<CountResult> count(Bytes prefix) {
         Retryable<CountResult> call =
-                RetryableRead.takingLong(KeyRequests.count(prefix), ReadReplies::count, CountResult.NotServed::new);
-        return new RoutedCall<>(routeOf(prefix), call, wrongPrefix(prefix));
+                RetryableRead.longRunning(KeyRequests.count(prefix), ReadReplies::count, CountResult.NotServed::new);
+        return new RoutedCall<>(routeOf(prefix), call, validatePrefix(prefix));
     }
 
     public static RoutedCall<WriteResult> write(Command command) {
-        return new RoutedCall<>(command.key(), new UnnamedWrite(KeyRequests.unnamed(command)), wrongKey(command.key()));
+        return new RoutedCall<>(
+                command.key(), new SessionWrite(KeyRequests.write(command)), validateKey(command.key()));
     }
 
     public static RoutedCall<WriteResult> write(Command command, String idempotencyKey) {
-        requireName(idempotencyKey, IdempotencyKey.MAX_CHARS);
+        requireIdempotencyKey(idempotencyKey, IdempotencyKey.MAX_CHARS);
         return new RoutedCall<>(
-                command.key(), named(KeyRequests.unnamed(command), idempotencyKey), wrongKey(command.key()));
+                command.key(), idempotent(KeyRequests.write(command), idempotencyKey), validateKey(command.key()));
     }
 
     /** A name that a client made up comes from a write of unknown fate, which has been sent before. */
-    private static Retryable<WriteResult> named(WireRequest request, String name) {
-        return SessionName.isOne(name) ? RetryableWrite.again(request, name) : RetryableWrite.of(request, name);
+    private static Retryable<WriteResult> idempotent(WireRequest request, String writeId) {
+        return SessionHeader.matches(writeId)
+                ? RetryableWrite.resent(request, writeId)
+                : RetryableWrite.of(request, writeId);
     }
 
     public static RoutedCall<WriteResult> write(Command command, WriteResult.Unknown earlier) {
-        Retryable<WriteResult> call = RetryableWrite.again(KeyRequests.unnamed(command), earlier.idempotencyKey());
-        return new RoutedCall<>(command.key(), call, wrongKey(command.key()));
+        Retryable<WriteResult> call = RetryableWrite.resent(KeyRequests.write(command), earlier.idempotencyKey());
+        return new RoutedCall<>(command.key(), call, validateKey(command.key()));
     }
 
     public static RoutedCall<WriteResult> write(Command command, WriteOptions options) {
-        WireRequest request = KeyRequests.unnamed(command, options);
+        WireRequest request = KeyRequests.write(command, options);
         return options.idempotencyKey()
-                .map(name -> {
-                    requireName(name, IdempotencyKey.MAX_CHARS);
-                    return new RoutedCall<>(command.key(), named(request, name), wrongKey(command.key()));
+                .map(writeId -> {
+                    requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
+                    return new RoutedCall<>(command.key(), idempotent(request, writeId), validateKey(command.key()));
                 })
-                .orElseGet(() -> new RoutedCall<>(command.key(), new UnnamedWrite(request), wrongKey(command.key())));
+                .orElseGet(
+                        () -> new RoutedCall<>(command.key(), new SessionWrite(request), validateKey(command.key())));
     }
 
     public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items) {
-        return batch(items, randomName());
+        return batch(items, randomKey());
     }
 
     public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> given, String idempotencyKey) {
-        requireName(idempotencyKey, IdempotencyKey.MAX_CHARS - ITEM_CHARS);
+        requireIdempotencyKey(idempotencyKey, IdempotencyKey.MAX_CHARS - ITEM_SUFFIX_CHARS);
         List<BatchItem> items = List.copyOf(given);
         requireSize(items);
         if (items.stream().anyMatch(ClientCalls::isGet)) {
@@ -116,7 +121,7 @@ public final class ClientCalls {
         WireRequest request = request(items, false, idempotencyKey);
         Retryable<List<BatchItemResult>> call =
                 new RetryableBatch(request, items, idempotencyKey, System::currentTimeMillis);
-        return new RoutedCall<>(items.get(0).key(), call, wrong(items, request));
+        return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
     }
 
     private static boolean isGet(BatchItem item) {
@@ -127,22 +132,23 @@ public final class ClientCalls {
         if (options.explain()) {
             throw new IllegalArgumentException("an atomic batch cannot be explained");
         }
-        String name = options.idempotencyKey().orElseGet(ClientCalls::randomName);
-        requireName(name, IdempotencyKey.MAX_CHARS);
-        return atomic(commands, name, options.acks(), RetryableWrite::atomic);
+        String writeId = options.idempotencyKey().orElseGet(ClientCalls::randomKey);
+        requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
+        return atomic(commands, writeId, options.acks(), RetryableWrite::atomic);
     }
 
     public static RoutedCall<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, RetryableWrite::atomicAgain);
+        return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, RetryableWrite::atomicResent);
     }
 
     /** Makes the call of an atomic batch. */
-    private interface AtomicCourse {
-        Retryable<AtomicResult> of(WireRequest request, List<Command> commands, String name, LongSupplier clockMillis);
+    private interface AtomicCallFactory {
+        Retryable<AtomicResult> of(
+                WireRequest request, List<Command> commands, String writeId, LongSupplier clockMillis);
     }
 
     private static RoutedCall<AtomicResult> atomic(
-            List<Command> given, String idempotencyKey, int acks, AtomicCourse kind) {
+            List<Command> given, String idempotencyKey, int acks, AtomicCallFactory factory) {
         List<Command> commands = List.copyOf(given);
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
@@ -150,13 +156,13 @@ public final class ClientCalls {
         WireRequest request = request(items, true, idempotencyKey).withAcks(acks);
         return new RoutedCall<>(
                 items.get(0).key(),
-                kind.of(request, commands, idempotencyKey, System::currentTimeMillis),
-                wrong(items, request));
+                factory.of(request, commands, idempotencyKey, System::currentTimeMillis),
+                validate(items, request));
     }
 
     /** The request of the batch, without its items when they are too long to be sent. */
     private static WireRequest request(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        return BatchRequests.batch(BatchRequests.isSurelyTooLong(items) ? List.of() : items, atomic, idempotencyKey);
+        return BatchRequests.batch(BatchRequests.exceedsBodyLimit(items) ? List.of() : items, atomic, idempotencyKey);
     }
 
     public static Command expire(Bytes key, Duration timeToLive) {
@@ -170,18 +176,18 @@ public final class ClientCalls {
     /** Any worker takes a request about all partitions; a random key spreads such requests over the workers. */
     public static Bytes routeOf(Bytes prefix) {
         boolean ofOnePartition = new Partitioning(2).ofAll(prefix).isPresent();
-        return ofOnePartition ? prefix : Bytes.utf8(randomName());
+        return ofOnePartition ? prefix : Bytes.utf8(randomKey());
     }
 
-    private static String randomName() {
+    private static String randomKey() {
         return UUID.randomUUID().toString();
     }
 
-    private static void requireName(String idempotencyKey, int maxChars) {
-        boolean fits = !idempotencyKey.isBlank()
+    private static void requireIdempotencyKey(String idempotencyKey, int maxChars) {
+        boolean valid = !idempotencyKey.isBlank()
                 && idempotencyKey.length() <= maxChars
-                && idempotencyKey.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
-        if (!fits) {
+                && idempotencyKey.chars().allMatch(c -> c >= ' ' && c <= '~');
+        if (!valid) {
             throw new IllegalArgumentException("an idempotency key has 1 to " + maxChars
                     + " characters of printable ASCII, not all of them spaces");
         }
@@ -194,16 +200,16 @@ public final class ClientCalls {
         }
     }
 
-    private static Optional<Refusal> wrong(List<BatchItem> items, WireRequest request) {
+    private static Optional<Refusal> validate(List<BatchItem> items, WireRequest request) {
         for (int number = 0; number < items.size(); number++) {
-            Optional<Refusal> wrongKey = wrongKey(items.get(number).key());
-            if (wrongKey.isPresent()) {
-                Refusal why = wrongKey.get();
+            Optional<Refusal> invalidKey = validateKey(items.get(number).key());
+            if (invalidKey.isPresent()) {
+                Refusal why = invalidKey.get();
                 return Optional.of(new Refusal(
                         why.type(), why.retryable(), "Item " + number + ": " + why.detail() + " Nothing was written."));
             }
         }
-        boolean tooLong = BatchRequests.isSurelyTooLong(items)
+        boolean tooLong = BatchRequests.exceedsBodyLimit(items)
                 || request.body()
                         .filter(body -> body.length() > BatchRequests.MAX_BODY_BYTES)
                         .isPresent();
@@ -215,11 +221,11 @@ public final class ClientCalls {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> wrongKey(Bytes key) {
+    private static Optional<Refusal> validateKey(Bytes key) {
         return key.isEmpty() ? Optional.of(Refusal.of(Problem.BAD_REQUEST, "The key is empty.")) : tooLong("key", key);
     }
 
-    private static Optional<Refusal> wrongPrefix(Bytes prefix) {
+    private static Optional<Refusal> validatePrefix(Bytes prefix) {
         return tooLong("prefix", prefix);
     }
 

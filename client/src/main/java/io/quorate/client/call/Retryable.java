@@ -16,27 +16,27 @@ interface Retryable<T> extends ClientCall<T> {
     WireRequest request();
 
     /** Takes in what came of an attempt; answers the result if no other attempt is needed. */
-    Optional<T> after(WireReply reply);
+    Optional<T> onReply(WireReply reply);
 
     /** The result when there will be no other attempt. */
-    T ended();
+    T finalResult();
 
     @Override
-    default T run(Ways ways, Bytes key, Deadline deadline) {
-        return ways.attempts().run(key, this, deadline);
+    default T run(Context context, Bytes key, Deadline deadline) {
+        return context.retryLoop().run(key, this, deadline);
     }
 
     /**
      * The longest body of an answer that is taken.
      *
-     * @param ofOneValue the longest of an answer to a read or a write of one key
+     * @param maxResponseBytes the longest of an answer to a read or a write of one key
      */
-    default int maxBodyBytes(int ofOneValue) {
-        return ofOneValue;
+    default int maxBodyBytes(int maxResponseBytes) {
+        return maxResponseBytes;
     }
 
     /** Whether one attempt may take all the time that is left for the call. */
-    default boolean isLong() {
+    default boolean isLongRunning() {
         return false;
     }
 

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  */
 final class RetryableBatch implements Retryable<List<BatchItemResult>> {
     private final WireRequest request;
-    private final List<ItemFate> items = new ArrayList<>();
+    private final List<ItemState> items = new ArrayList<>();
 
     /**
      * @param idempotencyKey of the batch, to which the worker adds the number of each item
@@ -30,8 +30,8 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
         for (int number = 0; number < items.size(); number++) {
             this.items.add(
                     items.get(number) instanceof BatchItem.Write
-                            ? new ItemFate.OfWrite(idempotencyKey + "#" + number)
-                            : new ItemFate.OfRead(clockMillis));
+                            ? new ItemState.OfWrite(idempotencyKey + "#" + number)
+                            : new ItemState.OfRead(clockMillis));
         }
     }
 
@@ -41,51 +41,51 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
     }
 
     @Override
-    public Optional<List<BatchItemResult>> after(WireReply reply) {
-        if (reply instanceof WireReply.Answered answer) {
-            answered(answer);
+    public Optional<List<BatchItemResult>> onReply(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            onResponse(response);
         } else if (reply instanceof WireReply.NotSent notSent) {
-            items.forEach(item -> item.notSent(notSent.detail()));
+            items.forEach(item -> item.onNotSent(notSent.detail()));
         } else if (reply instanceof WireReply.Lost lost) {
-            items.forEach(item -> item.lost(lost.detail()));
+            items.forEach(item -> item.onLost(lost.detail()));
         } else if (reply instanceof WireReply.TooLarge tooLarge) {
             items.forEach(
-                    item -> item.lost("the answer to the batch has more than " + tooLarge.limitBytes() + " bytes"));
+                    item -> item.onLost("the answer to the batch has more than " + tooLarge.limitBytes() + " bytes"));
         }
         List<BatchItemResult> results =
                 items.stream().flatMap(item -> item.result().stream()).toList();
         return results.size() == items.size() ? Optional.of(results) : Optional.empty();
     }
 
-    private void answered(WireReply.Answered answer) {
-        if (!answer.isSuccess()) {
-            ProblemBody whole = ProblemBody.of(answer);
-            items.forEach(item -> item.answered(whole));
+    private void onResponse(WireReply.Response response) {
+        if (!response.isSuccess()) {
+            ProblemBody problem = ProblemBody.of(response);
+            items.forEach(item -> item.onResponse(problem));
             return;
         }
-        List<Json> answers =
-                JsonReader.read(answer.body()).orElseGet(Json.Null::new).elements("items");
-        if (answers.size() != items.size()) {
-            items.forEach(item -> item.lost("the answer to the batch is not understood"));
+        List<Json> results =
+                JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items");
+        if (results.size() != items.size()) {
+            items.forEach(item -> item.onLost("the answer to the batch is not understood"));
             return;
         }
-        for (int number = 0; number < answers.size(); number++) {
-            items.get(number).answered(answers.get(number));
+        for (int number = 0; number < results.size(); number++) {
+            items.get(number).onResponse(results.get(number));
         }
     }
 
     @Override
-    public List<BatchItemResult> ended() {
-        return items.stream().map(ItemFate::ended).toList();
+    public List<BatchItemResult> finalResult() {
+        return items.stream().map(ItemState::finalResult).toList();
     }
 
     @Override
-    public List<BatchItemResult> refused(Refusal why) {
-        return items.stream().map(item -> item.refused(why)).toList();
+    public List<BatchItemResult> rejected(Refusal why) {
+        return items.stream().map(item -> item.rejected(why)).toList();
     }
 
     @Override
-    public int maxBodyBytes(int ofOneValue) {
-        return Math.max(ofOneValue, BatchRequests.MAX_ANSWER_BYTES);
+    public int maxBodyBytes(int maxResponseBytes) {
+        return Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES);
     }
 }

@@ -25,7 +25,7 @@ final class RetryablePage implements Retryable<PageResult> {
         this.options = options;
         this.keys = options.pageSize();
         this.read = new RetryableRead<>(
-                request(), false, answer -> ReadReplies.page(answer, options.from()), PageResult.NotServed::new);
+                request(), false, response -> ReadReplies.page(response, options.from()), PageResult.NotServed::new);
     }
 
     @Override
@@ -34,26 +34,26 @@ final class RetryablePage implements Retryable<PageResult> {
     }
 
     @Override
-    public Optional<PageResult> after(WireReply reply) {
+    public Optional<PageResult> onReply(WireReply reply) {
         if (reply instanceof WireReply.TooLarge && keys > 1) {
             keys = Math.max(1, keys / SHRINK);
             return Optional.empty();
         }
-        return read.after(reply);
+        return read.onReply(reply);
     }
 
     @Override
-    public PageResult ended() {
-        return read.ended();
+    public PageResult finalResult() {
+        return read.finalResult();
     }
 
     @Override
-    public PageResult refused(Refusal why) {
-        return read.refused(why);
+    public PageResult rejected(Refusal why) {
+        return read.rejected(why);
     }
 
     @Override
-    public int maxBodyBytes(int ofOneValue) {
-        return (int) Math.min(Integer.MAX_VALUE, (long) ofOneValue * BODY_FACTOR);
+    public int maxBodyBytes(int maxResponseBytes) {
+        return (int) Math.min(Integer.MAX_VALUE, (long) maxResponseBytes * BODY_FACTOR);
     }
 }

@@ -11,10 +11,10 @@ import java.util.function.Function;
 final class RetryableRead<T> implements Retryable<T> {
     private final WireRequest request;
     private final boolean forAnyReplica;
-    private final boolean isLong;
-    private final Function<WireReply.Answered, Optional<T>> reader;
+    private final boolean isLongRunning;
+    private final Function<WireReply.Response, Optional<T>> reader;
     private final Function<Refusal, T> notServed;
-    private final ReadFate<T> fate;
+    private final ReadState<T> state;
 
     /**
      * @param forAnyReplica whether any replica may answer
@@ -24,7 +24,7 @@ final class RetryableRead<T> implements Retryable<T> {
     RetryableRead(
             WireRequest request,
             boolean forAnyReplica,
-            Function<WireReply.Answered, Optional<T>> reader,
+            Function<WireReply.Response, Optional<T>> reader,
             Function<Refusal, T> notServed) {
         this(request, forAnyReplica, false, reader, notServed);
     }
@@ -32,20 +32,20 @@ final class RetryableRead<T> implements Retryable<T> {
     private RetryableRead(
             WireRequest request,
             boolean forAnyReplica,
-            boolean isLong,
-            Function<WireReply.Answered, Optional<T>> reader,
+            boolean isLongRunning,
+            Function<WireReply.Response, Optional<T>> reader,
             Function<Refusal, T> notServed) {
         this.request = request;
         this.forAnyReplica = forAnyReplica;
-        this.isLong = isLong;
+        this.isLongRunning = isLongRunning;
         this.reader = reader;
         this.notServed = notServed;
-        this.fate = new ReadFate<>(notServed);
+        this.state = new ReadState<>(notServed);
     }
 
     /** A read that would take as long at the next worker, so that one attempt may use all the time that is left. */
-    static <T> RetryableRead<T> takingLong(
-            WireRequest request, Function<WireReply.Answered, Optional<T>> reader, Function<Refusal, T> notServed) {
+    static <T> RetryableRead<T> longRunning(
+            WireRequest request, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
         return new RetryableRead<>(request, false, true, reader, notServed);
     }
 
@@ -55,40 +55,40 @@ final class RetryableRead<T> implements Retryable<T> {
     }
 
     @Override
-    public Optional<T> after(WireReply reply) {
-        if (reply instanceof WireReply.Answered answer) {
-            return reader.apply(answer).or(() -> withoutResult(answer));
+    public Optional<T> onReply(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            return reader.apply(response).or(() -> withoutResult(response));
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
-            return fate.tooLarge(tooLarge.limitBytes());
+            return state.onTooLarge(tooLarge.limitBytes());
         }
         if (reply instanceof WireReply.Lost lost) {
-            fate.lost(lost.detail());
+            state.onLost(lost.detail());
         } else if (reply instanceof WireReply.NotSent notSent) {
-            fate.notSent(notSent.detail());
+            state.onNotSent(notSent.detail());
         }
         return Optional.empty();
     }
 
-    private Optional<T> withoutResult(WireReply.Answered answer) {
-        return answer.isSuccess()
-                ? fate.notUnderstood()
-                : fate.refused(ProblemBody.of(answer).refusal());
+    private Optional<T> withoutResult(WireReply.Response response) {
+        return response.isSuccess()
+                ? state.onMalformed()
+                : state.onRejected(ProblemBody.of(response).refusal());
     }
 
     @Override
-    public T ended() {
-        return fate.ended();
+    public T finalResult() {
+        return state.finalResult();
     }
 
     @Override
-    public T refused(Refusal why) {
+    public T rejected(Refusal why) {
         return notServed.apply(why);
     }
 
     @Override
-    public boolean isLong() {
-        return isLong;
+    public boolean isLongRunning() {
+        return isLongRunning;
     }
 
     @Override

@@ -8,9 +8,9 @@ import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
-import io.quorate.client.protocol.SessionName;
-import io.quorate.client.protocol.WriteAnswer;
+import io.quorate.client.protocol.SessionHeader;
 import io.quorate.client.protocol.WriteReplies;
+import io.quorate.client.protocol.WriteReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,47 +21,48 @@ final class RetryableWrite<T> implements Retryable<T> {
     private static final String EARLIER = "an earlier attempt may have been taken";
 
     private final WireRequest request;
-    private final Function<WireReply.Answered, WriteAnswer<T>> reader;
+    private final Function<WireReply.Response, WriteReply<T>> reader;
     private final Function<Refusal, T> notApplied;
-    private final WriteFate<T> fate;
-    private final int leastBodyBytes;
+    private final WriteState<T> state;
+    private final int minBodyBytes;
 
     private RetryableWrite(
             WireRequest request,
-            Function<WireReply.Answered, WriteAnswer<T>> reader,
+            Function<WireReply.Response, WriteReply<T>> reader,
             Function<Refusal, T> notApplied,
-            WriteFate<T> fate,
-            int leastBodyBytes) {
+            WriteState<T> state,
+            int minBodyBytes) {
         this.request = request;
         this.reader = reader;
         this.notApplied = notApplied;
-        this.fate = fate;
-        this.leastBodyBytes = leastBodyBytes;
+        this.state = state;
+        this.minBodyBytes = minBodyBytes;
     }
 
-    /** A write of one key under that name, an idempotency key or a {@link SessionName}. */
-    static RetryableWrite<WriteResult> of(WireRequest unnamed, String name) {
-        WireRequest request = unnamed.with(SessionName.isOne(name) ? Header.SESSION : Header.IDEMPOTENCY_KEY, name);
+    /** A write of one key under that name, an idempotency key or a {@link SessionHeader}. */
+    static RetryableWrite<WriteResult> of(WireRequest plain, String writeId) {
+        WireRequest request =
+                plain.withHeader(SessionHeader.matches(writeId) ? Header.SESSION : Header.IDEMPOTENCY_KEY, writeId);
         return new RetryableWrite<>(
                 request,
-                answer -> WriteReplies.single(request, answer),
+                response -> WriteReplies.single(request, response),
                 WriteResult.NotApplied::new,
-                new WriteFate<>(name, WriteResult.NotApplied::new, WriteResult.Unknown::new),
+                new WriteState<>(writeId, WriteResult.NotApplied::new, WriteResult.Unknown::new),
                 0);
     }
 
     /** A write that is asked for again: an attempt before this call may have been taken. */
-    static RetryableWrite<WriteResult> again(WireRequest unnamed, String name) {
-        RetryableWrite<WriteResult> write = of(unnamed, name);
-        write.fate.open(EARLIER);
+    static RetryableWrite<WriteResult> resent(WireRequest plain, String writeId) {
+        RetryableWrite<WriteResult> write = of(plain, writeId);
+        write.state.open(EARLIER);
         return write;
     }
 
     /** An atomic batch that is asked for again: an attempt before this call may have been taken. */
-    static RetryableWrite<AtomicResult> atomicAgain(
+    static RetryableWrite<AtomicResult> atomicResent(
             WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
         RetryableWrite<AtomicResult> write = atomic(request, commands, idempotencyKey, clockMillis);
-        write.fate.open(EARLIER);
+        write.state.open(EARLIER);
         return write;
     }
 
@@ -76,10 +77,10 @@ final class RetryableWrite<T> implements Retryable<T> {
             WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
         return new RetryableWrite<>(
                 request,
-                answer -> WriteReplies.atomic(commands, clockMillis.getAsLong(), answer),
+                response -> WriteReplies.atomic(commands, clockMillis.getAsLong(), response),
                 AtomicResult.NotApplied::new,
-                new WriteFate<>(idempotencyKey, AtomicResult.NotApplied::new, AtomicResult.Unknown::new),
-                BatchRequests.MAX_ANSWER_BYTES);
+                new WriteState<>(idempotencyKey, AtomicResult.NotApplied::new, AtomicResult.Unknown::new),
+                BatchRequests.MAX_RESPONSE_BYTES);
     }
 
     @Override
@@ -88,32 +89,32 @@ final class RetryableWrite<T> implements Retryable<T> {
     }
 
     @Override
-    public Optional<T> after(WireReply reply) {
-        if (reply instanceof WireReply.Answered answer) {
-            return fate.after(reader.apply(answer));
+    public Optional<T> onReply(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            return state.onReply(reader.apply(response));
         }
         if (reply instanceof WireReply.NotSent notSent) {
-            fate.notSent(notSent.detail());
+            state.onNotSent(notSent.detail());
         } else if (reply instanceof WireReply.Lost lost) {
-            fate.open(lost.detail());
+            state.open(lost.detail());
         } else if (reply instanceof WireReply.TooLarge tooLarge) {
-            fate.open("the answer to the write has more than " + tooLarge.limitBytes() + " bytes");
+            state.open("the answer to the write has more than " + tooLarge.limitBytes() + " bytes");
         }
         return Optional.empty();
     }
 
     @Override
-    public T ended() {
-        return fate.ended();
+    public T finalResult() {
+        return state.finalResult();
     }
 
     @Override
-    public T refused(Refusal why) {
+    public T rejected(Refusal why) {
         return notApplied.apply(why);
     }
 
     @Override
-    public int maxBodyBytes(int ofOneValue) {
-        return Math.max(ofOneValue, leastBodyBytes);
+    public int maxBodyBytes(int maxResponseBytes) {
+        return Math.max(maxResponseBytes, minBodyBytes);
     }
 }

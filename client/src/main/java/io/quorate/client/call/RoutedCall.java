@@ -8,6 +8,6 @@ import java.util.Optional;
  * A call, with where it goes.
  *
  * @param route the key whose workers are asked first
- * @param wrong why it need not be sent, if that is known before
+ * @param rejection why it need not be sent, if that is known before
  */
-public record RoutedCall<T>(Bytes route, ClientCall<T> call, Optional<Refusal> wrong) {}
+public record RoutedCall<T>(Bytes route, ClientCall<T> call, Optional<Refusal> rejection) {}

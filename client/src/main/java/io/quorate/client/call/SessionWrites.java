@@ -6,7 +6,7 @@ import io.quorate.api.Session;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteResult;
 import io.quorate.client.http.WireRequest;
-import io.quorate.client.routing.Directory;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import java.time.Duration;
@@ -29,41 +29,41 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class SessionWrites {
     /** A call that may take longer is not numbered: its session could end between two attempts. */
-    static final Duration LONGEST_DEADLINE = Duration.ofMillis(Session.IDLE_MILLIS / 2);
+    static final Duration MAX_DEADLINE = Duration.ofMillis(Session.IDLE_MILLIS / 2);
 
     /** The most sessions of a partition; when another one is needed, the oldest is given up. */
     private static final int MAX_SESSIONS = 16;
 
     /** How often a write is numbered anew because its session had ended. */
-    private static final int MAX_NUMBERS = 4;
+    private static final int MAX_SESSION_RETRIES = 4;
 
-    private final Attempts attempts;
-    private final Directory directory;
+    private final RetryLoop retryLoop;
+    private final Router router;
     private final CallTiming timing;
     private final Map<Integer, Partition> partitions = new ConcurrentHashMap<>();
-    private final boolean isOfUse;
+    private final boolean enabled;
     private volatile boolean unsupported;
 
-    SessionWrites(Attempts attempts, Directory directory, CallTiming timing, ClientSettings settings) {
-        this.attempts = attempts;
-        this.directory = directory;
+    SessionWrites(RetryLoop retryLoop, Router router, CallTiming timing, ClientSettings settings) {
+        this.retryLoop = retryLoop;
+        this.router = router;
         this.timing = timing;
-        this.isOfUse = settings.deadline().compareTo(LONGEST_DEADLINE) <= 0;
+        this.enabled = settings.deadline().compareTo(MAX_DEADLINE) <= 0;
     }
 
     /** The sessions of a partition, the oldest first, and the lock for opening another one. */
     private static final class Partition {
         final ReentrantLock opening = new ReentrantLock();
-        private final List<SessionNumbers> sessions = new ArrayList<>();
+        private final List<SessionSequence> sessions = new ArrayList<>();
 
-        synchronized Optional<SessionNumbers.Number> next(long nowNanos) {
-            sessions.removeIf(session -> !session.isOfUse(nowNanos));
+        synchronized Optional<SessionSequence.Slot> next(long nowNanos) {
+            sessions.removeIf(session -> !session.isUsable(nowNanos));
             return sessions.stream()
                     .flatMap(session -> session.next(nowNanos).stream())
                     .findFirst();
         }
 
-        synchronized void add(SessionNumbers session) {
+        synchronized void add(SessionSequence session) {
             if (sessions.size() >= MAX_SESSIONS) {
                 sessions.remove(0);
             }
@@ -72,12 +72,12 @@ final class SessionWrites {
     }
 
     /** How a write gets its name. */
-    private sealed interface Naming {
-        record Numbered(SessionNumbers.Number number) implements Naming {}
+    private sealed interface WriteId {
+        record InSession(SessionSequence.Slot slot) implements WriteId {}
 
-        record Keyed() implements Naming {}
+        record RandomKey() implements WriteId {}
 
-        record Impossible(Refusal why) implements Naming {}
+        record Unavailable(Refusal why) implements WriteId {}
     }
 
     /**
@@ -87,71 +87,72 @@ final class SessionWrites {
      */
     WriteResult write(Bytes key, WireRequest request, Deadline deadline) {
         Refusal ended = Refusal.unreached("There was no session for the write.");
-        for (int made = 0; made < MAX_NUMBERS; made++) {
-            Naming naming = naming(key, deadline);
-            if (naming instanceof Naming.Keyed) {
+        for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
+            WriteId id = allocateId(key, deadline);
+            if (id instanceof WriteId.RandomKey) {
                 return send(key, request, UUID.randomUUID().toString(), deadline);
             }
-            if (naming instanceof Naming.Impossible impossible) {
-                return new WriteResult.NotApplied(impossible.why());
+            if (id instanceof WriteId.Unavailable unavailable) {
+                return new WriteResult.NotApplied(unavailable.why());
             }
-            SessionNumbers.Number number = ((Naming.Numbered) naming).number();
-            WriteResult result = send(key, request, number.name(), deadline);
-            number.ended(result);
+            SessionSequence.Slot number = ((WriteId.InSession) id).slot();
+            WriteResult result = send(key, request, number.writeId(), deadline);
+            number.complete(result);
             if (!(result instanceof WriteResult.NotApplied refused
                     && refused.why().is(Problem.SESSION_ENDED))) {
                 return result;
             }
-            number.numbers().retire();
+            number.session().retire();
             ended = refused.why();
         }
         return new WriteResult.NotApplied(ended);
     }
 
-    private WriteResult send(Bytes key, WireRequest request, String name, Deadline deadline) {
-        return attempts.run(key, RetryableWrite.of(request, name), deadline);
+    private WriteResult send(Bytes key, WireRequest request, String writeId, Deadline deadline) {
+        return retryLoop.run(key, RetryableWrite.of(request, writeId), deadline);
     }
 
-    private Naming naming(Bytes key, Deadline deadline) {
+    private WriteId allocateId(Bytes key, Deadline deadline) {
         try {
-            OptionalInt number = isOfUse && !unsupported ? directory.partition(key, deadline) : OptionalInt.empty();
+            OptionalInt number = enabled && !unsupported ? router.partition(key, deadline) : OptionalInt.empty();
             return number.isPresent()
-                    ? numbered(key, partitions.computeIfAbsent(number.getAsInt(), any -> new Partition()), deadline)
-                    : new Naming.Keyed();
+                    ? allocateInSession(
+                            key, partitions.computeIfAbsent(number.getAsInt(), any -> new Partition()), deadline)
+                    : new WriteId.RandomKey();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Naming.Impossible(Refusal.unreached("The thread was interrupted before the write was sent."));
+            return new WriteId.Unavailable(Refusal.unreached("The thread was interrupted before the write was sent."));
         }
     }
 
-    private Naming numbered(Bytes key, Partition partition, Deadline deadline) throws InterruptedException {
-        Optional<SessionNumbers.Number> number = partition.next(timing.nanoTime());
+    private WriteId allocateInSession(Bytes key, Partition partition, Deadline deadline) throws InterruptedException {
+        Optional<SessionSequence.Slot> number = partition.next(timing.nanoTime());
         if (number.isPresent()) {
-            return new Naming.Numbered(number.get());
+            return new WriteId.InSession(number.get());
         }
-        if (!partition.opening.tryLock(deadline.leftMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
-            return new Naming.Impossible(Refusal.unreached("A session for the write was not opened in time."));
+        if (!partition.opening.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
+            return new WriteId.Unavailable(Refusal.unreached("A session for the write was not opened in time."));
         }
         try {
             number = partition.next(timing.nanoTime());
-            return number.isPresent() ? new Naming.Numbered(number.get()) : opened(key, partition, deadline);
+            return number.isPresent() ? new WriteId.InSession(number.get()) : openSession(key, partition, deadline);
         } finally {
             partition.opening.unlock();
         }
     }
 
-    private Naming opened(Bytes key, Partition partition, Deadline deadline) {
-        long askedNanos = timing.nanoTime();
-        SessionOpening.Result result = attempts.run(key, new SessionOpening(key), deadline);
-        if (result instanceof SessionOpening.Result.Opened opened) {
-            partition.add(new SessionNumbers(opened.session(), opened.idleMillis(), askedNanos));
+    private WriteId openSession(Bytes key, Partition partition, Deadline deadline) {
+        long requestedNanos = timing.nanoTime();
+        OpenSessionCall.Result result = retryLoop.run(key, new OpenSessionCall(key), deadline);
+        if (result instanceof OpenSessionCall.Result.Opened opened) {
+            partition.add(new SessionSequence(opened.session(), opened.idleMillis(), requestedNanos));
             return partition
                     .next(timing.nanoTime())
-                    .<Naming>map(Naming.Numbered::new)
-                    .orElseGet(Naming.Keyed::new);
+                    .<WriteId>map(WriteId.InSession::new)
+                    .orElseGet(WriteId.RandomKey::new);
         }
-        Refusal why = ((SessionOpening.Result.Refused) result).why();
+        Refusal why = ((OpenSessionCall.Result.Rejected) result).why();
         unsupported |= why.is(Problem.NO_SUCH_PATH);
-        return why.is(Problem.NO_SUCH_PATH) ? new Naming.Keyed() : new Naming.Impossible(why);
+        return why.is(Problem.NO_SUCH_PATH) ? new WriteId.RandomKey() : new WriteId.Unavailable(why);
     }
 }

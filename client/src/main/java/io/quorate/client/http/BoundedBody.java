@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Takes the body of an answer up to a length; empty for a longer one, which is cut off. */
 final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
     private final int maxBytes;
-    private final CompletableFuture<Optional<Bytes>> whole = new CompletableFuture<>();
-    private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
+    private final CompletableFuture<Optional<Bytes>> body = new CompletableFuture<>();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private @Nullable Subscription subscription;
 
     BoundedBody(int maxBytes) {
@@ -24,7 +24,7 @@ final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
 
     @Override
     public CompletionStage<Optional<Bytes>> getBody() {
-        return whole;
+        return body;
     }
 
     @Override
@@ -36,15 +36,15 @@ final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
     @Override
     public void onNext(List<ByteBuffer> buffers) {
         for (ByteBuffer buffer : buffers) {
-            if (whole.isDone()) {
+            if (body.isDone()) {
                 return;
             }
-            if (buffer.remaining() > maxBytes - taken.size()) {
+            if (buffer.remaining() > maxBytes - received.size()) {
                 tooLarge();
             } else {
                 byte[] chunk = new byte[buffer.remaining()];
                 buffer.get(chunk);
-                taken.writeBytes(chunk);
+                received.writeBytes(chunk);
             }
         }
     }
@@ -53,16 +53,16 @@ final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
         if (subscription != null) {
             subscription.cancel();
         }
-        whole.complete(Optional.empty());
+        body.complete(Optional.empty());
     }
 
     @Override
     public void onError(Throwable failure) {
-        whole.completeExceptionally(failure);
+        body.completeExceptionally(failure);
     }
 
     @Override
     public void onComplete() {
-        whole.complete(Optional.of(Bytes.wrap(taken.toByteArray())));
+        body.complete(Optional.of(Bytes.wrap(received.toByteArray())));
     }
 }

@@ -27,20 +27,22 @@ import javax.net.ssl.SSLHandshakeException;
 /** HTTP/1.1 over pooled connections, one for each request that is under way; redirects are not followed. */
 public final class HttpTransport implements Transport, StreamTransport {
     /** For a longer body the worker is asked first: if it refused while the body was being sent, its answer could be lost. */
-    private static final int ASK_BEFORE_BYTES = 64 << 10;
+    private static final int EXPECT_CONTINUE_BYTES = 64 << 10;
 
     private static final int OK = 200;
 
     private final HttpClient http;
-    private final Trust trust;
-    private final Set<Exchange<?>> underWay = ConcurrentHashMap.newKeySet();
+    private final ConnectionSecurity security;
+    private final Set<Exchange<?>> inFlight = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /** @param executor where the answers are read */
-    public HttpTransport(Duration connectLimit, Executor executor, Trust trust) {
-        this.trust = trust;
-        this.http =
-                trust.client().connectTimeout(connectLimit).executor(executor).build();
+    public HttpTransport(Duration connectTimeout, Executor executor, ConnectionSecurity security) {
+        this.security = security;
+        this.http = security.client()
+                .connectTimeout(connectTimeout)
+                .executor(executor)
+                .build();
     }
 
     /** A request under way, until its answer is taken or given up; closing the transport ends it. */
@@ -49,14 +51,14 @@ public final class HttpTransport implements Transport, StreamTransport {
 
         Exchange(Address address, WireRequest request, BodyHandler<T> bodyHandler) throws UnknownHostException {
             response = http.sendAsync(request(address, request), bodyHandler);
-            underWay.add(this);
+            inFlight.add(this);
             if (closed) {
                 response.cancel(true);
             }
         }
 
-        HttpResponse<T> response(long limitMillis) throws InterruptedException, TimeoutException, ExecutionException {
-            return response.get(limitMillis, TimeUnit.MILLISECONDS);
+        HttpResponse<T> response(long timeoutMillis) throws InterruptedException, TimeoutException, ExecutionException {
+            return response.get(timeoutMillis, TimeUnit.MILLISECONDS);
         }
 
         /** The answer, if it arrived while the exchange was being closed. */
@@ -66,49 +68,49 @@ public final class HttpTransport implements Transport, StreamTransport {
 
         @Override
         public void close() {
-            underWay.remove(this);
+            inFlight.remove(this);
             response.cancel(true);
         }
     }
 
     @Override
-    public WireReply send(Address address, WireRequest request, long limitMillis, int maxBodyBytes)
+    public WireReply send(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes)
             throws InterruptedException {
         try (Exchange<Optional<Bytes>> exchange =
                 new Exchange<>(address, request, info -> new BoundedBody(maxBodyBytes))) {
-            HttpResponse<Optional<Bytes>> response = exchange.response(limitMillis);
+            HttpResponse<Optional<Bytes>> response = exchange.response(timeoutMillis);
             return reply(response, response.body(), maxBodyBytes);
         } catch (UnknownHostException | TimeoutException | ExecutionException | CancellationException failed) {
-            return failure(address, limitMillis, failed);
+            return failure(address, timeoutMillis, failed);
         }
     }
 
     /** The body of an answer: one that goes on, or else a whole one. */
-    private record Body(Optional<StreamedBody> flowing, Optional<Bytes> whole) {}
+    private record Body(Optional<StreamedBody> streamed, Optional<Bytes> complete) {}
 
     @Override
-    public Opening open(Address address, WireRequest request, long limitMillis, int maxBodyBytes, int maxLineBytes)
+    public OpenResult open(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes, int maxLineBytes)
             throws InterruptedException {
         Exchange<Body> exchange;
         try {
             exchange = new Exchange<>(address, request, info -> body(info.statusCode(), maxBodyBytes));
         } catch (UnknownHostException unknown) {
-            return new Opening.Not(failure(address, limitMillis, unknown));
+            return new OpenResult.Failed(failure(address, timeoutMillis, unknown));
         }
-        boolean answered = false;
+        boolean responded = false;
         try {
-            HttpResponse<Body> response = exchange.response(limitMillis);
-            answered = true;
+            HttpResponse<Body> response = exchange.response(timeoutMillis);
+            responded = true;
             Body body = response.body();
-            return body.flowing()
-                    .<Opening>map(flowing -> new Opening.Lines(new StreamedLines(flowing, maxLineBytes)))
-                    .orElseGet(() -> new Opening.Not(reply(response, body.whole(), maxBodyBytes)));
+            return body.streamed()
+                    .<OpenResult>map(streamed -> new OpenResult.Lines(new StreamedLines(streamed, maxLineBytes)))
+                    .orElseGet(() -> new OpenResult.Failed(reply(response, body.complete(), maxBodyBytes)));
         } catch (TimeoutException | ExecutionException | CancellationException failed) {
-            return new Opening.Not(failure(address, limitMillis, failed));
+            return new OpenResult.Failed(failure(address, timeoutMillis, failed));
         } finally {
             exchange.close();
-            if (!answered) {
-                giveUp(exchange);
+            if (!responded) {
+                discardLateResponse(exchange);
             }
         }
     }
@@ -116,44 +118,45 @@ public final class HttpTransport implements Transport, StreamTransport {
     private static BodySubscriber<Body> body(int status, int maxBodyBytes) {
         return status == OK
                 ? BodySubscribers.mapping(
-                        new StreamedBody(), flowing -> new Body(Optional.of(flowing), Optional.empty()))
-                : BodySubscribers.mapping(new BoundedBody(maxBodyBytes), whole -> new Body(Optional.empty(), whole));
+                        new StreamedBody(), streamed -> new Body(Optional.of(streamed), Optional.empty()))
+                : BodySubscribers.mapping(
+                        new BoundedBody(maxBodyBytes), complete -> new Body(Optional.empty(), complete));
     }
 
     /** Frees the connection of an answer that arrived when nobody waited for it any more. */
-    private static void giveUp(Exchange<Body> exchange) {
-        exchange.late().flatMap(response -> response.body().flowing()).ifPresent(StreamedBody::close);
+    private static void discardLateResponse(Exchange<Body> exchange) {
+        exchange.late().flatMap(response -> response.body().streamed()).ifPresent(StreamedBody::close);
     }
 
     private HttpRequest request(Address address, WireRequest request) throws UnknownHostException {
         BodyPublisher body = request.body()
                 .map(bytes -> BodyPublishers.ofByteArray(bytes.toArray()))
                 .orElseGet(BodyPublishers::noBody);
-        HttpRequest.Builder builder = trust.request(trust.resolve(address.toString()), request.target())
+        HttpRequest.Builder builder = security.request(security.resolve(address.toString()), request.target())
                 .method(request.method(), body);
         request.headers().forEach(builder::header);
         return builder.expectContinue(request.body()
-                        .filter(bytes -> bytes.length() > ASK_BEFORE_BYTES)
+                        .filter(bytes -> bytes.length() > EXPECT_CONTINUE_BYTES)
                         .isPresent())
                 .build();
     }
 
     private static WireReply reply(HttpResponse<?> response, Optional<Bytes> body, int maxBodyBytes) {
         return body.<WireReply>map(
-                        bytes -> new WireReply.Answered(response.statusCode(), response.headers()::firstValue, bytes))
+                        bytes -> new WireReply.Response(response.statusCode(), response.headers()::firstValue, bytes))
                 .orElseGet(() -> new WireReply.TooLarge(maxBodyBytes));
     }
 
-    private WireReply failure(Address address, long limitMillis, Exception failed) {
+    private WireReply failure(Address address, long timeoutMillis, Exception failed) {
         if (failed instanceof TimeoutException) {
-            return new WireReply.Lost(address + " did not answer within " + limitMillis + " ms");
+            return new WireReply.Lost(address + " did not answer within " + timeoutMillis + " ms");
         }
         if (failed instanceof UnknownHostException) {
             return new WireReply.NotSent(address + ": the host name cannot be resolved");
         }
         Throwable cause = failed.getCause();
         if (cause instanceof SSLHandshakeException untrusted) {
-            return new WireReply.NotSent(address + ": " + Authority.reason(untrusted));
+            return new WireReply.NotSent(address + ": " + CaCertificates.reason(untrusted));
         }
         String detail = address + ": "
                 + Optional.ofNullable(cause).map(Throwable::getMessage).orElse("no connection");
@@ -166,7 +169,7 @@ public final class HttpTransport implements Transport, StreamTransport {
     @Override
     public void close() {
         closed = true;
-        underWay.forEach(Exchange::close);
+        inFlight.forEach(Exchange::close);
         JdkFeatures.shutDown(http);
     }
 }

@@ -7,7 +7,7 @@ public interface LineStream extends AutoCloseable {
     /** What reading a line came to. */
     sealed interface Line {
         /** A line without its end. */
-        record Whole(Bytes bytes) implements Line {}
+        record Complete(Bytes bytes) implements Line {}
 
         /** A line that has more bytes than are taken; nothing can be read after it. */
         record TooLong(int limitBytes) implements Line {}

@@ -12,22 +12,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the body of an answer over piece by piece, and reads no further while {@link #MAX_PIECES_AHEAD} are not taken. */
+/** Hands the body of an answer over piece by piece, and reads no further while {@link #MAX_CHUNKS_AHEAD} are not taken. */
 final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable {
     /** Pieces that are read before they are wanted; each is what one read of the connection gave, some 16 KiB. */
-    static final int MAX_PIECES_AHEAD = 8;
+    static final int MAX_CHUNKS_AHEAD = 8;
 
     /** What reading the body gives next. */
-    sealed interface Piece {
+    sealed interface Chunk {
         /** Bytes, as one read of the connection gave them. */
-        record Some(List<ByteBuffer> buffers) implements Piece {}
+        record Data(List<ByteBuffer> buffers) implements Chunk {}
 
         /** The end of the body, after which nothing follows. */
-        record End(String detail) implements Piece {}
+        record End(String detail) implements Chunk {}
     }
 
     /** As many pieces as were asked for, and at most two ends. */
-    private final BlockingQueue<Piece> pieces = new LinkedBlockingQueue<>(MAX_PIECES_AHEAD + 2);
+    private final BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>(MAX_CHUNKS_AHEAD + 2);
 
     private @Nullable Subscription subscription;
     private boolean closed;
@@ -43,13 +43,13 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
         if (closed) {
             given.cancel();
         } else {
-            given.request(MAX_PIECES_AHEAD);
+            given.request(MAX_CHUNKS_AHEAD);
         }
     }
 
     @Override
     public void onNext(List<ByteBuffer> buffers) {
-        pieces.add(new Piece.Some(buffers));
+        chunks.add(new Chunk.Data(buffers));
     }
 
     @Override
@@ -63,19 +63,19 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
     }
 
     private void ended(String detail) {
-        pieces.add(new Piece.End(detail));
+        chunks.add(new Chunk.End(detail));
     }
 
     /** The next piece, empty when none came in time; nothing follows an end. */
-    Optional<Piece> next(long limitMillis) throws InterruptedException {
-        Piece piece = pieces.poll(limitMillis, TimeUnit.MILLISECONDS);
-        if (piece instanceof Piece.Some) {
-            wantAnother();
+    Optional<Chunk> next(long timeoutMillis) throws InterruptedException {
+        Chunk chunk = chunks.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+        if (chunk instanceof Chunk.Data) {
+            requestNext();
         }
-        return Optional.ofNullable(piece);
+        return Optional.ofNullable(chunk);
     }
 
-    private synchronized void wantAnother() {
+    private synchronized void requestNext() {
         if (subscription != null && !closed) {
             subscription.request(1);
         }
@@ -89,7 +89,7 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
             if (subscription != null) {
                 subscription.cancel();
             }
-            pieces.clear();
+            chunks.clear();
             ended("closed");
         }
     }

@@ -1,7 +1,7 @@
 package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
-import io.quorate.client.http.StreamedBody.Piece;
+import io.quorate.client.http.StreamedBody.Chunk;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -13,7 +13,7 @@ final class StreamedLines implements LineStream {
     private final StreamedBody body;
     private final int maxLineBytes;
     private final Deque<ByteBuffer> arrived = new ArrayDeque<>();
-    private ByteArrayOutputStream begun = new ByteArrayOutputStream();
+    private ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
 
     StreamedLines(StreamedBody body, int maxLineBytes) {
         this.body = body;
@@ -24,40 +24,40 @@ final class StreamedLines implements LineStream {
     public Line next(long silenceMillis) throws InterruptedException {
         while (true) {
             while (!arrived.isEmpty()) {
-                Optional<Line> line = takenFrom(arrived.getFirst());
+                Optional<Line> line = readLine(arrived.getFirst());
                 if (line.isPresent()) {
                     return line.get();
                 }
                 arrived.removeFirst();
             }
-            Optional<Piece> piece = body.next(silenceMillis);
-            if (piece.isEmpty()) {
+            Optional<Chunk> chunk = body.next(silenceMillis);
+            if (chunk.isEmpty()) {
                 return new Line.Ended("nothing came for " + silenceMillis + " ms");
             }
-            if (piece.get() instanceof Piece.End end) {
+            if (chunk.get() instanceof Chunk.End end) {
                 return new Line.Ended(end.detail());
             }
-            arrived.addAll(((Piece.Some) piece.get()).buffers());
+            arrived.addAll(((Chunk.Data) chunk.get()).buffers());
         }
     }
 
     /** The line that ends in the buffer; empty when none does and all of it was taken. */
-    private Optional<Line> takenFrom(ByteBuffer buffer) {
+    private Optional<Line> readLine(ByteBuffer buffer) {
         int length = toLineEnd(buffer);
-        boolean isWhole = length < buffer.remaining();
-        if (length > maxLineBytes - begun.size()) {
+        boolean isComplete = length < buffer.remaining();
+        if (length > maxLineBytes - partialLine.size()) {
             return Optional.of(new Line.TooLong(maxLineBytes));
         }
         byte[] part = new byte[length];
         buffer.get(part);
-        begun.writeBytes(part);
-        if (!isWhole) {
+        partialLine.writeBytes(part);
+        if (!isComplete) {
             return Optional.empty();
         }
         buffer.get();
-        Bytes line = Bytes.wrap(begun.toByteArray());
-        begun = new ByteArrayOutputStream();
-        return Optional.of(new Line.Whole(line));
+        Bytes line = Bytes.wrap(partialLine.toByteArray());
+        partialLine = new ByteArrayOutputStream();
+        return Optional.of(new Line.Complete(line));
     }
 
     private static int toLineEnd(ByteBuffer buffer) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Reaches hosts with an underscore in their name, as Compose and Swarm generate them. Thread-safe.
  *
  * <p>The JDK's HTTP client refuses such a name, so it is given the IP address. This class remembers the name behind the
- * address, so that {@link LateTls} has the certificate checked against the name, which {@link UnderscoredTrust} does.
+ * address, so that {@link LazyTls} has the certificate checked against the name, which {@link UnderscoredHostTrustManager} does.
  */
 public final class UnderscoredHosts {
     private static final Pattern URL = Pattern.compile("^(\\w+://)(?=[A-Za-z0-9.-]*_)([\\w.-]+)(?=[:/]|$)");

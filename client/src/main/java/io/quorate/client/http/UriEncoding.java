@@ -16,22 +16,22 @@ public final class UriEncoding {
     public static String encode(Bytes bytes) {
         StringBuilder encoded = new StringBuilder(bytes.length() + 16);
         for (int i = 0; i < bytes.length(); i++) {
-            int letter = bytes.at(i) & 0xFF;
-            if (isPlain(letter)) {
-                encoded.append((char) letter);
+            int c = bytes.at(i) & 0xFF;
+            if (isUnreserved(c)) {
+                encoded.append((char) c);
             } else {
-                HEX.toHexDigits(encoded.append('%'), (byte) letter);
+                HEX.toHexDigits(encoded.append('%'), (byte) c);
             }
         }
         return encoded.toString();
     }
 
-    private static boolean isPlain(int letter) {
-        return (letter >= 'a' && letter <= 'z')
-                || (letter >= 'A' && letter <= 'Z')
-                || (letter >= '0' && letter <= '9')
-                || letter == '-'
-                || letter == '_'
-                || letter == '~';
+    private static boolean isUnreserved(int c) {
+        return (c >= 'a' && c <= 'z')
+                || (c >= 'A' && c <= 'Z')
+                || (c >= '0' && c <= '9')
+                || c == '-'
+                || c == '_'
+                || c == '~';
     }
 }

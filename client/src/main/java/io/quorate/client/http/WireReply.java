@@ -7,7 +7,7 @@ import java.util.Optional;
 /** What came of one request to one process. */
 public sealed interface WireReply {
     /** A whole answer arrived. */
-    record Answered(int status, Headers headers, Bytes body) implements WireReply {
+    record Response(int status, Headers headers, Bytes body) implements WireReply {
         /** Whether the status is 2xx. */
         public boolean isSuccess() {
             return status >= 200 && status < 300;
@@ -17,7 +17,7 @@ public sealed interface WireReply {
         public Optional<Revision> revision() {
             return headers.first(Header.REVISION)
                     .flatMap(Revision::parse)
-                    .or(() -> headers.first(Header.ETAG).flatMap(Answered::unquoted));
+                    .or(() -> headers.first(Header.ETAG).flatMap(Response::unquoted));
         }
 
         private static Optional<Revision> unquoted(String tag) {

@@ -19,14 +19,14 @@ public record WireRequest(String method, String target, Map<String, String> head
     }
 
     /** This request with a further header. */
-    public WireRequest with(String header, String value) {
+    public WireRequest withHeader(String header, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
         return new WireRequest(method, target, more, body);
     }
 
     /** This request with a further parameter, which needs no encoding. */
-    public WireRequest asking(String parameter, String value) {
+    public WireRequest withParameter(String parameter, String value) {
         String separator = target.contains("?") ? "&" : "?";
         return new WireRequest(method, target + separator + parameter + "=" + value, headers, body);
     }
@@ -35,8 +35,8 @@ public record WireRequest(String method, String target, Map<String, String> head
     public WireRequest withAcks(int acks) {
         return switch (acks) {
             case WriteRequest.AS_THE_CLUSTER -> this;
-            case WriteRequest.ALL -> asking("w", "all");
-            default -> asking("w", Integer.toString(acks));
+            case WriteRequest.ALL -> withParameter("w", "all");
+            default -> withParameter("w", Integer.toString(acks));
         };
     }
 

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** A JSON value as {@link JsonReader} reads it. */
 public sealed interface Json {
     /** Whole numbers that fit into 64 bits whatever their digits are. */
-    Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
+    Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     /** An object, in which each name occurs once. */
     record Members(Map<String, Json> members) implements Json {}
@@ -25,7 +25,7 @@ public sealed interface Json {
     record Numeral(String digits) implements Json {}
 
     /** A truth value. */
-    record Truth(boolean value) implements Json {}
+    record Bool(boolean value) implements Json {}
 
     /** The value {@code null}. */
     record Null() implements Json {}
@@ -46,16 +46,16 @@ public sealed interface Json {
     /** The whole number of 64 bits that the member is, if it is one. */
     default OptionalLong number(String name) {
         if (member(name).orElse(null) instanceof Numeral number
-                && WHOLE.matcher(number.digits()).matches()) {
+                && INTEGER.matcher(number.digits()).matches()) {
             return OptionalLong.of(Long.parseLong(number.digits()));
         }
         return OptionalLong.empty();
     }
 
     /** The truth value that the member is, if it is one. */
-    default Optional<Boolean> truth(String name) {
+    default Optional<Boolean> bool(String name) {
         return member(name)
-                .flatMap(value -> value instanceof Truth truth ? Optional.of(truth.value()) : Optional.empty());
+                .flatMap(value -> value instanceof Bool truth ? Optional.of(truth.value()) : Optional.empty());
     }
 
     /** The elements of the member, none when it is no array. */
@@ -72,13 +72,13 @@ public sealed interface Json {
     static String quoted(String text) {
         StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            if (letter == '"' || letter == '\\') {
-                quoted.append('\\').append(letter);
-            } else if (letter < ' ') {
-                quoted.append("\\u").append(HexFormat.of().toHexDigits(letter));
+            char c = text.charAt(i);
+            if (c == '"' || c == '\\') {
+                quoted.append('\\').append(c);
+            } else if (c < ' ') {
+                quoted.append("\\u").append(HexFormat.of().toHexDigits(c));
             } else {
-                quoted.append(letter);
+                quoted.append(c);
             }
         }
         return quoted.append('"').toString();

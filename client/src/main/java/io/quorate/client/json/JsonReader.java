@@ -62,8 +62,8 @@ public final class JsonReader {
             case '{' -> members(depth + 1);
             case '[' -> elements(depth + 1);
             case '"' -> new Json.Text(string());
-            case 't' -> word("true", new Json.Truth(true));
-            case 'f' -> word("false", new Json.Truth(false));
+            case 't' -> word("true", new Json.Bool(true));
+            case 'f' -> word("false", new Json.Bool(false));
             case 'n' -> word("null", new Json.Null());
             default -> number();
         };
@@ -119,9 +119,9 @@ public final class JsonReader {
         int from = at;
         StringBuilder unescaped = new StringBuilder();
         while (peek() != '"') {
-            char letter = text.charAt(at);
-            require(letter >= ' ');
-            if (letter == '\\') {
+            char c = text.charAt(at);
+            require(c >= ' ');
+            if (c == '\\') {
                 unescaped.append(text, from, at);
                 at++;
                 unescaped.append(escaped());
@@ -136,10 +136,10 @@ public final class JsonReader {
     }
 
     private char escaped() throws MalformedException {
-        char letter = peek();
+        char c = peek();
         at++;
-        return switch (letter) {
-            case '"', '\\', '/' -> letter;
+        return switch (c) {
+            case '"', '\\', '/' -> c;
             case 'b' -> '\b';
             case 'f' -> '\f';
             case 'n' -> '\n';

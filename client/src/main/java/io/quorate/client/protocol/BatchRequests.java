@@ -21,7 +21,7 @@ public final class BatchRequests {
     public static final int MAX_BODY_BYTES = 8 << 20;
 
     /** The longest answer that is taken: a worker's has 4 MiB of values, as JSON, and 128 keys. */
-    public static final int MAX_ANSWER_BYTES = 32 << 20;
+    public static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     /** A tag that no key has, for a condition that lists no revisions and so never holds. */
     private static final String NO_TAG = "\"\"";
@@ -29,7 +29,7 @@ public final class BatchRequests {
     private BatchRequests() {}
 
     /** Whether the keys and values alone are longer than a body may be. */
-    public static boolean isSurelyTooLong(List<BatchItem> items) {
+    public static boolean exceedsBodyLimit(List<BatchItem> items) {
         return items.stream().mapToLong(BatchRequests::bytes).sum() > MAX_BODY_BYTES;
     }
 
@@ -62,7 +62,7 @@ public final class BatchRequests {
         StringBuilder json = new StringBuilder("{\"op\":").append(Json.quoted(item.op()));
         append(json, "key", item.key());
         if (item instanceof BatchItem.Write write) {
-            appendWish(json, write.command());
+            appendArguments(json, write.command());
             KeyRequests.addCondition(
                     write.command().condition(),
                     NO_TAG,
@@ -72,7 +72,7 @@ public final class BatchRequests {
         return json.append('}').toString();
     }
 
-    private static void appendWish(StringBuilder json, Command command) {
+    private static void appendArguments(StringBuilder json, Command command) {
         if (command instanceof Command.Put put) {
             append(json, put.value());
             if (!(put.lifetime() instanceof Lifetime.Forever)) {

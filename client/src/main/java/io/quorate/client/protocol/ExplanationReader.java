@@ -13,26 +13,26 @@ final class ExplanationReader {
     private ExplanationReader() {}
 
     /** The explanation in the answer; empty when there is none that can be read. */
-    static Optional<Explanation> read(Json answer) {
-        return answer.member(MEMBER)
-                .filter(how ->
-                        how.text("takenBy").isPresent() && how.text("leader").isPresent())
+    static Optional<Explanation> read(Json response) {
+        return response.member(MEMBER)
+                .filter(json ->
+                        json.text("takenBy").isPresent() && json.text("leader").isPresent())
                 .map(ExplanationReader::explanation);
     }
 
-    private static Explanation explanation(Json how) {
+    private static Explanation explanation(Json json) {
         return new Explanation(
-                how.text("takenBy").orElseThrow(),
-                how.text("leader").orElseThrow(),
-                (int) micros(how, "partition"),
-                new Revision(Math.max(0, micros(how, "term")), Math.max(0, micros(how, "index"))),
-                (int) micros(how, "quorum"),
-                micros(how, "arrivedMicros"),
-                micros(how, "appendedMicros"),
-                micros(how, "committedMicros"),
-                micros(how, "answeredMicros"),
-                micros(how, "explainedMicros"),
-                how.elements("replicas").stream()
+                json.text("takenBy").orElseThrow(),
+                json.text("leader").orElseThrow(),
+                (int) micros(json, "partition"),
+                new Revision(Math.max(0, micros(json, "term")), Math.max(0, micros(json, "index"))),
+                (int) micros(json, "quorum"),
+                micros(json, "arrivedMicros"),
+                micros(json, "appendedMicros"),
+                micros(json, "committedMicros"),
+                micros(json, "answeredMicros"),
+                micros(json, "explainedMicros"),
+                json.elements("replicas").stream()
                         .map(ExplanationReader::replica)
                         .toList());
     }
@@ -46,7 +46,7 @@ final class ExplanationReader {
                 replica.number("appliedMicros"));
     }
 
-    private static long micros(Json how, String name) {
-        return how.number(name).orElse(0);
+    private static long micros(Json json, String name) {
+        return json.number(name).orElse(0);
     }
 }

@@ -88,7 +88,7 @@ public final class KeyRequests {
      *
      * @throws IllegalArgumentException for what cannot be asked over HTTP
      */
-    public static WireRequest unnamed(Command command) {
+    public static WireRequest write(Command command) {
         String path = KV + UriEncoding.encode(command.key());
         Map<String, String> headers = new LinkedHashMap<>();
         addCondition(
@@ -114,10 +114,10 @@ public final class KeyRequests {
     }
 
     /** The request of a write with the given options, except for its name. */
-    public static WireRequest unnamed(Command command, WriteOptions options) {
-        WireRequest request = unnamed(command);
+    public static WireRequest write(Command command, WriteOptions options) {
+        WireRequest request = write(command);
         request = request.withAcks(options.acks());
-        return options.explain() ? request.asking("explain", "true") : request;
+        return options.explain() ? request.withParameter("explain", "true") : request;
     }
 
     private static WireRequest put(String path, Value value, Lifetime lifetime, Map<String, String> headers) {

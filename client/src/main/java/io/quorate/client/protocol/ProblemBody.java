@@ -22,10 +22,10 @@ public record ProblemBody(Refusal refusal, String outcome) {
      * Reads the answer's problem. An answer without one does not come from Quorate: a status below 500 says that
      * the request was refused, any other leaves its fate open.
      */
-    public static ProblemBody of(WireReply.Answered answer) {
-        return JsonReader.read(answer.body()).flatMap(ProblemBody::of).orElseGet(() -> {
-            String detail = "The answer has status " + answer.status() + " and does not come from Quorate.";
-            return answer.status() < 500
+    public static ProblemBody of(WireReply.Response response) {
+        return JsonReader.read(response.body()).flatMap(ProblemBody::of).orElseGet(() -> {
+            String detail = "The answer has status " + response.status() + " and does not come from Quorate.";
+            return response.status() < 500
                     ? new ProblemBody(Refusal.of(Problem.BAD_REQUEST, detail), NOT_APPLIED)
                     : new ProblemBody(new Refusal(Problem.INTERNAL.type(), true, detail), UNKNOWN);
         });
@@ -38,7 +38,7 @@ public record ProblemBody(Refusal refusal, String outcome) {
                 .map(type -> new ProblemBody(
                         new Refusal(
                                 type.substring(TYPE_PREFIX.length()),
-                                json.truth("retryable").orElse(false),
+                                json.bool("retryable").orElse(false),
                                 json.text("detail").orElse("")),
                         json.text("outcome").orElse(UNKNOWN)));
     }

@@ -39,25 +39,25 @@ public final class ReadReplies {
     private ReadReplies() {}
 
     /** Reads the answer to a read of a key. */
-    public static Optional<ReadResult> single(WireReply.Answered answer) {
-        if (answer.status() == OK) {
-            return answer.revision().map(revision -> found(answer, revision));
+    public static Optional<ReadResult> single(WireReply.Response response) {
+        if (response.status() == OK) {
+            return response.revision().map(revision -> found(response, revision));
         }
-        return ProblemBody.of(answer).refusal().is(Problem.KEY_NOT_FOUND)
-                ? Optional.of(new ReadResult.Missing(served(answer)))
+        return ProblemBody.of(response).refusal().is(Problem.KEY_NOT_FOUND)
+                ? Optional.of(new ReadResult.Missing(served(response)))
                 : Optional.empty();
     }
 
-    private static ReadResult found(WireReply.Answered answer, Revision revision) {
-        Value value = answer.headers()
+    private static ReadResult found(WireReply.Response response, Revision revision) {
+        Value value = response.headers()
                 .first(Header.STORED_TYPE)
-                .map(type -> Value.raw(answer.body(), type))
-                .orElseGet(() -> new Value(answer.body(), "", ValueForm.JSON));
-        return new ReadResult.Found(value, revision, timeToLive(answer), served(answer));
+                .map(type -> Value.raw(response.body(), type))
+                .orElseGet(() -> new Value(response.body(), "", ValueForm.JSON));
+        return new ReadResult.Found(value, revision, timeToLive(response), served(response));
     }
 
-    private static Optional<Duration> timeToLive(WireReply.Answered answer) {
-        return answer.headers()
+    private static Optional<Duration> timeToLive(WireReply.Response response) {
+        return response.headers()
                 .first(Header.TTL)
                 .flatMap(LifetimeText::parse)
                 .flatMap(lifetime -> lifetime instanceof Lifetime.For limited
@@ -65,16 +65,19 @@ public final class ReadReplies {
                         : Optional.empty());
     }
 
-    private static Served served(WireReply.Answered answer) {
+    private static Served served(WireReply.Response response) {
         return new Served(
-                answer.headers().first(Header.SERVED_BY).orElse(""),
-                answer.headers().first(Header.ROLE).orElse(""),
-                answer.headers()
+                response.headers().first(Header.SERVED_BY).orElse(""),
+                response.headers().first(Header.ROLE).orElse(""),
+                response.headers()
                         .first(Header.CONSISTENCY)
                         .flatMap(ReadReplies::consistency)
                         .orElse(Consistency.LINEARIZABLE),
-                answer.headers().first(Header.APPLIED).flatMap(Revision::parse).orElse(Revision.NONE),
-                answer.headers()
+                response.headers()
+                        .first(Header.APPLIED)
+                        .flatMap(Revision::parse)
+                        .orElse(Revision.NONE),
+                response.headers()
                         .first(Header.STALENESS)
                         .map(ReadReplies::millis)
                         .orElseGet(OptionalLong::empty));
@@ -129,8 +132,8 @@ public final class ReadReplies {
      *
      * @param begin the cursor of the request; an empty page that repeats it is rejected, as it would be fetched for ever
      */
-    public static Optional<PageResult> page(WireReply.Answered answer, Optional<String> begin) {
-        return body(answer)
+    public static Optional<PageResult> page(WireReply.Response response, Optional<String> begin) {
+        return body(response)
                 .filter(body -> body.member("items").orElse(null) instanceof Json.Elements)
                 .filter(body ->
                         body.member("cursor").isPresent() == body.text("cursor").isPresent())
@@ -156,14 +159,14 @@ public final class ReadReplies {
     }
 
     /** Reads how many keys there are. */
-    public static Optional<CountResult> count(WireReply.Answered answer) {
-        return body(answer).flatMap(body -> {
+    public static Optional<CountResult> count(WireReply.Response response) {
+        return body(response).flatMap(body -> {
             OptionalLong count = body.number("count");
             return count.isPresent() ? Optional.of(new CountResult.Counted(count.getAsLong())) : Optional.empty();
         });
     }
 
-    private static Optional<Json> body(WireReply.Answered answer) {
-        return answer.status() == OK ? JsonReader.read(answer.body()) : Optional.empty();
+    private static Optional<Json> body(WireReply.Response response) {
+        return response.status() == OK ? JsonReader.read(response.body()) : Optional.empty();
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.client.WatchEvent;
 /** What one line of a watch says. */
 public sealed interface WatchLine {
     /** An event for the caller. */
-    record Told(WatchEvent event) implements WatchLine {}
+    record Event(WatchEvent event) implements WatchLine {}
 
     /** The worker ends the watch, and says why. */
     record Problem(Refusal why) implements WatchLine {}

@@ -33,14 +33,14 @@ public final class WatchLineReader {
 
     private WatchLine line() throws MissingException {
         return switch (members.text("event")) {
-            case "put" -> new WatchLine.Told(put());
+            case "put" -> new WatchLine.Event(put());
             case "delete" ->
-                new WatchLine.Told(new WatchEvent.Deleted(
+                new WatchLine.Event(new WatchEvent.Deleted(
                         members.key(), members.revision(), timeMillis(), partition(), position()));
             case "expire" ->
-                new WatchLine.Told(new WatchEvent.Expired(
+                new WatchLine.Event(new WatchEvent.Expired(
                         members.key(), members.revision(), timeMillis(), partition(), position()));
-            case "heartbeat" -> new WatchLine.Told(new WatchEvent.Progress(position()));
+            case "heartbeat" -> new WatchLine.Event(new WatchEvent.Progress(position()));
             case "problem" ->
                 new WatchLine.Problem(ProblemBody.of(json)
                         .map(ProblemBody::refusal)

@@ -13,10 +13,10 @@ import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
 import io.quorate.client.json.JsonReader;
-import io.quorate.client.protocol.WriteAnswer.Decided;
-import io.quorate.client.protocol.WriteAnswer.Forgotten;
-import io.quorate.client.protocol.WriteAnswer.Open;
-import io.quorate.client.protocol.WriteAnswer.Refused;
+import io.quorate.client.protocol.WriteReply.Final;
+import io.quorate.client.protocol.WriteReply.InDoubt;
+import io.quorate.client.protocol.WriteReply.Rejected;
+import io.quorate.client.protocol.WriteReply.SessionExpired;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,28 +26,28 @@ import java.util.function.Supplier;
 
 /** Reads what answers say of writes. */
 public final class WriteReplies {
-    private static final WriteAnswer<AtomicResult> NOT_UNDERSTOOD =
-            new Open<>("the answer to the batch is not understood");
+    private static final WriteReply<AtomicResult> MALFORMED =
+            new InDoubt<>("the answer to the batch is not understood");
     private static final String NO_REVISION = "the answer has no revision";
     private static final String APPLIED = "applied";
 
     private WriteReplies() {}
 
     /** Reads the answer to a write of one key. */
-    public static WriteAnswer<WriteResult> single(WireRequest request, WireReply.Answered answer) {
-        if (answer.isSuccess()) {
-            return answer.revision()
-                    .<WriteAnswer<WriteResult>>map(revision -> new Decided<>(applied(request, answer, revision)))
-                    .orElseGet(() -> new Open<>(NO_REVISION));
+    public static WriteReply<WriteResult> single(WireRequest request, WireReply.Response response) {
+        if (response.isSuccess()) {
+            return response.revision()
+                    .<WriteReply<WriteResult>>map(revision -> new Final<>(applied(request, response, revision)))
+                    .orElseGet(() -> new InDoubt<>(NO_REVISION));
         }
-        ProblemBody problem = ProblemBody.of(answer);
+        ProblemBody problem = ProblemBody.of(response);
         if (isApplied(problem)) {
-            Json body = JsonReader.read(answer.body()).orElseGet(Json.Null::new);
+            Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
             return tooFewAcks(body);
         }
-        return without(
+        return fromProblem(
                 problem,
-                () -> new WriteResult.ConditionFailed(answer.revision().orElse(Revision.NONE)),
+                () -> new WriteResult.ConditionFailed(response.revision().orElse(Revision.NONE)),
                 WriteResult.NotApplied::new);
     }
 
@@ -56,19 +56,22 @@ public final class WriteReplies {
         return problem.refusal().is(Problem.TOO_FEW_ACKS) && problem.outcome().equals(APPLIED);
     }
 
-    private static WriteAnswer<WriteResult> tooFewAcks(Json body) {
+    private static WriteReply<WriteResult> tooFewAcks(Json body) {
         return body.text("revision")
                 .flatMap(Revision::parse)
-                .<WriteAnswer<WriteResult>>map(revision -> new Decided<>(
-                        applied(body, revision, body.truth("existed").orElse(false))))
-                .orElseGet(() -> new Open<>(NO_REVISION));
+                .<WriteReply<WriteResult>>map(revision ->
+                        new Final<>(applied(body, revision, body.bool("existed").orElse(false))))
+                .orElseGet(() -> new InDoubt<>(NO_REVISION));
     }
 
-    private static WriteResult applied(WireRequest request, WireReply.Answered answer, Revision revision) {
-        Json body = JsonReader.read(answer.body()).orElseGet(Json.Null::new);
+    private static WriteResult applied(WireRequest request, WireReply.Response response, Revision revision) {
+        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
         boolean existed = request.method().equals("DELETE")
-                ? answer.headers().first(Header.EXISTED).filter("true"::equals).isPresent()
-                : answer.status() == 200;
+                ? response.headers()
+                        .first(Header.EXISTED)
+                        .filter("true"::equals)
+                        .isPresent()
+                : response.status() == 200;
         return applied(body, revision, existed);
     }
 
@@ -77,22 +80,22 @@ public final class WriteReplies {
     }
 
     /** Reads the item of a write from the answer to a batch. */
-    public static WriteAnswer<WriteResult> item(Json item) {
+    public static WriteReply<WriteResult> item(Json item) {
         Optional<Revision> revision = item.text("revision").flatMap(Revision::parse);
         Optional<ProblemBody> problem = ProblemBody.of(item);
         if (problem.isPresent() && isApplied(problem.get())) {
             return tooFewAcks(item);
         }
         if (problem.isPresent()) {
-            return without(
+            return fromProblem(
                     problem.get(),
                     () -> new WriteResult.ConditionFailed(revision.orElse(Revision.NONE)),
                     WriteResult.NotApplied::new);
         }
-        boolean existed = item.truth("existed").orElse(false);
-        return revision.<WriteAnswer<WriteResult>>map(written ->
-                        new Decided<>(new WriteResult.Applied(written, existed, sum(item), Optional.empty())))
-                .orElseGet(() -> new Open<>(NO_REVISION));
+        boolean existed = item.bool("existed").orElse(false);
+        return revision.<WriteReply<WriteResult>>map(
+                        written -> new Final<>(new WriteResult.Applied(written, existed, sum(item), Optional.empty())))
+                .orElseGet(() -> new InDoubt<>(NO_REVISION));
     }
 
     /**
@@ -101,33 +104,33 @@ public final class WriteReplies {
      * @param commands those of the batch
      * @param nowMillis the time of this machine, milliseconds since 1970
      */
-    public static WriteAnswer<AtomicResult> atomic(List<Command> commands, long nowMillis, WireReply.Answered answer) {
-        Json body = JsonReader.read(answer.body()).orElseGet(Json.Null::new);
-        ProblemBody problem = ProblemBody.of(answer);
-        if (!answer.isSuccess() && !isApplied(problem)) {
+    public static WriteReply<AtomicResult> atomic(List<Command> commands, long nowMillis, WireReply.Response response) {
+        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
+        ProblemBody problem = ProblemBody.of(response);
+        if (!response.isSuccess() && !isApplied(problem)) {
             int item = count(body, "item");
-            return without(
+            return fromProblem(
                     problem,
                     () -> new AtomicResult.ConditionFailed(
-                            item, answer.revision().orElse(Revision.NONE)),
+                            item, response.revision().orElse(Revision.NONE)),
                     AtomicResult.NotApplied::new);
         }
         List<Json> items = body.elements("items");
         if (items.size() != commands.size()) {
-            return NOT_UNDERSTOOD;
+            return MALFORMED;
         }
         List<Done> done = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             done.add(done(commands.get(i), items.get(i), nowMillis));
         }
-        return answer.revision()
-                .<WriteAnswer<AtomicResult>>map(
-                        revision -> new Decided<>(new AtomicResult.Applied(revision, done, copies(body))))
-                .orElse(NOT_UNDERSTOOD);
+        return response.revision()
+                .<WriteReply<AtomicResult>>map(
+                        revision -> new Final<>(new AtomicResult.Applied(revision, done, copies(body))))
+                .orElse(MALFORMED);
     }
 
     private static Done done(Command command, Json item, long nowMillis) {
-        boolean existed = item.truth("existed").orElse(false);
+        boolean existed = item.bool("existed").orElse(false);
         return command instanceof Command.Get
                 ? new Done(
                         existed, OptionalLong.empty(), existed ? ReadReplies.found(item, nowMillis) : Optional.empty())
@@ -138,24 +141,24 @@ public final class WriteReplies {
      * Reads a refusal. The cluster remembers that a condition failed, and that there was no key to give a lifetime to; any
      * other refusal is about this attempt alone.
      */
-    private static <T> WriteAnswer<T> without(
+    private static <T> WriteReply<T> fromProblem(
             ProblemBody problem, Supplier<T> conditionFailed, Function<Refusal, T> notApplied) {
         Refusal why = problem.refusal();
         if (!problem.outcome().equals(ProblemBody.NOT_APPLIED)) {
-            return why.is(Problem.SESSION_ENDED) ? new Forgotten<>(why.detail()) : new Open<>(why.detail());
+            return why.is(Problem.SESSION_ENDED) ? new SessionExpired<>(why.detail()) : new InDoubt<>(why.detail());
         }
         if (why.is(Problem.CONDITION_FAILED)) {
-            return new Decided<>(conditionFailed.get());
+            return new Final<>(conditionFailed.get());
         }
-        return why.is(Problem.KEY_NOT_FOUND) ? new Decided<>(notApplied.apply(why)) : new Refused<>(why);
+        return why.is(Problem.KEY_NOT_FOUND) ? new Final<>(notApplied.apply(why)) : new Rejected<>(why);
     }
 
     private static OptionalLong sum(Json body) {
-        Optional<Long> sum = body.text("value").flatMap(WriteReplies::whole);
+        Optional<Long> sum = body.text("value").flatMap(WriteReplies::parseInteger);
         return sum.map(OptionalLong::of).orElseGet(OptionalLong::empty);
     }
 
-    private static Optional<Long> whole(String digits) {
+    private static Optional<Long> parseInteger(String digits) {
         try {
             return Optional.of(Long.parseLong(digits));
         } catch (NumberFormatException otherwise) {

@@ -19,27 +19,27 @@ import java.util.concurrent.TimeUnit;
 /** Fetches the whole map from whoever answers first; thread-safe. */
 final class MapSource {
     /** How long one process may take to answer its map, in milliseconds. */
-    static final long LIMIT_MILLIS = 1_000;
+    static final long TIMEOUT_MILLIS = 1_000;
 
     /** A failure that takes so long is worth avoiding. */
-    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS / 2);
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS / 2);
 
     /** How long an address that failed slowly is asked last: machines that are gone would use up all the time. */
-    static final long SHUNNED_NANOS = TimeUnit.MINUTES.toNanos(1);
+    static final long PENALTY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final WireRequest WHOLE_MAP = WireRequest.get("/map");
 
     private final Transport transport;
     private final CallTiming timing;
-    private final List<Address> start;
+    private final List<Address> seeds;
     private final int maxMapBytes;
     private final Map<Address, Long> failedNanos = new ConcurrentHashMap<>();
 
-    /** @param start controllers or workers, asked in this order */
-    MapSource(Transport transport, CallTiming timing, List<Address> start, int maxMapBytes) {
+    /** @param seeds controllers or workers, asked in this order */
+    MapSource(Transport transport, CallTiming timing, List<Address> seeds, int maxMapBytes) {
         this.transport = transport;
         this.timing = timing;
-        this.start = List.copyOf(start);
+        this.seeds = List.copyOf(seeds);
         this.maxMapBytes = maxMapBytes;
     }
 
@@ -51,72 +51,72 @@ final class MapSource {
         /**
          * Nobody answered with a map.
          *
-         * @param hopeful whether that may change soon, as a process is there that has no map yet or is slow
+         * @param mayRecover whether that may change soon, as a process is there that has no map yet or is slow
          */
-        record Nothing(String detail, boolean hopeful) implements Fetched {}
+        record Failed(String detail, boolean mayRecover) implements Fetched {}
     }
 
     /** Asks the addresses given at the start, then the workers, then those of both that were silent of late. */
     Fetched fetch(Iterable<KnownWorker> workers, Deadline deadline) throws InterruptedException {
-        Set<Address> addresses = new LinkedHashSet<>(start);
+        Set<Address> addresses = new LinkedHashSet<>(seeds);
         workers.forEach(worker -> addresses.add(worker.address()));
-        failedNanos.values().removeIf(failed -> timing.nanoTime() - failed > SHUNNED_NANOS);
-        List<Address> shunned =
+        failedNanos.values().removeIf(failed -> timing.nanoTime() - failed > PENALTY_NANOS);
+        List<Address> penalized =
                 addresses.stream().filter(failedNanos::containsKey).toList();
-        shunned.forEach(addresses::remove);
-        addresses.addAll(shunned);
+        penalized.forEach(addresses::remove);
+        addresses.addAll(penalized);
         List<String> failures = new ArrayList<>();
-        boolean hopeful = false;
+        boolean mayRecover = false;
         for (Address address : addresses) {
-            long leftMillis = deadline.leftMillis(timing.nanoTime());
-            if (leftMillis == 0 || timing.isClosed()) {
+            long remainingMillis = deadline.remainingMillis(timing.nanoTime());
+            if (remainingMillis == 0 || timing.isClosed()) {
                 failures.add("no time was left to ask " + address);
                 break;
             }
-            long askedNanos = timing.nanoTime();
-            Fetched fetched = table(address, Math.min(LIMIT_MILLIS, leftMillis));
-            if (!(fetched instanceof Fetched.Nothing nothing)) {
+            long startNanos = timing.nanoTime();
+            Fetched fetched = table(address, Math.min(TIMEOUT_MILLIS, remainingMillis));
+            if (!(fetched instanceof Fetched.Failed failure)) {
                 failedNanos.remove(address);
                 return fetched;
             }
-            if (timing.nanoTime() - askedNanos >= SLOW_NANOS) {
+            if (timing.nanoTime() - startNanos >= SLOW_NANOS) {
                 failedNanos.put(address, timing.nanoTime());
             }
-            failures.add(nothing.detail());
-            hopeful |= nothing.hopeful();
+            failures.add(failure.detail());
+            mayRecover |= failure.mayRecover();
         }
-        return new Fetched.Nothing(String.join("; ", failures), hopeful);
+        return new Fetched.Failed(String.join("; ", failures), mayRecover);
     }
 
-    private Fetched table(Address address, long limitMillis) throws InterruptedException {
-        WireReply reply = transport.send(address, WHOLE_MAP, limitMillis, maxMapBytes);
-        if (reply instanceof WireReply.Answered answer) {
-            return answer.isSuccess() ? table(address, answer) : refused(address, answer);
+    private Fetched table(Address address, long timeoutMillis) throws InterruptedException {
+        WireReply reply = transport.send(address, WHOLE_MAP, timeoutMillis, maxMapBytes);
+        if (reply instanceof WireReply.Response response) {
+            return response.isSuccess() ? table(address, response) : rejected(address, response);
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
-            return new Fetched.Nothing(
+            return new Fetched.Failed(
                     "the map of " + address + " has more than " + tooLarge.limitBytes() + " bytes", false);
         }
         return reply instanceof WireReply.Lost lost
-                ? new Fetched.Nothing(lost.detail(), true)
-                : new Fetched.Nothing(((WireReply.NotSent) reply).detail(), false);
+                ? new Fetched.Failed(lost.detail(), true)
+                : new Fetched.Failed(((WireReply.NotSent) reply).detail(), false);
     }
 
-    private static Fetched table(Address address, WireReply.Answered answer) {
-        return JsonReader.read(answer.body())
+    private static Fetched table(Address address, WireReply.Response response) {
+        return JsonReader.read(response.body())
                 .flatMap(RouteTableReader::read)
                 .map(table -> usable(address, table))
-                .orElseGet(() -> new Fetched.Nothing(address + " answered with something that is not a map", false));
+                .orElseGet(() -> new Fetched.Failed(address + " answered with something that is not a map", false));
     }
 
-    private static Fetched refused(Address address, WireReply.Answered answer) {
-        return new Fetched.Nothing(
-                address + ": " + ProblemBody.of(answer).refusal().detail(), answer.status() >= 500);
+    private static Fetched rejected(Address address, WireReply.Response response) {
+        return new Fetched.Failed(
+                address + ": " + ProblemBody.of(response).refusal().detail(), response.status() >= 500);
     }
 
     private static Fetched usable(Address address, RouteTable table) {
         return table.workers().isEmpty()
-                ? new Fetched.Nothing(address + ": no worker is registered yet", true)
+                ? new Fetched.Failed(address + ": no worker is registered yet", true)
                 : new Fetched.Table(table);
     }
 }

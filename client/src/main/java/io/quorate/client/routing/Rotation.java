@@ -7,23 +7,23 @@ import java.util.Set;
 
 /** Which of the candidates one request asks next: the best that it has not asked in this round. */
 public final class Rotation {
-    private final Set<Address> asked = new HashSet<>();
+    private final Set<Address> tried = new HashSet<>();
 
     /** The next one; a further round begins when all were asked. */
     public KnownWorker next(List<KnownWorker> candidates) {
-        if (isRoundOver(candidates)) {
-            asked.clear();
+        if (isRoundComplete(candidates)) {
+            tried.clear();
         }
         KnownWorker next = candidates.stream()
-                .filter(worker -> !asked.contains(worker.address()))
+                .filter(worker -> !tried.contains(worker.address()))
                 .findFirst()
                 .orElseThrow();
-        asked.add(next.address());
+        tried.add(next.address());
         return next;
     }
 
     /** Whether all of them were asked in this round. */
-    public boolean isRoundOver(List<KnownWorker> candidates) {
-        return candidates.stream().allMatch(worker -> asked.contains(worker.address()));
+    public boolean isRoundComplete(List<KnownWorker> candidates) {
+        return candidates.stream().allMatch(worker -> tried.contains(worker.address()));
     }
 }

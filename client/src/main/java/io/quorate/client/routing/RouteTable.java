@@ -2,7 +2,7 @@ package io.quorate.client.routing;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
-import io.quorate.client.routing.Directory.Candidates;
+import io.quorate.client.routing.Router.Candidates;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

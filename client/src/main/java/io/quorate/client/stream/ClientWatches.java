@@ -8,7 +8,7 @@ import io.quorate.client.WatchOptions;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.call.ClientSettings;
 import io.quorate.client.http.StreamTransport;
-import io.quorate.client.routing.Directory;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.SystemTiming;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,14 +22,14 @@ public final class ClientWatches implements AutoCloseable {
     /** The most watches of one client at once, each of which has a connection of its own. */
     public static final int MAX_WATCHES = 256;
 
-    private final ResumingWatch.Ways ways;
+    private final ResumingWatch.Context context;
     private final Executor threads;
     private final Set<ResumingWatch> open = new HashSet<>();
     private boolean closed;
 
     /** @param threads runs each task on a thread that may block */
-    public ClientWatches(Directory directory, StreamTransport transport, ClientSettings settings, Executor threads) {
-        this.ways = new ResumingWatch.Ways(directory, transport, settings);
+    public ClientWatches(Router router, StreamTransport transport, ClientSettings settings, Executor threads) {
+        this.context = new ResumingWatch.Context(router, transport, settings);
         this.threads = threads;
     }
 
@@ -41,11 +41,11 @@ public final class ClientWatches implements AutoCloseable {
     /**
      * Begins a watch.
      *
-     * @param whenClosed is run once it is closed, whoever did that, perhaps more than once
+     * @param onClose is run once it is closed, whoever did that, perhaps more than once
      * @throws WatchEndedException when there are as many as may be
      * @throws IllegalStateException when the client is closed
      */
-    public synchronized ResumingWatch begin(WatchOptions options, Runnable whenClosed) {
+    public synchronized ResumingWatch start(WatchOptions options, Runnable onClose) {
         if (closed) {
             throw new IllegalStateException("this client is closed");
         }
@@ -56,17 +56,17 @@ public final class ClientWatches implements AutoCloseable {
                             "This client already has " + MAX_WATCHES + " watches, the most that it may have."),
                     options.from());
         }
-        ResumingWatch run =
-                new ResumingWatch(ways, new SystemTiming(), options, ClientCalls.routeOf(options.prefix()), ended -> {
-                    leave(ended);
-                    whenClosed.run();
+        ResumingWatch watch = new ResumingWatch(
+                context, new SystemTiming(), options, ClientCalls.routeOf(options.prefix()), ended -> {
+                    remove(ended);
+                    onClose.run();
                 });
-        open.add(run);
-        return run;
+        open.add(watch);
+        return watch;
     }
 
-    private synchronized void leave(ResumingWatch run) {
-        open.remove(run);
+    private synchronized void remove(ResumingWatch watch) {
+        open.remove(watch);
     }
 
     /** Ends all watches. */

@@ -12,12 +12,12 @@ public final class ListingSubscription implements Flow.Subscription {
     private final PagedListing keys;
     private final Flow.Subscriber<? super ListedKey> subscriber;
     private final Executor threads;
-    private long wanted;
-    private boolean mistaken;
+    private long demand;
+    private boolean invalidRequest;
     /** Whether a thread is telling the subscriber; only one may at a time. */
-    private boolean telling = true;
+    private boolean emitting = true;
     /** Whether nothing more will be told. */
-    private boolean over;
+    private boolean terminated;
 
     private ListingSubscription(PagedListing keys, Flow.Subscriber<? super ListedKey> subscriber, Executor threads) {
         this.keys = keys;
@@ -30,79 +30,79 @@ public final class ListingSubscription implements Flow.Subscription {
         ListingSubscription subscription = new ListingSubscription(keys, subscriber, threads);
         threads.execute(() -> {
             subscriber.onSubscribe(subscription);
-            subscription.tell();
+            subscription.emit();
         });
     }
 
-    private void tell() {
-        while (mayTell()) {
-            tellNext();
+    private void emit() {
+        while (canEmit()) {
+            emitNext();
         }
     }
 
-    private synchronized boolean mayTell() {
-        telling = !over && (wanted > 0 || mistaken);
-        return telling;
+    private synchronized boolean canEmit() {
+        emitting = !terminated && (demand > 0 || invalidRequest);
+        return emitting;
     }
 
-    private void tellNext() {
-        boolean there;
+    private void emitNext() {
+        boolean hasNext;
         try {
-            requireNoMistake();
-            there = keys.hasNext();
+            requireValidDemand();
+            hasNext = keys.hasNext();
         } catch (RuntimeException failure) {
-            if (end()) {
+            if (terminate()) {
                 subscriber.onError(failure);
             }
             return;
         }
-        if (there && counted()) {
+        if (hasNext && consumeDemand()) {
             subscriber.onNext(keys.next());
         }
-        if (keys.isOver() && end()) {
+        if (keys.isExhausted() && terminate()) {
             subscriber.onComplete();
         }
     }
 
-    private synchronized void requireNoMistake() {
-        if (mistaken) {
+    private synchronized void requireValidDemand() {
+        if (invalidRequest) {
             throw new IllegalArgumentException("a subscriber has to ask for at least one key");
         }
     }
 
     /** Counts the next key; answers whether it may still be told. */
-    private synchronized boolean counted() {
-        if (wanted < Long.MAX_VALUE) {
-            wanted--;
+    private synchronized boolean consumeDemand() {
+        if (demand < Long.MAX_VALUE) {
+            demand--;
         }
-        return !over;
+        return !terminated;
     }
 
     /** Ends the subscription; answers whether it was not over before. */
-    private synchronized boolean end() {
-        boolean first = !over;
-        over = true;
+    private synchronized boolean terminate() {
+        boolean first = !terminated;
+        terminated = true;
         return first;
     }
 
     @Override
     public void request(long more) {
-        if (beginsToTell(more)) {
-            threads.execute(this::tell);
+        if (addDemand(more)) {
+            threads.execute(this::emit);
         }
     }
 
-    private synchronized boolean beginsToTell(long more) {
-        mistaken |= more <= 0;
-        long sum = wanted + Math.max(0, more);
-        wanted = sum < 0 ? Long.MAX_VALUE : sum;
-        boolean begins = !telling && !over;
-        telling |= begins;
-        return begins;
+    private synchronized boolean addDemand(long more) {
+        invalidRequest |= more <= 0;
+        long sum = demand + Math.max(0, more);
+        demand = sum < 0 ? Long.MAX_VALUE : sum;
+        boolean startsEmitting = !emitting && !terminated;
+        emitting |= startsEmitting;
+        return startsEmitting;
     }
 
     @Override
     public void cancel() {
-        end();
+        terminate();
     }
 }

@@ -53,7 +53,7 @@ public final class PagedListing implements Iterator<ListedKey> {
     }
 
     /** Whether it is known without another request that no key follows. */
-    boolean isOver() {
+    boolean isExhausted() {
         return last && !page.hasNext();
     }
 }

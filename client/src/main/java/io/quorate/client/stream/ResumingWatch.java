@@ -10,19 +10,19 @@ import io.quorate.client.call.ClientSettings;
 import io.quorate.client.http.LineStream;
 import io.quorate.client.http.LineStream.Line;
 import io.quorate.client.http.StreamTransport;
-import io.quorate.client.http.StreamTransport.Opening;
+import io.quorate.client.http.StreamTransport.OpenResult;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.protocol.WatchLine;
 import io.quorate.client.protocol.WatchLineReader;
-import io.quorate.client.routing.Directory;
-import io.quorate.client.routing.Directory.Candidates;
 import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.Rotation;
+import io.quorate.client.routing.Router;
+import io.quorate.client.routing.Router.Candidates;
+import io.quorate.client.timing.Backoff;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
-import io.quorate.client.timing.RetryRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,17 +44,17 @@ public final class ResumingWatch implements AutoCloseable {
     static final int LINE_FACTOR = 8;
 
     /** What a watch needs to find workers and to speak to them. */
-    record Ways(Directory directory, StreamTransport transport, ClientSettings settings) {}
+    record Context(Router router, StreamTransport transport, ClientSettings settings) {}
 
-    private final Ways ways;
+    private final Context context;
     private final CallTiming timing;
     private final WatchOptions options;
     private final Bytes route;
-    private final Consumer<ResumingWatch> whenClosed;
+    private final Consumer<ResumingWatch> onClose;
     private final Rotation rotation = new Rotation();
     private Optional<String> position;
-    private @Nullable Deadline beginBy;
-    private boolean begun;
+    private @Nullable Deadline startDeadline;
+    private boolean started;
     private boolean reached;
     private int failures;
     private int linesOfConnection;
@@ -64,14 +64,15 @@ public final class ResumingWatch implements AutoCloseable {
     /**
      * @param timing of this watch alone, which ends with it
      * @param route the key whose workers are asked first
-     * @param whenClosed is given this one once it is closed, perhaps more than once
+     * @param onClose is given this one once it is closed, perhaps more than once
      */
-    ResumingWatch(Ways ways, CallTiming timing, WatchOptions options, Bytes route, Consumer<ResumingWatch> whenClosed) {
-        this.ways = ways;
+    ResumingWatch(
+            Context context, CallTiming timing, WatchOptions options, Bytes route, Consumer<ResumingWatch> onClose) {
+        this.context = context;
         this.timing = timing;
         this.options = options;
         this.route = route;
-        this.whenClosed = whenClosed;
+        this.onClose = onClose;
         this.position = options.from();
     }
 
@@ -87,64 +88,64 @@ public final class ResumingWatch implements AutoCloseable {
             if (open == null) {
                 connect();
             } else {
-                event = after(open.next(SILENCE_MILLIS));
+                event = handle(open.next(SILENCE_MILLIS));
             }
         }
         return event;
     }
 
     private void connect() throws InterruptedException {
-        long limitMillis = Math.min(ways.settings().attemptLimit().toMillis(), leftMillis());
-        if (limitMillis == 0) {
+        long timeoutMillis = Math.min(context.settings().attemptTimeout().toMillis(), remainingMillis());
+        if (timeoutMillis == 0) {
             throw ended(last);
         }
-        Deadline limit = Deadline.in(Duration.ofMillis(limitMillis), timing.nanoTime());
-        Candidates candidates = ways.directory().candidates(route, limit);
-        if (candidates instanceof Candidates.Nobody nobody) {
-            failed(new WireReply.NotSent(nobody.detail()), reached || nobody.hopeful());
+        Deadline limit = Deadline.in(Duration.ofMillis(timeoutMillis), timing.nanoTime());
+        Candidates candidates = context.router().candidates(route, limit);
+        if (candidates instanceof Candidates.None none) {
+            failed(new WireReply.NotSent(none.detail()), reached || none.mayRecover());
         } else if (candidates instanceof Candidates.Known known) {
-            connect(known.workers(), limitMillis);
+            connect(known.workers(), timeoutMillis);
         }
     }
 
-    private void connect(List<KnownWorker> workers, long limitMillis) throws InterruptedException {
-        Opening opening = open(rotation.next(workers), limitMillis);
-        if (opening instanceof Opening.Lines opened) {
-            take(opened.lines());
-        } else if (opening instanceof Opening.Not not) {
-            boolean isAnybodyThere = !(not.reply() instanceof WireReply.NotSent);
-            if (isAnybodyThere || rotation.isRoundOver(workers)) {
-                failed(not.reply(), reached || isAnybodyThere);
+    private void connect(List<KnownWorker> workers, long timeoutMillis) throws InterruptedException {
+        OpenResult result = open(rotation.next(workers), timeoutMillis);
+        if (result instanceof OpenResult.Lines opened) {
+            attach(opened.lines());
+        } else if (result instanceof OpenResult.Failed failure) {
+            boolean reachable = !(failure.reply() instanceof WireReply.NotSent);
+            if (reachable || rotation.isRoundComplete(workers)) {
+                failed(failure.reply(), reached || reachable);
             } else {
-                ways.directory().doubt();
+                context.router().invalidate();
             }
         }
     }
 
     /** How long it may still try to begin; once it has begun, for ever. */
-    private long leftMillis() {
-        if (begun) {
+    private long remainingMillis() {
+        if (started) {
             return Long.MAX_VALUE;
         }
-        if (beginBy == null) {
-            beginBy = Deadline.in(ways.settings().deadline(), timing.nanoTime());
+        if (startDeadline == null) {
+            startDeadline = Deadline.in(context.settings().deadline(), timing.nanoTime());
         }
-        return beginBy.leftMillis(timing.nanoTime());
+        return startDeadline.remainingMillis(timing.nanoTime());
     }
 
-    private Opening open(KnownWorker worker, long limitMillis) throws InterruptedException {
-        int maxBytes = ways.settings().maxResponseBytes();
-        return ways.transport()
+    private OpenResult open(KnownWorker worker, long timeoutMillis) throws InterruptedException {
+        int maxBytes = context.settings().maxResponseBytes();
+        return context.transport()
                 .open(
                         worker.address(),
                         KeyRequests.watch(options.prefix(), position, options.values()),
-                        limitMillis,
+                        timeoutMillis,
                         maxBytes,
                         (int) Math.min(Integer.MAX_VALUE, (long) maxBytes * LINE_FACTOR));
     }
 
     /** A watch that is closed at the same time closes the lines, or sees here that it is. */
-    private void take(LineStream opened) {
+    private void attach(LineStream opened) {
         reached = true;
         linesOfConnection = 0;
         lines = opened;
@@ -153,9 +154,9 @@ public final class ResumingWatch implements AutoCloseable {
         }
     }
 
-    private Optional<WatchEvent> after(Line line) throws InterruptedException {
-        if (line instanceof Line.Whole whole) {
-            return after(WatchLineReader.read(whole.bytes()));
+    private Optional<WatchEvent> handle(Line line) throws InterruptedException {
+        if (line instanceof Line.Complete whole) {
+            return handle(WatchLineReader.read(whole.bytes()));
         }
         if (line instanceof Line.TooLong tooLong) {
             throw ended(Refusal.of(
@@ -169,10 +170,10 @@ public final class ResumingWatch implements AutoCloseable {
         return Optional.empty();
     }
 
-    private Optional<WatchEvent> after(WatchLine line) throws InterruptedException {
-        if (line instanceof WatchLine.Told told) {
-            tookNoteOf(told.event());
-            return Optional.of(told.event());
+    private Optional<WatchEvent> handle(WatchLine line) throws InterruptedException {
+        if (line instanceof WatchLine.Event event) {
+            advancePosition(event.event());
+            return Optional.of(event.event());
         }
         if (line instanceof WatchLine.Problem problem) {
             failed(problem.why(), 0, true);
@@ -184,22 +185,22 @@ public final class ResumingWatch implements AutoCloseable {
     }
 
     /** A connection that gives but one line is as good as none. */
-    private void tookNoteOf(WatchEvent event) {
+    private void advancePosition(WatchEvent event) {
         position = Optional.of(event.position());
-        begun = true;
+        started = true;
         if (linesOfConnection++ > 0) {
             failures = 0;
         }
     }
 
-    private void failed(WireReply reply, boolean hopeful) throws InterruptedException {
+    private void failed(WireReply reply, boolean mayRecover) throws InterruptedException {
         reached |= !(reply instanceof WireReply.NotSent);
-        failed(why(reply), RetryRule.retryAfterMillis(reply), hopeful);
+        failed(refusalOf(reply), Backoff.retryAfterMillis(reply), mayRecover);
     }
 
-    private static Refusal why(WireReply reply) {
-        if (reply instanceof WireReply.Answered answer) {
-            return ProblemBody.of(answer).refusal();
+    private static Refusal refusalOf(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            return ProblemBody.of(response).refusal();
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
             return Refusal.unreached("The answer has more than " + tooLarge.limitBytes() + " bytes.");
@@ -209,12 +210,12 @@ public final class ResumingWatch implements AutoCloseable {
     }
 
     /** Waits before the next attempt, unless there need be none. */
-    private void failed(Refusal why, long retryAfterMillis, boolean hopeful) throws InterruptedException {
-        drop();
+    private void failed(Refusal why, long retryAfterMillis, boolean mayRecover) throws InterruptedException {
+        disconnect();
         if (timing.isClosed()) {
             return;
         }
-        ways.directory().doubt();
+        context.router().invalidate();
         // Among failures in a row, the reason that a worker gave says more than that another was not reached.
         if (failures == 0
                 || !why.type().equals(Refusal.UNREACHED)
@@ -222,8 +223,8 @@ public final class ResumingWatch implements AutoCloseable {
             last = why;
         }
         failures++;
-        long pauseMillis = RetryRule.LASTING.pauseMillis(failures, retryAfterMillis, timing.chance());
-        boolean inTime = (begun || hopeful) && pauseMillis + RetryRule.LEAST_ATTEMPT_MILLIS <= leftMillis();
+        long pauseMillis = Backoff.WATCHES.pauseMillis(failures, retryAfterMillis, timing.random());
+        boolean inTime = (started || mayRecover) && pauseMillis + Backoff.MIN_ATTEMPT_MILLIS <= remainingMillis();
         if (!why.retryable() || !inTime) {
             throw ended(last);
         }
@@ -235,7 +236,7 @@ public final class ResumingWatch implements AutoCloseable {
         return new WatchEndedException(why, position);
     }
 
-    private void drop() {
+    private void disconnect() {
         LineStream open = lines;
         lines = null;
         if (open != null) {
@@ -250,6 +251,6 @@ public final class ResumingWatch implements AutoCloseable {
         if (open != null) {
             open.close();
         }
-        whenClosed.accept(this);
+        onClose.accept(this);
     }
 }

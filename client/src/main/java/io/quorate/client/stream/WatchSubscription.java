@@ -11,14 +11,14 @@ import java.util.concurrent.Flow;
 final class WatchSubscription implements Flow.Subscription {
     private final Flow.Subscriber<? super WatchEvent> subscriber;
     private final Demand demand = new Demand();
-    private final ResumingWatch run;
+    private final ResumingWatch watch;
     private volatile boolean cancelled;
-    private volatile boolean wrong;
+    private volatile boolean invalidRequest;
 
     private WatchSubscription(
             ClientWatches watches, WatchOptions options, Flow.Subscriber<? super WatchEvent> subscriber) {
         this.subscriber = subscriber;
-        this.run = watches.begin(options, demand::close);
+        this.watch = watches.start(options, demand::close);
     }
 
     /** Begins a watch for the subscriber, who is told what prevents it. */
@@ -31,15 +31,15 @@ final class WatchSubscription implements Flow.Subscription {
         try {
             subscription = new WatchSubscription(watches, options, subscriber);
         } catch (WatchEndedException | IllegalStateException refused) {
-            subscriber.onSubscribe(new Nothing());
+            subscriber.onSubscribe(new EmptySubscription());
             subscriber.onError(refused);
             return;
         }
-        threads.execute(subscription::tell);
+        threads.execute(subscription::emit);
     }
 
     /** The subscription of a subscriber whose watch could not begin. */
-    private record Nothing() implements Flow.Subscription {
+    private record EmptySubscription() implements Flow.Subscription {
         @Override
         public void request(long more) {}
 
@@ -47,20 +47,20 @@ final class WatchSubscription implements Flow.Subscription {
         public void cancel() {}
     }
 
-    private void tell() {
-        try (run) {
+    private void emit() {
+        try (watch) {
             subscriber.onSubscribe(this);
-            while (tellNext()) {
+            while (emitNext()) {
                 // Each call tells one event.
             }
         }
     }
 
     /** Tells the next event; answers whether another one may follow. */
-    private boolean tellNext() {
+    private boolean emitNext() {
         Optional<WatchEvent> next;
         try {
-            next = demand.take() ? run.next() : Optional.empty();
+            next = demand.take() ? watch.next() : Optional.empty();
         } catch (RuntimeException failure) {
             fail(failure);
             return false;
@@ -68,7 +68,7 @@ final class WatchSubscription implements Flow.Subscription {
             Thread.currentThread().interrupt();
             next = Optional.empty();
         }
-        if (wrong) {
+        if (invalidRequest) {
             fail(new IllegalArgumentException("a subscriber has to ask for at least one event"));
         } else if (!cancelled) {
             next.ifPresentOrElse(subscriber::onNext, subscriber::onComplete);
@@ -87,15 +87,15 @@ final class WatchSubscription implements Flow.Subscription {
         if (more > 0) {
             demand.add(more);
         } else {
-            wrong = true;
+            invalidRequest = true;
             demand.close();
-            run.close();
+            watch.close();
         }
     }
 
     @Override
     public void cancel() {
         cancelled = true;
-        run.close();
+        watch.close();
     }
 }

@@ -6,7 +6,7 @@ public interface CallTiming extends AutoCloseable {
     long nanoTime();
 
     /** A random number from 0 (inclusive) to 1 (exclusive). */
-    double chance();
+    double random();
 
     /** Waits that long; answers false, at once, when it is closed. */
     boolean pause(long millis) throws InterruptedException;

@@ -14,7 +14,7 @@ public record Deadline(long atNanos) {
     }
 
     /** The time left in milliseconds, rounded down, at least 0. */
-    public long leftMillis(long nowNanos) {
+    public long remainingMillis(long nowNanos) {
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(atNanos - nowNanos));
     }
 }

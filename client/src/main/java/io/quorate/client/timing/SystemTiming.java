@@ -14,7 +14,7 @@ public final class SystemTiming implements CallTiming {
     }
 
     @Override
-    public double chance() {
+    public double random() {
         return ThreadLocalRandom.current().nextDouble();
     }
 

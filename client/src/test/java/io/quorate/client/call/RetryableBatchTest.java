@@ -78,7 +78,7 @@ class RetryableBatchTest {
         String found = "{\"status\":200,\"key\":\"k\",\"value\":\"v\",\"contentType\":\"text/x\",\"revision\":\"7-41\","
                 + "\"expiresMillis\":" + (NOW_MILLIS + 500) + "}";
         Optional<List<BatchItemResult>> results = batch(WRITE, WRITE, WRITE, READ, READ, READ)
-                .after(items(
+                .onReply(items(
                         APPLIED,
                         failed,
                         problem(Problem.NOT_AN_INTEGER),
@@ -106,12 +106,12 @@ class RetryableBatchTest {
         RetryableBatch batch = batch(WRITE, WRITE, READ);
         WireRequest first = batch.request();
 
-        assertThat(batch.after(items(APPLIED, problem(Problem.NO_LEADER), problem(Problem.KEY_NOT_FOUND))))
+        assertThat(batch.onReply(items(APPLIED, problem(Problem.NO_LEADER), problem(Problem.KEY_NOT_FOUND))))
                 .isEmpty();
-        assertThat(batch.after(items(APPLIED, open(), problem(Problem.NO_LEADER))))
+        assertThat(batch.onReply(items(APPLIED, open(), problem(Problem.NO_LEADER))))
                 .isEmpty();
         assertThat(batch.request()).isEqualTo(first);
-        assertThat(batch.after(items(APPLIED, APPLIED, problem(Problem.NO_LEADER))))
+        assertThat(batch.onReply(items(APPLIED, APPLIED, problem(Problem.NO_LEADER))))
                 .get()
                 .satisfies(results -> assertThat(results.subList(0, 2)).containsExactly(DONE, DONE))
                 .satisfies(results -> assertThat(results.getLast()).isInstanceOf(Missing.class));
@@ -120,11 +120,11 @@ class RetryableBatchTest {
     @Test
     void whatTheClusterRemembersStaysWhateverBecomesOfLaterAttempts() {
         RetryableBatch batch = batch(WRITE, WRITE);
-        batch.after(items(APPLIED, open()));
-        batch.after(LOST);
-        batch.after(WorkerReplies.problem(Problem.OVERLOADED));
+        batch.onReply(items(APPLIED, open()));
+        batch.onReply(LOST);
+        batch.onReply(WorkerReplies.problem(Problem.OVERLOADED));
 
-        List<BatchItemResult> results = batch.ended();
+        List<BatchItemResult> results = batch.finalResult();
         assertThat(results.getFirst()).isEqualTo(DONE);
         assertThat(results.getLast())
                 .isInstanceOfSatisfying(
@@ -135,16 +135,17 @@ class RetryableBatchTest {
     @Test
     void whatWasRefusedOnceMayBeDoneByALaterAttempt() {
         RetryableBatch batch = batch(WRITE, WRITE);
-        assertThat(batch.after(items(problem(Problem.NOT_AN_INTEGER), open()))).isEmpty();
-        assertThat(batch.after(LOST)).isEmpty();
-        assertThat(batch.ended()).hasOnlyElementsOfType(Unknown.class);
-        assertThat(batch.after(items(APPLIED, APPLIED))).contains(List.of(DONE, DONE));
+        assertThat(batch.onReply(items(problem(Problem.NOT_AN_INTEGER), open())))
+                .isEmpty();
+        assertThat(batch.onReply(LOST)).isEmpty();
+        assertThat(batch.finalResult()).hasOnlyElementsOfType(Unknown.class);
+        assertThat(batch.onReply(items(APPLIED, APPLIED))).contains(List.of(DONE, DONE));
 
         RetryableBatch refusedTwice = batch(WRITE, WRITE);
-        refusedTwice.after(items(problem(Problem.NOT_AN_INTEGER), problem(Problem.NO_LEADER)));
-        assertThat(refusedTwice.after(WorkerReplies.problem(Problem.OVERLOADED)))
+        refusedTwice.onReply(items(problem(Problem.NOT_AN_INTEGER), problem(Problem.NO_LEADER)));
+        assertThat(refusedTwice.onReply(WorkerReplies.problem(Problem.OVERLOADED)))
                 .isEmpty();
-        assertThat(refusedTwice.ended())
+        assertThat(refusedTwice.finalResult())
                 .containsExactly(
                         new NotApplied(WorkerReplies.refusal(Problem.NOT_AN_INTEGER)),
                         new NotApplied(WorkerReplies.refusal(Problem.OVERLOADED)));
@@ -160,9 +161,9 @@ class RetryableBatchTest {
                 WorkerReplies.of(200, Map.of(), "{}"),
                 items(APPLIED))) {
             RetryableBatch batch = batch(WRITE, READ);
-            assertThat(batch.after(reply)).as("%s", reply).isEmpty();
-            assertThat(batch.ended().getFirst()).as("%s", reply).isInstanceOf(Unknown.class);
-            assertThat(batch.ended().getLast()).as("%s", reply).isInstanceOf(NotServed.class);
+            assertThat(batch.onReply(reply)).as("%s", reply).isEmpty();
+            assertThat(batch.finalResult().getFirst()).as("%s", reply).isInstanceOf(Unknown.class);
+            assertThat(batch.finalResult().getLast()).as("%s", reply).isInstanceOf(NotServed.class);
         }
     }
 
@@ -170,12 +171,12 @@ class RetryableBatchTest {
     void aBatchThatIsRefusedAsAWholeIsNotApplied() {
         RetryableBatch refused = batch(WRITE, READ);
         Refusal why = WorkerReplies.refusal(Problem.BAD_REQUEST);
-        assertThat(refused.after(WorkerReplies.problem(Problem.BAD_REQUEST)))
+        assertThat(refused.onReply(WorkerReplies.problem(Problem.BAD_REQUEST)))
                 .contains(List.of(new NotApplied(why), new NotServed(why)));
 
         RetryableBatch unreached = batch(WRITE, READ);
-        assertThat(unreached.after(new WireReply.NotSent("refused"))).isEmpty();
-        assertThat(unreached.ended())
+        assertThat(unreached.onReply(new WireReply.NotSent("refused"))).isEmpty();
+        assertThat(unreached.finalResult())
                 .containsExactly(
                         new NotApplied(Refusal.unreached("refused")), new NotServed(Refusal.unreached("refused")));
     }
@@ -192,11 +193,11 @@ class RetryableBatchTest {
         String body = "{\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2," + ATOMIC_ITEMS;
         WireReply answer = WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), body);
 
-        assertThat(atomic().after(answer)).contains(ATOMIC_DONE);
+        assertThat(atomic().onReply(answer)).contains(ATOMIC_DONE);
         String failed = problem(Problem.CONDITION_FAILED).replace("}", ",\"item\":1,\"key\":\"k\"}");
-        assertThat(atomic().after(WorkerReplies.of(412, Map.of("ETag", "\"7-40\""), failed)))
+        assertThat(atomic().onReply(WorkerReplies.of(412, Map.of("ETag", "\"7-40\""), failed)))
                 .contains(new AtomicResult.ConditionFailed(1, new Revision(7, 40)));
-        assertThat(atomic().after(WorkerReplies.problem(Problem.BAD_REQUEST)))
+        assertThat(atomic().onReply(WorkerReplies.problem(Problem.BAD_REQUEST)))
                 .contains(new AtomicResult.NotApplied(WorkerReplies.refusal(Problem.BAD_REQUEST)));
     }
 
@@ -205,7 +206,7 @@ class RetryableBatchTest {
         String body = "{\"type\":\"urn:quorate:problem:too-few-acks\",\"outcome\":\"applied\",\"retryable\":false,"
                 + "\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2,"
                 + ATOMIC_ITEMS;
-        assertThat(atomic().after(WorkerReplies.of(504, Map.of("Quorate-Revision", "7-41"), body)))
+        assertThat(atomic().onReply(WorkerReplies.of(504, Map.of("Quorate-Revision", "7-41"), body)))
                 .contains(ATOMIC_DONE);
     }
 
@@ -216,11 +217,11 @@ class RetryableBatchTest {
                 ClientCalls.atomicBatch(commands, WriteOptions.usual().onAllReplicas())
                         .call();
         assertThat(batch.request().target()).isEqualTo("/batch?w=all");
-        assertThat(batch.ended()).isInstanceOf(AtomicResult.NotApplied.class);
+        assertThat(batch.finalResult()).isInstanceOf(AtomicResult.NotApplied.class);
         Retryable<AtomicResult> again =
                 (Retryable<AtomicResult>) ClientCalls.atomicBatch(commands, new AtomicResult.Unknown("name", "-"))
                         .call();
-        assertThat(again.ended()).isInstanceOf(AtomicResult.Unknown.class);
+        assertThat(again.finalResult()).isInstanceOf(AtomicResult.Unknown.class);
     }
 
     @Test
@@ -235,7 +236,7 @@ class RetryableBatchTest {
 
         assertThat(batch.request().body().flatMap(Bytes::asUtf8).orElseThrow())
                 .contains("{\"op\":\"get\",\"key\":\"k\"}", "{\"op\":\"get\",\"key\":\"k\",\"ifNoneMatch\":\"*\"}");
-        assertThat(batch.after(WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), body)))
+        assertThat(batch.onReply(WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), body)))
                 .get()
                 .isInstanceOfSatisfying(AtomicResult.Applied.class, applied -> {
                     AtomicResult.Done read = applied.items().getFirst();
@@ -250,15 +251,15 @@ class RetryableBatchTest {
         Stream.of(LOST, WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), "{\"items\":[]}"))
                 .forEach(open -> {
                     Retryable<AtomicResult> batch = atomic();
-                    assertThat(batch.after(open)).isEmpty();
-                    assertThat(batch.after(WorkerReplies.problem(Problem.NO_QUORUM)))
+                    assertThat(batch.onReply(open)).isEmpty();
+                    assertThat(batch.onReply(WorkerReplies.problem(Problem.NO_QUORUM)))
                             .isEmpty();
-                    assertThat(batch.ended())
+                    assertThat(batch.finalResult())
                             .isInstanceOfSatisfying(
                                     AtomicResult.Unknown.class,
                                     unknown ->
                                             assertThat(unknown.idempotencyKey()).isEqualTo("name"));
-                    assertThat(batch.after(WorkerReplies.problem(Problem.CONDITION_FAILED)))
+                    assertThat(batch.onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                             .contains(new AtomicResult.ConditionFailed(0, Revision.NONE));
                 });
     }

@@ -44,7 +44,7 @@ class RetryableReadTest {
     void bytesAreFoundWithTheirTypeTheirRevisionAndWhatIsLeftOfTheirLife() {
         WireReply answer = found(Map.of("Quorate-Content-Type", "text/plain", "Quorate-TTL", "1500ms"));
 
-        assertThat(read.after(answer))
+        assertThat(read.onReply(answer))
                 .contains(new Found(
                         Value.raw(Bytes.utf8("hello"), "text/plain"),
                         new Revision(7, 41),
@@ -66,12 +66,12 @@ class RetryableReadTest {
     }
 
     private Served served(Map<String, String> headers) {
-        return ((Found) read.after(found(headers)).orElseThrow()).served();
+        return ((Found) read.onReply(found(headers)).orElseThrow()).served();
     }
 
     @Test
     void aValueWithoutAStoredTypeIsOfFormJson() {
-        assertThat(read.after(found(Map.of())))
+        assertThat(read.onReply(found(Map.of())))
                 .contains(new Found(Value.json("hello"), new Revision(7, 41), Optional.empty(), BY_W3));
     }
 
@@ -79,25 +79,25 @@ class RetryableReadTest {
     void aMissingKeyIsNoFailure() {
         WireReply answer = WorkerReplies.problem(Problem.KEY_NOT_FOUND, "not_applied", SERVED);
 
-        assertThat(read.after(answer)).contains(new Missing(BY_W3));
+        assertThat(read.onReply(answer)).contains(new Missing(BY_W3));
     }
 
     @Test
     void whatMayBeAskedAgainIsAskedAgain() {
-        assertThat(read.after(new WireReply.NotSent("refused"))).isEmpty();
-        assertThat(read.after(new WireReply.Lost("cut"))).isEmpty();
-        assertThat(read.after(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
-        assertThat(read.after(WorkerReplies.of(200, Map.of(), "no revision"))).isEmpty();
-        assertThat(read.after(WorkerReplies.problem(Problem.MISDIRECTED))).isEmpty();
-        assertThat(read.after(WorkerReplies.problem(Problem.NO_LEADER))).isEmpty();
-        assertThat(read.ended()).isEqualTo(new NotServed(WorkerReplies.refusal(Problem.NO_LEADER)));
+        assertThat(read.onReply(new WireReply.NotSent("refused"))).isEmpty();
+        assertThat(read.onReply(new WireReply.Lost("cut"))).isEmpty();
+        assertThat(read.onReply(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
+        assertThat(read.onReply(WorkerReplies.of(200, Map.of(), "no revision"))).isEmpty();
+        assertThat(read.onReply(WorkerReplies.problem(Problem.MISDIRECTED))).isEmpty();
+        assertThat(read.onReply(WorkerReplies.problem(Problem.NO_LEADER))).isEmpty();
+        assertThat(read.finalResult()).isEqualTo(new NotServed(WorkerReplies.refusal(Problem.NO_LEADER)));
     }
 
     @Test
     void whatMayNotIsTheResult() {
-        assertThat(read.after(WorkerReplies.problem(Problem.BAD_REQUEST)))
+        assertThat(read.onReply(WorkerReplies.problem(Problem.BAD_REQUEST)))
                 .contains(new NotServed(WorkerReplies.refusal(Problem.BAD_REQUEST)));
-        assertThat(read.after(new WireReply.TooLarge(5)))
+        assertThat(read.onReply(new WireReply.TooLarge(5)))
                 .get()
                 .extracting(result -> ((NotServed) result).why().is(Problem.VALUE_TOO_LARGE))
                 .isEqualTo(true);
@@ -105,19 +105,21 @@ class RetryableReadTest {
 
     @Test
     void theReasonThatAWorkerGaveOutlivesAnAttemptThatTheDeadlineCutShort() {
-        read.after(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
-        read.after(new WireReply.Lost("w1 did not answer within 700 ms"));
+        read.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
+        read.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));
 
-        assertThat(((NotServed) read.ended()).why().problem()).contains(Problem.NO_LEADER);
+        assertThat(((NotServed) read.finalResult()).why().problem()).contains(Problem.NO_LEADER);
     }
 
     @Test
     void soDoesTheReasonForWhichNoSessionWasOpened() {
-        SessionOpening opening = new SessionOpening(Bytes.utf8("k"));
-        opening.after(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
-        opening.after(new WireReply.Lost("w1 did not answer within 700 ms"));
+        OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"));
+        opening.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
+        opening.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));
 
-        assertThat(((SessionOpening.Result.Refused) opening.ended()).why().problem())
+        assertThat(((OpenSessionCall.Result.Rejected) opening.finalResult())
+                        .why()
+                        .problem())
                 .contains(Problem.NO_LEADER);
     }
 }

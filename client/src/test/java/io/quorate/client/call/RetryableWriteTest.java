@@ -34,7 +34,7 @@ class RetryableWriteTest {
     private static final WireReply NOT_SENT = new WireReply.NotSent("refused");
 
     private static RetryableWrite<WriteResult> write(Command command) {
-        return RetryableWrite.of(KeyRequests.unnamed(command), "name");
+        return RetryableWrite.of(KeyRequests.write(command), "name");
     }
 
     private static RetryableWrite<WriteResult> addition() {
@@ -43,9 +43,9 @@ class RetryableWriteTest {
 
     @Test
     void anAppliedWriteTellsItsRevisionItsSumAndItsCopies() {
-        assertThat(addition().after(WorkerReplies.written(200, "7-41")))
+        assertThat(addition().onReply(WorkerReplies.written(200, "7-41")))
                 .contains(new Applied(REVISION, true, OptionalLong.of(42), Optional.of(new Copies(2, 3, 2))));
-        assertThat(addition().after(WorkerReplies.written(201, "7-41")))
+        assertThat(addition().onReply(WorkerReplies.written(201, "7-41")))
                 .get()
                 .extracting(result -> ((Applied) result).existed())
                 .isEqualTo(false);
@@ -57,9 +57,9 @@ class RetryableWriteTest {
         WireReply nothingThere =
                 WorkerReplies.of(204, Map.of("Quorate-Revision", "7-41", "Quorate-Existed", "false"), "");
 
-        assertThat(write(new Command.Delete(KEY)).after(deleted))
+        assertThat(write(new Command.Delete(KEY)).onReply(deleted))
                 .contains(new Applied(REVISION, true, OptionalLong.empty(), Optional.empty()));
-        assertThat(write(new Command.Delete(KEY)).after(nothingThere))
+        assertThat(write(new Command.Delete(KEY)).onReply(nothingThere))
                 .contains(new Applied(REVISION, false, OptionalLong.empty(), Optional.empty()));
     }
 
@@ -69,7 +69,7 @@ class RetryableWriteTest {
             {"type":"urn:quorate:problem:too-few-acks","status":504,"detail":"-","outcome":"applied",
              "retryable":false,"revision":"7-41","existed":true,"value":"42","acks":2,"replicas":3,"quorum":2}\
             """);
-        assertThat(addition().after(few))
+        assertThat(addition().onReply(few))
                 .contains(new Applied(REVISION, true, OptionalLong.of(42), Optional.of(new Copies(2, 3, 2))));
     }
 
@@ -79,16 +79,16 @@ class RetryableWriteTest {
                 WorkerReplies.problem(Problem.NO_LEADER), WorkerReplies.problem(Problem.SESSION_ENDED), NOT_SENT);
         for (WireReply refusal : refusals) {
             RetryableWrite<WriteResult> again =
-                    RetryableWrite.again(KeyRequests.unnamed(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7");
-            WriteResult result = again.after(refusal).orElseGet(again::ended);
+                    RetryableWrite.resent(KeyRequests.write(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7");
+            WriteResult result = again.onReply(refusal).orElseGet(again::finalResult);
             assertThat(result)
                     .isInstanceOfSatisfying(
                             WriteResult.Unknown.class,
                             unknown -> assertThat(unknown.detail())
                                     .contains("the header Quorate-Session: 5-3-118; sequence=7; lowest=7"));
         }
-        RetryableWrite<WriteResult> again = RetryableWrite.again(KeyRequests.unnamed(new Command.Add(KEY, 1)), "name");
-        assertThat(again.after(WorkerReplies.problem(Problem.CONDITION_FAILED)))
+        RetryableWrite<WriteResult> again = RetryableWrite.resent(KeyRequests.write(new Command.Add(KEY, 1)), "name");
+        assertThat(again.onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                 .contains(new ConditionFailed(Revision.NONE));
     }
 
@@ -97,19 +97,19 @@ class RetryableWriteTest {
         Retryable<WriteResult> numbered =
                 (Retryable<WriteResult>) ClientCalls.write(new Command.Add(KEY, 1), "5-3-118; sequence=7; lowest=7")
                         .call();
-        assertThat(numbered.ended()).isInstanceOf(WriteResult.Unknown.class);
+        assertThat(numbered.finalResult()).isInstanceOf(WriteResult.Unknown.class);
         Retryable<WriteResult> keyed = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), "mine").call();
-        assertThat(keyed.ended()).isInstanceOf(NotApplied.class);
+        assertThat(keyed.finalResult()).isInstanceOf(NotApplied.class);
         Retryable<WriteResult> asked = (Retryable<WriteResult>)
                 ClientCalls.write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))
                         .call();
-        assertThat(asked.ended()).isInstanceOf(WriteResult.Unknown.class);
+        assertThat(asked.finalResult()).isInstanceOf(WriteResult.Unknown.class);
     }
 
     @Test
     void whatItsSessionHasForgottenIsNotAskedForOnceMore() {
-        assertThat(addition().after(WorkerReplies.problem(Problem.SESSION_ENDED, "unknown", Map.of())))
+        assertThat(addition().onReply(WorkerReplies.problem(Problem.SESSION_ENDED, "unknown", Map.of())))
                 .get()
                 .isInstanceOfSatisfying(
                         WriteResult.Unknown.class,
@@ -128,7 +128,7 @@ class RetryableWriteTest {
               "acknowledgedMicros":1930,"appliedMicros":null,"committedWithoutItMicros":null}]}}\
             """);
         OptionalLong unknown = OptionalLong.empty();
-        assertThat(addition().after(explained).flatMap(result -> ((Applied) result).explanation()))
+        assertThat(addition().onReply(explained).flatMap(result -> ((Applied) result).explanation()))
                 .contains(new Explanation(
                         "w3",
                         "w1",
@@ -152,10 +152,10 @@ class RetryableWriteTest {
     @Test
     void aFailedConditionTellsThePresentRevision() {
         assertThat(addition()
-                        .after(WorkerReplies.problem(
+                        .onReply(WorkerReplies.problem(
                                 Problem.CONDITION_FAILED, "not_applied", Map.of("ETag", "\"7-41\""))))
                 .contains(new ConditionFailed(REVISION));
-        assertThat(addition().after(WorkerReplies.problem(Problem.CONDITION_FAILED)))
+        assertThat(addition().onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                 .contains(new ConditionFailed(Revision.NONE));
     }
 
@@ -166,12 +166,12 @@ class RetryableWriteTest {
             return;
         }
         RetryableWrite<WriteResult> write = addition();
-        Optional<WriteResult> result = write.after(WorkerReplies.problem(problem));
+        Optional<WriteResult> result = write.onReply(WorkerReplies.problem(problem));
 
         NotApplied expected = new NotApplied(WorkerReplies.refusal(problem));
         assertThat(result).isEqualTo(problem.retryable() ? Optional.empty() : Optional.of(expected));
         if (problem.retryable()) {
-            assertThat(write.ended()).isEqualTo(expected);
+            assertThat(write.finalResult()).isEqualTo(expected);
         }
     }
 
@@ -180,11 +180,11 @@ class RetryableWriteTest {
         for (WireReply open : List.of(
                 LOST, new WireReply.TooLarge(5), WorkerReplies.problem(Problem.DEADLINE, "unknown", Map.of()))) {
             RetryableWrite<WriteResult> write = addition();
-            assertThat(write.after(open)).isEmpty();
-            assertThat(write.after(WorkerReplies.problem(Problem.NO_QUORUM))).isEmpty();
-            assertThat(write.after(NOT_SENT)).isEmpty();
-            assertThat(write.ended()).isInstanceOf(Unknown.class);
-            assertThat(write.after(WorkerReplies.problem(Problem.NOT_AN_INTEGER)))
+            assertThat(write.onReply(open)).isEmpty();
+            assertThat(write.onReply(WorkerReplies.problem(Problem.NO_QUORUM))).isEmpty();
+            assertThat(write.onReply(NOT_SENT)).isEmpty();
+            assertThat(write.finalResult()).isInstanceOf(Unknown.class);
+            assertThat(write.onReply(WorkerReplies.problem(Problem.NOT_AN_INTEGER)))
                     .get()
                     .isInstanceOf(Unknown.class);
         }
@@ -193,26 +193,26 @@ class RetryableWriteTest {
     @Test
     void theNameAnswersWhatBecameOfAnEarlierAttempt() {
         RetryableWrite<WriteResult> applied = addition();
-        applied.after(LOST);
-        assertThat(applied.after(WorkerReplies.written(201, "7-41"))).get().isInstanceOf(Applied.class);
+        applied.onReply(LOST);
+        assertThat(applied.onReply(WorkerReplies.written(201, "7-41"))).get().isInstanceOf(Applied.class);
 
         RetryableWrite<WriteResult> failed = addition();
-        failed.after(LOST);
-        assertThat(failed.after(WorkerReplies.problem(Problem.CONDITION_FAILED)))
+        failed.onReply(LOST);
+        assertThat(failed.onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                 .contains(new ConditionFailed(Revision.NONE));
 
         RetryableWrite<WriteResult> missing = addition();
-        missing.after(LOST);
-        assertThat(missing.after(WorkerReplies.problem(Problem.KEY_NOT_FOUND)))
+        missing.onReply(LOST);
+        assertThat(missing.onReply(WorkerReplies.problem(Problem.KEY_NOT_FOUND)))
                 .contains(new NotApplied(WorkerReplies.refusal(Problem.KEY_NOT_FOUND)));
     }
 
     @Test
     void anUnknownWriteTellsItsName() {
         RetryableWrite<WriteResult> write = addition();
-        write.after(LOST);
+        write.onReply(LOST);
 
-        assertThat(write.ended()).isInstanceOfSatisfying(Unknown.class, unknown -> {
+        assertThat(write.finalResult()).isInstanceOfSatisfying(Unknown.class, unknown -> {
             assertThat(unknown.idempotencyKey()).isEqualTo("name");
             assertThat(unknown.detail()).contains("the line was cut").contains("name");
         });
@@ -221,10 +221,10 @@ class RetryableWriteTest {
     @Test
     void theReasonsOfAnUnknownWriteAreSentences() {
         RetryableWrite<WriteResult> write = addition();
-        write.after(WorkerReplies.problem(Problem.DEADLINE, "unknown", Map.of()));
-        write.after(NOT_SENT);
+        write.onReply(WorkerReplies.problem(Problem.DEADLINE, "unknown", Map.of()));
+        write.onReply(NOT_SENT);
 
-        assertThat(write.ended())
+        assertThat(write.finalResult())
                 .isInstanceOfSatisfying(
                         Unknown.class,
                         unknown -> assertThat(unknown.detail())
@@ -234,31 +234,31 @@ class RetryableWriteTest {
     @Test
     void whatNobodyReceivedIsNotApplied() {
         RetryableWrite<WriteResult> write = addition();
-        assertThat(write.after(NOT_SENT)).isEmpty();
+        assertThat(write.onReply(NOT_SENT)).isEmpty();
 
-        assertThat(write.ended()).isEqualTo(new NotApplied(new Refusal("unreached", true, "refused")));
+        assertThat(write.finalResult()).isEqualTo(new NotApplied(new Refusal("unreached", true, "refused")));
     }
 
     @Test
     void theReasonOfWhoWasReachedIsKept() {
         RetryableWrite<WriteResult> write = addition();
-        write.after(WorkerReplies.problem(Problem.NO_QUORUM));
-        write.after(NOT_SENT);
+        write.onReply(WorkerReplies.problem(Problem.NO_QUORUM));
+        write.onReply(NOT_SENT);
 
-        assertThat(write.ended()).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.NO_QUORUM)));
+        assertThat(write.finalResult()).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.NO_QUORUM)));
     }
 
     @Test
     void anAnswerThatIsNotOfQuorateLeavesItOpenUnlessItRefusesTheRequest() {
         RetryableWrite<WriteResult> gateway = addition();
-        assertThat(gateway.after(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
-        assertThat(gateway.ended()).isInstanceOf(Unknown.class);
+        assertThat(gateway.onReply(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
+        assertThat(gateway.finalResult()).isInstanceOf(Unknown.class);
 
         RetryableWrite<WriteResult> noRevision = addition();
-        assertThat(noRevision.after(WorkerReplies.of(200, Map.of(), "{}"))).isEmpty();
-        assertThat(noRevision.ended()).isInstanceOf(Unknown.class);
+        assertThat(noRevision.onReply(WorkerReplies.of(200, Map.of(), "{}"))).isEmpty();
+        assertThat(noRevision.finalResult()).isInstanceOf(Unknown.class);
 
-        assertThat(addition().after(WorkerReplies.of(403, Map.of(), "no")))
+        assertThat(addition().onReply(WorkerReplies.of(403, Map.of(), "no")))
                 .get()
                 .isInstanceOf(NotApplied.class);
     }
@@ -269,8 +269,8 @@ class RetryableWriteTest {
                 WorkerReplies.problemBody(Problem.NO_QUORUM, "not_applied").replace("no-quorum", "no-coffee");
         RetryableWrite<WriteResult> write = addition();
 
-        assertThat(write.after(WorkerReplies.of(503, Map.of(), body))).isEmpty();
-        assertThat(write.ended()).isInstanceOfSatisfying(NotApplied.class, result -> {
+        assertThat(write.onReply(WorkerReplies.of(503, Map.of(), body))).isEmpty();
+        assertThat(write.finalResult()).isInstanceOfSatisfying(NotApplied.class, result -> {
             assertThat(result.why().type()).isEqualTo("no-coffee");
             assertThat(result.why().problem()).isEmpty();
         });

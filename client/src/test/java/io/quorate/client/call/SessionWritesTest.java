@@ -16,8 +16,8 @@ import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
 import io.quorate.client.protocol.KeyRequests;
-import io.quorate.client.routing.Directory;
 import io.quorate.client.routing.KnownWorker;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.timing.VirtualTiming;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class SessionWritesTest {
 
     private final class Script implements Transport {
         @Override
-        public WireReply send(Address address, WireRequest request, long limitMillis, int maxBodyBytes) {
+        public WireReply send(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes) {
             sent.add(request);
             if (!request.target().startsWith("/sessions")) {
                 return script.isEmpty() ? APPLIED : script.removeFirst();
@@ -59,7 +59,7 @@ class SessionWritesTest {
         public void close() {}
     }
 
-    private final class OneWorker implements Directory {
+    private final class OneWorker implements Router {
         @Override
         public Candidates candidates(Bytes key, Deadline until) {
             KnownWorker worker = new KnownWorker(
@@ -73,7 +73,7 @@ class SessionWritesTest {
         }
 
         @Override
-        public void doubt() {}
+        public void invalidate() {}
     }
 
     private static WireReply session(int number) {
@@ -84,12 +84,12 @@ class SessionWritesTest {
     private SessionWrites writes() {
         ClientSettings settings =
                 new ClientSettings(deadline, Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000, "");
-        Directory directory = new OneWorker();
-        return new SessionWrites(new Attempts(directory, new Script(), timing, settings), directory, timing, settings);
+        Router directory = new OneWorker();
+        return new SessionWrites(new RetryLoop(directory, new Script(), timing, settings), directory, timing, settings);
     }
 
     private WriteResult add() {
-        WireRequest request = KeyRequests.unnamed(new Command.Add(KEY, 1));
+        WireRequest request = KeyRequests.write(new Command.Add(KEY, 1));
         return writes.write(KEY, request, Deadline.in(deadline, timing.nanoTime()));
     }
 
@@ -185,7 +185,7 @@ class SessionWritesTest {
         add();
         assertThat(names()).containsExactly("/sessions?key=a%2Fb", "5-3-2; sequence=1; lowest=1");
         WireRequest again = RetryableWrite.of(
-                        KeyRequests.unnamed(new Command.Add(KEY, 1)), ((Unknown) unknown).idempotencyKey())
+                        KeyRequests.write(new Command.Add(KEY, 1)), ((Unknown) unknown).idempotencyKey())
                 .request();
         assertThat(again.headers()).containsEntry("Quorate-Session", "5-3-1; sequence=1; lowest=1");
     }

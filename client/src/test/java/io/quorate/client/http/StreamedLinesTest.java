@@ -48,7 +48,7 @@ class StreamedLinesTest {
 
     private String next() throws InterruptedException {
         return switch (lines.next(NO_WAIT)) {
-            case Line.Whole(Bytes bytes) -> bytes.asUtf8().orElseThrow();
+            case Line.Complete(Bytes bytes) -> bytes.asUtf8().orElseThrow();
             case Line.TooLong(int limit) -> "longer than " + limit;
             case Line.Ended(String detail) -> "ended: " + detail;
         };
@@ -85,16 +85,16 @@ class StreamedLinesTest {
 
     @Test
     void noMorePiecesAreAskedForThanAreTaken() throws InterruptedException {
-        assertThat(requested).isEqualTo(StreamedBody.MAX_PIECES_AHEAD);
-        for (int i = 0; i < StreamedBody.MAX_PIECES_AHEAD; i++) {
+        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD);
+        for (int i = 0; i < StreamedBody.MAX_CHUNKS_AHEAD; i++) {
             arrives("a\nb\n");
         }
-        assertThat(requested).isEqualTo(StreamedBody.MAX_PIECES_AHEAD);
+        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD);
         next();
         next();
-        assertThat(requested).isEqualTo(StreamedBody.MAX_PIECES_AHEAD + 1);
+        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD + 1);
         next();
-        assertThat(requested).isEqualTo(StreamedBody.MAX_PIECES_AHEAD + 2);
+        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD + 2);
     }
 
     @Test

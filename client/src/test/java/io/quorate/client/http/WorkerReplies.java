@@ -11,13 +11,13 @@ import java.util.TreeMap;
 public final class WorkerReplies {
     private WorkerReplies() {}
 
-    public static WireReply.Answered of(int status, Map<String, String> headers, String body) {
+    public static WireReply.Response of(int status, Map<String, String> headers, String body) {
         Map<String, String> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         byName.putAll(headers);
-        return new WireReply.Answered(status, name -> Optional.ofNullable(byName.get(name)), Bytes.utf8(body));
+        return new WireReply.Response(status, name -> Optional.ofNullable(byName.get(name)), Bytes.utf8(body));
     }
 
-    public static WireReply.Answered written(int status, String revision) {
+    public static WireReply.Response written(int status, String revision) {
         return of(
                 status,
                 Map.of("Quorate-Revision", revision, "ETag", '"' + revision + '"', "Quorate-Outcome", "applied"),
@@ -29,11 +29,11 @@ public final class WorkerReplies {
                 + "\",\"value\":\"42\",\"acks\":2,\"replicas\":3,\"quorum\":2}";
     }
 
-    public static WireReply.Answered problem(Problem problem) {
+    public static WireReply.Response problem(Problem problem) {
         return problem(problem, "not_applied", Map.of());
     }
 
-    public static WireReply.Answered problem(Problem problem, String outcome, Map<String, String> headers) {
+    public static WireReply.Response problem(Problem problem, String outcome, Map<String, String> headers) {
         return of(problem.httpStatus(), headers, problemBody(problem, outcome));
     }
 

@@ -23,8 +23,8 @@ class JsonReaderTest {
                 .containsExactly(
                         new Json.Numeral("1"),
                         new Json.Numeral("-0.5e+3"),
-                        new Json.Truth(true),
-                        new Json.Truth(false),
+                        new Json.Bool(true),
+                        new Json.Bool(false),
                         new Json.Null(),
                         new Json.Text("x"));
         assertThat(json.member("b")).contains(new Json.Members(Map.of()));

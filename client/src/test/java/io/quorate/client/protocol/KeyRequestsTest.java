@@ -121,18 +121,17 @@ class KeyRequestsTest {
     }
 
     private static WireRequest write(Command command) {
-        return KeyRequests.unnamed(command).with("Idempotency-Key", "name");
+        return KeyRequests.write(command).withHeader("Idempotency-Key", "name");
     }
 
     @Test
     void whatAWriteIsToComeWithStandsInItsQuery() {
         Command put = new Command.Put(KEY, Value.json("v"));
         Command add = new Command.Add(KEY, 5);
-        assertThat(KeyRequests.unnamed(put, WriteOptions.usual())).isEqualTo(KeyRequests.unnamed(put));
-        assertThat(KeyRequests.unnamed(put, WriteOptions.usual().onAllReplicas())
-                        .target())
+        assertThat(KeyRequests.write(put, WriteOptions.usual())).isEqualTo(KeyRequests.write(put));
+        assertThat(KeyRequests.write(put, WriteOptions.usual().onAllReplicas()).target())
                 .endsWith("?w=all");
-        assertThat(KeyRequests.unnamed(add, WriteOptions.usual().onReplicas(3).explained())
+        assertThat(KeyRequests.write(add, WriteOptions.usual().onReplicas(3).explained())
                         .target())
                 .endsWith("?add=5&w=3&explain=true");
     }

@@ -24,7 +24,7 @@ class WatchLineTest {
     }
 
     private static WatchEvent event(String line) {
-        return ((WatchLine.Told) read(line)).event();
+        return ((WatchLine.Event) read(line)).event();
     }
 
     private static WatchEvent.Put put(Optional<Value> value, OptionalLong expiresMillis) {

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class MapSourceTest {
     private final VirtualTiming timing = new VirtualTiming();
-    private final List<Address> asked = new ArrayList<>();
+    private final List<Address> requests = new ArrayList<>();
     private final Transport silence = new Transport() {
         @Override
-        public WireReply send(Address address, WireRequest request, long limitMillis, int maxBodyBytes) {
-            asked.add(address);
-            timing.pass(limitMillis);
+        public WireReply send(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes) {
+            requests.add(address);
+            timing.pass(timeoutMillis);
             return new WireReply.Lost("no answer");
         }
 
@@ -38,9 +38,9 @@ class MapSourceTest {
         for (int i = 0; i < 2; i++) {
             source.fetch(
                     List.of(new KnownWorker(Optional.of("w5"), worker)),
-                    Deadline.in(Duration.ofMillis(MapSource.LIMIT_MILLIS), timing.nanoTime()));
+                    Deadline.in(Duration.ofMillis(MapSource.TIMEOUT_MILLIS), timing.nanoTime()));
         }
 
-        assertThat(asked).containsExactly(gone, worker);
+        assertThat(requests).containsExactly(gone, worker);
     }
 }

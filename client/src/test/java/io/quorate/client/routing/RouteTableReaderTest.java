@@ -45,10 +45,10 @@ class RouteTableReaderTest {
 
     @Test
     void theReplicasOfAKeyTakeTurns() {
-        Directory.Candidates.Known known = read(MAP).orElseThrow().candidates(keyOf(0));
+        Router.Candidates.Known known = read(MAP).orElseThrow().candidates(keyOf(0));
 
         assertThat(known.replicas()).isEqualTo(2);
-        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> known.inTurn(turn, "")))
+        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> known.rotated(turn, "")))
                 .extracting(inTurn ->
                         inTurn.stream().map(worker -> worker.id().orElseThrow()).toList())
                 .containsExactly(
@@ -56,8 +56,7 @@ class RouteTableReaderTest {
                         List.of("w1", "w2", "w3"),
                         List.of("w2", "w1", "w3"),
                         List.of("w1", "w2", "w3"));
-        assertThat(new Directory.Candidates.Known(known.workers()).inTurn(1, ""))
-                .isEqualTo(known.workers());
+        assertThat(new Router.Candidates.Known(known.workers()).rotated(1, "")).isEqualTo(known.workers());
     }
 
     private static Bytes keyOf(int partition) {
@@ -127,7 +126,7 @@ class RouteTableReaderTest {
                         region))
                 .toList();
         for (int turn = 0; turn < 3; turn++) {
-            assertThat(new Directory.Candidates.Known(workers, 3).inTurn(turn, "us"))
+            assertThat(new Router.Candidates.Known(workers, 3).rotated(turn, "us"))
                     .extracting(KnownWorker::region)
                     .containsExactly("us", "eu", "eu", "us");
         }

@@ -30,7 +30,7 @@ class ListingSubscriptionTest {
     private static final int KEYS_OF_PAGE = 2;
 
     private final Executor threads = task -> Thread.ofVirtual().start(task);
-    private final List<Optional<String>> asked = new CopyOnWriteArrayList<>();
+    private final List<Optional<String>> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger tellers = new AtomicInteger();
 
     /** Pages of two keys, as many as the test wants. */
@@ -44,7 +44,7 @@ class ListingSubscriptionTest {
         }
 
         PageResult page(ListOptions options) {
-            asked.add(options.from());
+            requests.add(options.from());
             int number = options.from().map(Integer::parseInt).orElse(0);
             if (number == count) {
                 return failure.<PageResult>map(PageResult.NotServed::new)
@@ -60,8 +60,8 @@ class ListingSubscriptionTest {
         }
     }
 
-    private Told<ListedKey> told() {
-        return new Told<>(this::oneAtATime);
+    private RecordingSubscriber<ListedKey> told() {
+        return new RecordingSubscriber<>(this::oneAtATime);
     }
 
     private String oneAtATime(ListedKey key) {
@@ -71,41 +71,41 @@ class ListingSubscriptionTest {
         return shown;
     }
 
-    private Told<ListedKey> subscriber(int pages, Optional<Refusal> failure) {
-        Told<ListedKey> told = told();
+    private RecordingSubscriber<ListedKey> subscriber(int pages, Optional<Refusal> failure) {
+        RecordingSubscriber<ListedKey> told = told();
         start(told, new Pages(pages, failure));
         return told;
     }
 
-    private void start(Told<ListedKey> told, Pages pages) {
+    private void start(RecordingSubscriber<ListedKey> told, Pages pages) {
         ListingSubscription.start(new PagedListing(ListOptions.of(Bytes.EMPTY), pages::page), told, threads);
     }
 
     @Test
     void aSubscriberIsToldNoMoreThanItAskedForAndNoPageIsFetchedBefore() {
-        Told<ListedKey> told = subscriber(3, Optional.empty());
+        RecordingSubscriber<ListedKey> told = subscriber(3, Optional.empty());
         told.subscription.join();
-        assertThat(asked).isEmpty();
+        assertThat(requests).isEmpty();
 
         told.request(1);
         told.request(1);
         await("two keys").until(() -> told.items.size() == 2);
-        assertThat(asked).hasSize(1);
+        assertThat(requests).hasSize(1);
         told.request(1);
         await("a third one").until(() -> told.items.size() == 3);
         assertThat(told.items).containsExactly("k0", "k1", "k2");
-        assertThat(asked).containsExactly(Optional.empty(), Optional.of("1"));
+        assertThat(requests).containsExactly(Optional.empty(), Optional.of("1"));
         assertThat(told.end).isNotDone();
     }
 
     @Test
     void theEndIsToldWithTheLastKeyAndNeedsNoFurtherDemand() throws Exception {
-        Told<ListedKey> told = subscriber(2, Optional.empty());
+        RecordingSubscriber<ListedKey> told = subscriber(2, Optional.empty());
         told.request(4);
 
         assertThat(told.end()).isNull();
         assertThat(told.items).containsExactly("k0", "k1", "k2", "k3");
-        Told<ListedKey> nothing = subscriber(0, Optional.empty());
+        RecordingSubscriber<ListedKey> nothing = subscriber(0, Optional.empty());
         nothing.request(1);
         assertThat(nothing.end()).isNull();
     }
@@ -113,7 +113,7 @@ class ListingSubscriptionTest {
     @Test
     void demandFromManyThreadsIsToldOneAfterTheOther() throws Exception {
         int keys = 2_000;
-        Told<ListedKey> told = subscriber(keys / KEYS_OF_PAGE, Optional.empty());
+        RecordingSubscriber<ListedKey> told = subscriber(keys / KEYS_OF_PAGE, Optional.empty());
         for (int i = 0; i < keys; i++) {
             threads.execute(() -> told.request(1));
         }
@@ -127,7 +127,7 @@ class ListingSubscriptionTest {
 
     @Test
     void demandThatCannotBeCountedIsWithoutEnd() throws Exception {
-        Told<ListedKey> told = subscriber(5, Optional.empty());
+        RecordingSubscriber<ListedKey> told = subscriber(5, Optional.empty());
         told.request(Long.MAX_VALUE);
         told.request(Long.MAX_VALUE);
         assertThat(told.end()).isNull();
@@ -136,7 +136,8 @@ class ListingSubscriptionTest {
 
     @Test
     void aPageThatIsNotServedEndsItWithAnError() throws Exception {
-        Told<ListedKey> told = subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "Nobody leads.")));
+        RecordingSubscriber<ListedKey> told =
+                subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "Nobody leads.")));
         told.request(Long.MAX_VALUE);
 
         assertThat(told.end()).isInstanceOfSatisfying(ListingEndedException.class, end -> {
@@ -145,12 +146,12 @@ class ListingSubscriptionTest {
         });
         assertThat(told.items).hasSize(2);
         told.request(1);
-        assertThat(asked).hasSize(2);
+        assertThat(requests).hasSize(2);
     }
 
     @Test
     void whoeverCancelsIsToldNothingMore() {
-        Told<ListedKey> told = new Told<>(this::oneAtATime) {
+        RecordingSubscriber<ListedKey> told = new RecordingSubscriber<>(this::oneAtATime) {
             @Override
             public void onNext(ListedKey key) {
                 super.onNext(key);
@@ -169,23 +170,23 @@ class ListingSubscriptionTest {
 
     @Test
     void aSubscriberThatAsksForNothingIsMistaken() throws Exception {
-        Told<ListedKey> told = subscriber(1, Optional.empty());
+        RecordingSubscriber<ListedKey> told = subscriber(1, Optional.empty());
         told.request(0);
         assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
-        assertThat(asked).isEmpty();
+        assertThat(requests).isEmpty();
     }
 
     @Test
     void closingTheClientEndsAListingThatIsWaitedFor() throws Exception {
         try (ScriptedWorker worker = new ScriptedWorker()) {
-            worker.then(ScriptedWorker.cut());
+            worker.then(ScriptedWorker.disconnect());
             QuorateClient client = QuorateClient.builder()
                     .address(worker.address())
                     .onlyTheseWorkers()
                     .deadline(QuorateClientBuilder.MAX_DEADLINE)
                     .maxAttempts(1_000_000)
                     .build();
-            Told<ListedKey> told = told();
+            RecordingSubscriber<ListedKey> told = told();
             client.async().list(ListOptions.of(Bytes.EMPTY)).subscribe(told);
             told.request(1);
             await("a request").until(() -> !worker.received().isEmpty());

@@ -15,8 +15,8 @@ import io.quorate.client.http.StreamTransport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
-import io.quorate.client.routing.Directory;
 import io.quorate.client.routing.KnownWorker;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.timing.VirtualTiming;
 import java.time.Duration;
@@ -35,22 +35,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How a watch goes from worker to worker, under virtual time. */
 class ResumingWatchTest {
     private static final Bytes PREFIX = Bytes.utf8("p/");
-    private static final StreamTransport.Opening NOT_SENT = not(new WireReply.NotSent("refused"));
+    private static final StreamTransport.OpenResult NOT_SENT = not(new WireReply.NotSent("refused"));
     private static final Line CUT = new Line.Ended("cut");
 
     /** One attempt to connect, and when. */
-    private record Asked(String worker, String target, long atMillis) {}
+    private record Request(String worker, String target, long atMillis) {}
 
     private final VirtualTiming timing = new VirtualTiming();
     private final long beginNanos = timing.nanoTime();
-    private final List<Asked> asked = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
     private final List<Long> silences = new ArrayList<>();
-    private final Deque<StreamTransport.Opening> script = new ArrayDeque<>();
-    private int doubts;
+    private final Deque<StreamTransport.OpenResult> script = new ArrayDeque<>();
+    private int invalidations;
     private int streamsClosed;
     private int timesClosed;
-    private Directory.Candidates known =
-            new Directory.Candidates.Known(List.of(worker("w1"), worker("w2"), worker("w3")));
+    private Router.Candidates known = new Router.Candidates.Known(List.of(worker("w1"), worker("w2"), worker("w3")));
 
     private static KnownWorker worker(String id) {
         return new KnownWorker(
@@ -58,16 +57,16 @@ class ResumingWatchTest {
     }
 
     /** Answers as the script says; its last answer is repeated. */
-    private StreamTransport.Opening open(Address address, WireRequest request) {
+    private StreamTransport.OpenResult open(Address address, WireRequest request) {
         assertThat(request.headers()).containsEntry("Accept", "application/x-ndjson");
-        asked.add(new Asked(
+        requests.add(new Request(
                 address.uri().getHost(),
                 request.target(),
                 TimeUnit.NANOSECONDS.toMillis(timing.nanoTime() - beginNanos)));
         return script.size() > 1 ? script.removeFirst() : script.getFirst();
     }
 
-    private final class ThreeWorkers implements Directory {
+    private final class ThreeWorkers implements Router {
         @Override
         public Candidates candidates(Bytes key, Deadline deadline) {
             return known;
@@ -79,28 +78,28 @@ class ResumingWatchTest {
         }
 
         @Override
-        public void doubt() {
-            doubts++;
+        public void invalidate() {
+            invalidations++;
         }
     }
 
     private ResumingWatchTest opens(Line... lines) {
-        script.add(new StreamTransport.Opening.Lines(
+        script.add(new StreamTransport.OpenResult.Lines(
                 new ScriptedLines(List.of(lines), silences::add, () -> streamsClosed++)));
         return this;
     }
 
-    private ResumingWatchTest answers(StreamTransport.Opening... openings) {
+    private ResumingWatchTest answers(StreamTransport.OpenResult... openings) {
         script.addAll(List.of(openings));
         return this;
     }
 
-    private static StreamTransport.Opening not(WireReply reply) {
-        return new StreamTransport.Opening.Not(reply);
+    private static StreamTransport.OpenResult not(WireReply reply) {
+        return new StreamTransport.OpenResult.Failed(reply);
     }
 
     private static Line line(String json) {
-        return new Line.Whole(Bytes.utf8(json));
+        return new Line.Complete(Bytes.utf8(json));
     }
 
     private static Line alive(int position) {
@@ -116,13 +115,13 @@ class ResumingWatchTest {
     private ResumingWatch run(WatchOptions options) {
         ClientSettings settings = new ClientSettings(
                 Duration.ofSeconds(5), Duration.ofMillis(2_500), Duration.ofSeconds(1), 8, 10, 1_000, 1_000, "");
-        StreamTransport transport = (address, request, limitMillis, maxBody, maxLine) -> {
-            assertThat(limitMillis).isBetween(1L, 2_500L);
+        StreamTransport transport = (address, request, timeoutMillis, maxBody, maxLine) -> {
+            assertThat(timeoutMillis).isBetween(1L, 2_500L);
             assertThat(maxLine).isEqualTo(8_000);
             return open(address, request);
         };
         return new ResumingWatch(
-                new ResumingWatch.Ways(new ThreeWorkers(), transport, settings),
+                new ResumingWatch.Context(new ThreeWorkers(), transport, settings),
                 timing,
                 options,
                 PREFIX,
@@ -145,8 +144,8 @@ class ResumingWatchTest {
         return catchThrowableOfType(WatchEndedException.class, run::next);
     }
 
-    private List<String> workersAsked() {
-        return asked.stream().map(Asked::worker).toList();
+    private List<String> workersContacted() {
+        return requests.stream().map(Request::worker).toList();
     }
 
     @Test
@@ -154,21 +153,21 @@ class ResumingWatchTest {
         opens(alive(0), deleted(1), deleted(2), CUT).opens(alive(2), CUT).opens(alive(2), deleted(3), deleted(4));
 
         assertThat(positions(run(), 7)).containsExactly("at-0", "at-1", "at-2", "at-2", "at-2", "at-3", "at-4");
-        assertThat(asked)
-                .extracting(Asked::target)
+        assertThat(requests)
+                .extracting(Request::target)
                 .containsExactly(
                         "/watch?prefix=p%2F&values=true",
                         "/watch?prefix=p%2F&values=true&from=at-2", "/watch?prefix=p%2F&values=true&from=at-2");
-        assertThat(workersAsked()).containsExactly("w1", "w2", "w3");
+        assertThat(workersContacted()).containsExactly("w1", "w2", "w3");
         assertThat(streamsClosed).isEqualTo(2);
-        assertThat(doubts).isEqualTo(2);
+        assertThat(invalidations).isEqualTo(2);
     }
 
     @Test
     void itBeginsWhereItIsToldAndWithoutValuesIfThatIsWanted() throws InterruptedException {
         opens(alive(7));
         run(WatchOptions.of(Bytes.EMPTY).from("a+b").withoutValues()).next();
-        assertThat(asked).extracting(Asked::target).containsExactly("/watch?prefix=&values=false&from=a%2Bb");
+        assertThat(requests).extracting(Request::target).containsExactly("/watch?prefix=&values=false&from=a%2Bb");
     }
 
     @Test
@@ -177,7 +176,7 @@ class ResumingWatchTest {
 
         assertThat(positions(run(), 2)).hasSize(2);
         assertThat(silences).containsOnly(15_000L);
-        assertThat(workersAsked()).containsExactly("w1", "w2");
+        assertThat(workersContacted()).containsExactly("w1", "w2");
     }
 
     @Test
@@ -186,7 +185,7 @@ class ResumingWatchTest {
         opens(alive(1));
 
         positions(run(), 6);
-        assertThat(asked).extracting(Asked::atMillis).containsExactly(0L, 10L, 30L, 70L, 80L);
+        assertThat(requests).extracting(Request::atMillis).containsExactly(0L, 10L, 30L, 70L, 80L);
     }
 
     @Test
@@ -198,7 +197,7 @@ class ResumingWatchTest {
         opens(alive(0), deleted(1));
 
         assertThat(positions(run(), 3)).containsExactly("at-0", "at-0", "at-1");
-        assertThat(asked).hasSize(302);
+        assertThat(requests).hasSize(302);
     }
 
     @Test
@@ -207,7 +206,7 @@ class ResumingWatchTest {
                 .opens(alive(0));
 
         run().next();
-        assertThat(asked).extracting(Asked::atMillis).containsExactly(0L, 2_010L);
+        assertThat(requests).extracting(Request::atMillis).containsExactly(0L, 2_010L);
     }
 
     @ParameterizedTest
@@ -218,7 +217,7 @@ class ResumingWatchTest {
         WatchEndedException end = end(run(WatchOptions.of(PREFIX).from("old")));
         assertThat(end.why()).isEqualTo(WorkerReplies.refusal(problem));
         assertThat(end.position()).contains("old");
-        assertThat(asked).hasSize(1);
+        assertThat(requests).hasSize(1);
     }
 
     @Test
@@ -244,12 +243,12 @@ class ResumingWatchTest {
     void whoeverReachesNobodyIsToldAfterOneRound() {
         answers(NOT_SENT);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("refused"));
-        assertThat(workersAsked()).containsExactly("w1", "w2", "w3");
+        assertThat(workersContacted()).containsExactly("w1", "w2", "w3");
     }
 
     @Test
     void whoeverKnowsNoWorkerIsToldAtOnceUnlessThatMayChange() {
-        known = new Directory.Candidates.Nobody("no map", false);
+        known = new Router.Candidates.None("no map", false);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("no map"));
         assertThat(timing.nanoTime()).isEqualTo(beginNanos);
     }
@@ -261,8 +260,8 @@ class ResumingWatchTest {
         timing.pass(60_000);
 
         assertThat(end(run).why()).isEqualTo(WorkerReplies.refusal(Problem.NO_LEADER));
-        assertThat(asked.getFirst().atMillis()).isEqualTo(60_000);
-        assertThat(asked.getLast().atMillis()).isBetween(63_000L, 65_000L);
+        assertThat(requests.getFirst().atMillis()).isEqualTo(60_000);
+        assertThat(requests.getLast().atMillis()).isBetween(63_000L, 65_000L);
     }
 
     @Test

@@ -10,13 +10,13 @@ import java.util.function.LongConsumer;
 final class ScriptedLines implements LineStream {
     private final Deque<Line> lines;
     private final LongConsumer silences;
-    private final Runnable whenClosed;
+    private final Runnable onClose;
 
     /** @param silences is told how long the reader would wait for each line */
-    ScriptedLines(List<Line> lines, LongConsumer silences, Runnable whenClosed) {
+    ScriptedLines(List<Line> lines, LongConsumer silences, Runnable onClose) {
         this.lines = new ArrayDeque<>(lines);
         this.silences = silences;
-        this.whenClosed = whenClosed;
+        this.onClose = onClose;
     }
 
     @Override
@@ -27,6 +27,6 @@ final class ScriptedLines implements LineStream {
 
     @Override
     public void close() {
-        whenClosed.run();
+        onClose.run();
     }
 }

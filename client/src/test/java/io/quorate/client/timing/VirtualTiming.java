@@ -13,7 +13,7 @@ public final class VirtualTiming implements CallTiming {
     }
 
     @Override
-    public double chance() {
+    public double random() {
         return 0;
     }
 

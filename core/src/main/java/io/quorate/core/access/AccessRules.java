@@ -29,12 +29,12 @@ public record AccessRules(
     public static final String ADMIN = "admin";
 
     /** What it allows, and what everybody may do who need not sign in. */
-    public static final List<Grant> EVERYTHING =
+    public static final List<Grant> ALL_GRANTS =
             List.of(new Grant(Kind.WRITE, ""), new Grant(Kind.MONITOR, ""), new Grant(Kind.ADMIN, ""));
 
     /** The rules of a cluster for which nobody has made any. */
     public static final AccessRules NONE = new AccessRules(
-            0, Security.OFF, new TreeMap<>(Map.of(ADMIN, EVERYTHING)), new TreeMap<>(), new TreeMap<>());
+            0, Security.OFF, new TreeMap<>(Map.of(ADMIN, ALL_GRANTS)), new TreeMap<>(), new TreeMap<>());
 
     /**
      * What a process of a cluster with security goes by until it hears the rules: nobody may do anything. No cluster has
@@ -44,19 +44,19 @@ public record AccessRules(
             new AccessRules(Long.MAX_VALUE, Security.REQUIRED, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     /** The most roles, the most users and the most tokens. */
-    public static final int MAX_OF_EACH = 1_000;
+    public static final int MAX_ENTRIES = 1_000;
 
     /** The most grants of a role, and the most roles of a user. */
-    public static final int MAX_PARTS = 100;
+    public static final int MAX_LIST_LENGTH = 100;
 
     /** The most characters of all grants and of all users' roles: every worker gets them in one answer. */
     public static final int MAX_CHARS = 1 << 18;
 
     /** The most pages on which a user is signed in; one more ends the oldest. */
-    public static final int MAX_PAGES = 8;
+    public static final int MAX_WEB_SESSIONS = 8;
 
     /** How the ids of tokens begin that the page got when somebody signed in. */
-    private static final String PAGE = "page-";
+    private static final String WEB_SESSION_PREFIX = "page-";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
@@ -113,26 +113,26 @@ public record AccessRules(
 
     /** Adds the role or replaces it. */
     public AccessRules withRole(String name, List<Grant> grants) {
-        SortedMap<String, List<Grant>> others = new TreeMap<>(roles);
-        others.put(name, List.copyOf(grants));
-        return rules(security, others, users, tokens);
+        SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);
+        updated.put(name, List.copyOf(grants));
+        return rules(security, updated, users, tokens);
     }
 
     public AccessRules withoutRole(String name) {
-        SortedMap<String, List<Grant>> others = new TreeMap<>(roles);
-        others.remove(name);
-        return rules(security, others, users, tokens);
+        SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);
+        updated.remove(name);
+        return rules(security, updated, users, tokens);
     }
 
     /** Adds the user or replaces it. Another password signs the user out of all pages. */
     public AccessRules withUser(String name, User user) {
-        SortedMap<String, User> others = new TreeMap<>(users);
-        User before = others.put(name, user);
-        SortedMap<String, Token> left = new TreeMap<>(tokens);
+        SortedMap<String, User> updated = new TreeMap<>(users);
+        User before = updated.put(name, user);
+        SortedMap<String, Token> remaining = new TreeMap<>(tokens);
         if (before != null && !before.password().equals(user.password())) {
-            left.keySet().removeAll(pagesOf(name));
+            remaining.keySet().removeAll(webSessionsOf(name));
         }
-        return rules(security, roles, others, left);
+        return rules(security, roles, updated, remaining);
     }
 
     /**
@@ -149,54 +149,54 @@ public record AccessRules(
 
     /** Removes the user with all their tokens. */
     public AccessRules withoutUser(String name) {
-        SortedMap<String, User> others = new TreeMap<>(users);
-        others.remove(name);
-        SortedMap<String, Token> left = new TreeMap<>(tokens);
-        left.values().removeIf(token -> token.user().equals(name));
-        return rules(security, roles, others, left);
+        SortedMap<String, User> updated = new TreeMap<>(users);
+        updated.remove(name);
+        SortedMap<String, Token> remaining = new TreeMap<>(tokens);
+        remaining.values().removeIf(token -> token.user().equals(name));
+        return rules(security, roles, updated, remaining);
     }
 
     /** Adds the token, and leaves those out that have ended. */
     public AccessRules withToken(String id, Token token, long nowMillis) {
-        SortedMap<String, Token> others = new TreeMap<>(tokens);
-        others.values().removeIf(each -> each.endsMillis() <= nowMillis);
-        others.put(id, token);
-        return rules(security, roles, users, others);
+        SortedMap<String, Token> updated = new TreeMap<>(tokens);
+        updated.values().removeIf(each -> each.endsMillis() <= nowMillis);
+        updated.put(id, token);
+        return rules(security, roles, users, updated);
     }
 
     /** Adds a token for the page. */
-    public AccessRules withPage(String id, Token token, long nowMillis) {
-        AccessRules others = this;
-        List<String> pages = pagesOf(token.user());
-        if (pages.size() >= MAX_PAGES) {
-            others = withoutToken(pages.getFirst());
+    public AccessRules withWebSession(String id, Token token, long nowMillis) {
+        AccessRules updated = this;
+        List<String> sessions = webSessionsOf(token.user());
+        if (sessions.size() >= MAX_WEB_SESSIONS) {
+            updated = withoutToken(sessions.getFirst());
         }
-        return others.withToken(PAGE + id, token, nowMillis);
+        return updated.withToken(WEB_SESSION_PREFIX + id, token, nowMillis);
     }
 
     /** Ends the page's token with that hash. */
-    public AccessRules withoutPage(String hash) {
-        SortedMap<String, Token> others = new TreeMap<>(tokens);
-        others.entrySet()
-                .removeIf(each ->
-                        each.getKey().startsWith(PAGE) && each.getValue().hash().equals(hash));
-        return rules(security, roles, users, others);
+    public AccessRules withoutWebSession(String hash) {
+        SortedMap<String, Token> updated = new TreeMap<>(tokens);
+        updated.entrySet()
+                .removeIf(each -> each.getKey().startsWith(WEB_SESSION_PREFIX)
+                        && each.getValue().hash().equals(hash));
+        return rules(security, roles, users, updated);
     }
 
     /** The ids of the tokens that pages have for the user, the one that ends first before the others. */
-    private List<String> pagesOf(String user) {
+    private List<String> webSessionsOf(String user) {
         return tokens.entrySet().stream()
-                .filter(each ->
-                        each.getKey().startsWith(PAGE) && each.getValue().user().equals(user))
+                .filter(each -> each.getKey().startsWith(WEB_SESSION_PREFIX)
+                        && each.getValue().user().equals(user))
                 .sorted(Comparator.comparingLong(each -> each.getValue().endsMillis()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     public AccessRules withoutToken(String id) {
-        SortedMap<String, Token> others = new TreeMap<>(tokens);
-        others.remove(id);
-        return rules(security, roles, users, others);
+        SortedMap<String, Token> updated = new TreeMap<>(tokens);
+        updated.remove(id);
+        return rules(security, roles, users, updated);
     }
 
     private AccessRules rules(
@@ -208,14 +208,14 @@ public record AccessRules(
     }
 
     /** These rules as the ones that follow others. */
-    public AccessRules after(AccessRules others) {
-        return new AccessRules(others.version + 1, security, roles, users, tokens);
+    public AccessRules succeeding(AccessRules updated) {
+        return new AccessRules(updated.version + 1, security, roles, users, tokens);
     }
 
     /** Why a cluster cannot have these rules, in one line; empty when it can. */
     public Optional<String> problem() {
-        if (roles.size() > MAX_OF_EACH || users.size() > MAX_OF_EACH || tokens.size() > MAX_OF_EACH) {
-            return Optional.of("there are at most " + MAX_OF_EACH + " roles, users and tokens: delete some first");
+        if (roles.size() > MAX_ENTRIES || users.size() > MAX_ENTRIES || tokens.size() > MAX_ENTRIES) {
+            return Optional.of("there are at most " + MAX_ENTRIES + " roles, users and tokens: delete some first");
         }
         if (roles.values().stream().flatMap(List::stream).anyMatch(Grant::isTooLong)) {
             return Optional.of(
@@ -240,7 +240,7 @@ public record AccessRules(
 
     /** Whether somebody can sign in with a password who may do everything that the cluster needs. */
     public boolean hasAdministrator() {
-        return users.values().stream().anyMatch(this::canRunIt);
+        return users.values().stream().anyMatch(this::isAdministrator);
     }
 
     private long chars() {
@@ -255,12 +255,12 @@ public record AccessRules(
                         .sum();
     }
 
-    private boolean canRunIt(User user) {
-        return !user.password().isEmpty() && rights(user).admin();
+    private boolean isAdministrator(User user) {
+        return !user.password().isEmpty() && permissions(user).admin();
     }
 
-    Rights rights(User user) {
-        return new Rights(grants(user));
+    Permissions permissions(User user) {
+        return new Permissions(grants(user));
     }
 
     /** All that the roles of a user allow. */

@@ -11,7 +11,7 @@ import java.security.MessageDigest;
  */
 public record Credentials(String user, String secret) {
     /** Whether they are the same; it takes as long wherever the secrets differ. */
-    public boolean isSame(Credentials other) {
+    public boolean constantTimeEquals(Credentials other) {
         return user.equals(other.user) && MessageDigest.isEqual(utf8(secret), utf8(other.secret));
     }
 

@@ -22,7 +22,7 @@ public record Grant(Kind kind, String prefix) {
         /** Changing settings, users and roles, and deleting all keys at once. */
         ADMIN;
 
-        boolean isAboutKeys() {
+        boolean hasPrefix() {
             return this == READ || this == WRITE;
         }
     }
@@ -32,7 +32,7 @@ public record Grant(Kind kind, String prefix) {
         int colon = text.indexOf(':');
         String word = colon < 0 ? text : text.substring(0, colon);
         for (Kind kind : Kind.values()) {
-            if (word.equals(kind.name().toLowerCase(Locale.ROOT)) && kind.isAboutKeys() == colon >= 0) {
+            if (word.equals(kind.name().toLowerCase(Locale.ROOT)) && kind.hasPrefix() == colon >= 0) {
                 return Optional.of(new Grant(kind, text.substring(colon < 0 ? text.length() : colon + 1)));
             }
         }
@@ -47,6 +47,6 @@ public record Grant(Kind kind, String prefix) {
     /** The grant as people write it. */
     public String text() {
         String word = kind.name().toLowerCase(Locale.ROOT);
-        return kind.isAboutKeys() ? word + ':' + prefix : word;
+        return kind.hasPrefix() ? word + ':' + prefix : word;
     }
 }

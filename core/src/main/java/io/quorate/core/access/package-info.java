@@ -1,7 +1,7 @@
 /**
  * Who may do what.
  *
- * <p>{@link io.quorate.core.access.AccessRules} are what people decide. {@link io.quorate.core.access.Access} answers by
+ * <p>{@link io.quorate.core.access.AccessRules} are what people decide. {@link io.quorate.core.access.Authorizer} answers by
  * them what a {@link io.quorate.core.access.Caller} may do.
  */
 @NullMarked

@@ -13,7 +13,7 @@ public sealed interface BackupFile {
     long bytes();
 
     /** The names under which the target has it. */
-    List<String> parts();
+    List<String> fileNames();
 
     /** What the leaders on one worker committed in about a second. */
     record Increment(String name, long bytes, List<EntryRange> ranges) implements BackupFile {
@@ -22,7 +22,7 @@ public sealed interface BackupFile {
         }
 
         @Override
-        public List<String> parts() {
+        public List<String> fileNames() {
             return List.of(name);
         }
     }
@@ -66,7 +66,7 @@ public sealed interface BackupFile {
         }
 
         @Override
-        public List<String> parts() {
+        public List<String> fileNames() {
             return IntStream.range(0, partCount)
                     .mapToObj(number -> part(name, number))
                     .toList();

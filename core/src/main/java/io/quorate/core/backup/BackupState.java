@@ -39,15 +39,15 @@ public record BackupState(long version, Optional<BackupPlan> plan, Optional<Rest
     }
 
     /** Whether a restore keeps all partitions without a leader. */
-    public boolean fences() {
-        return restore.filter(Restore::fences).isPresent();
+    public boolean isFencing() {
+        return restore.filter(Restore::isFencing).isPresent();
     }
 
     /** After a salvage, whose terms overtake that of a restore under way. */
-    public BackupState salvaged() {
-        return restore.filter(last -> !last.isOver())
+    public BackupState afterSalvage() {
+        return restore.filter(last -> !last.isFinished())
                 .map(last ->
-                        withRestore(last.refused("the cluster was salvaged meanwhile, so it may have only some keys")))
+                        withRestore(last.rejected("the cluster was salvaged meanwhile, so it may have only some keys")))
                 .orElse(this);
     }
 }

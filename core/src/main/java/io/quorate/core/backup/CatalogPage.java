@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A page of a backup's catalog, or what is to be added to one. */
-public record CatalogPage(List<BackupFile> files, List<Mark> marks) {
+public record CatalogPage(List<BackupFile> files, List<RestorePoint> restorePoints) {
     public static final CatalogPage EMPTY = new CatalogPage(List.of(), List.of());
 
     public CatalogPage {
         files = List.copyOf(files);
-        marks = List.copyOf(marks);
+        restorePoints = List.copyOf(restorePoints);
     }
 
     public CatalogPage plus(CatalogPage more) {
         return new CatalogPage(
                 Stream.concat(files.stream(), more.files.stream()).toList(),
-                Stream.concat(marks.stream(), more.marks.stream()).toList());
+                Stream.concat(restorePoints.stream(), more.restorePoints.stream())
+                        .toList());
     }
 }

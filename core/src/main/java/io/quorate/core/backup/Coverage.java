@@ -77,36 +77,36 @@ public final class Coverage {
 
     /** The shortest way to the state after that entry; empty if the files have a gap before it. */
     public Optional<Chain> chainTo(int partition, LogPosition end) {
-        Partition known = of(partition);
+        Partition files = of(partition);
         Map<Long, EntryRange> ranges = new TreeMap<>();
         LogPosition at = end;
-        while (!known.copies().containsKey(at)) {
-            Optional<EntryRange> range = containing(known.ranges(), at);
+        while (!files.copies().containsKey(at)) {
+            Optional<EntryRange> range = containing(files.ranges(), at);
             if (range.isEmpty()) {
                 return Optional.empty();
             }
-            LogPosition copied = known.copies().floorKey(at);
+            LogPosition copied = files.copies().floorKey(at);
             LogPosition from = copied != null && range.get().contains(copied)
                     ? copied
                     : range.get().after();
             ranges.put(at.term(), new EntryRange(partition, from, at));
             at = from;
         }
-        return Optional.of(new Chain(known.copies().get(at), ranges));
+        return Optional.of(new Chain(files.copies().get(at), ranges));
     }
 
     /** Whether every partition can be restored to the mark. */
-    public boolean reaches(Mark mark) {
-        return IntStream.range(0, mark.ends().size())
+    public boolean reaches(RestorePoint point) {
+        return IntStream.range(0, point.ends().size())
                 .allMatch(partition ->
-                        chainTo(partition, mark.ends().get(partition)).isPresent());
+                        chainTo(partition, point.ends().get(partition)).isPresent());
     }
 
     /** Forgets what came before a full copy. */
-    public void forgetBefore(FullCopy copy) {
-        Partition known = of(copy.partition());
-        known.copies().headMap(copy.position()).clear();
-        known.ranges().values().removeIf(range -> range.last().compareTo(copy.position()) < 0);
+    public void discardBefore(FullCopy copy) {
+        Partition files = of(copy.partition());
+        files.copies().headMap(copy.position()).clear();
+        files.ranges().values().removeIf(range -> range.last().compareTo(copy.position()) < 0);
     }
 
     public Optional<FullCopy> newestCopy(int partition) {

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
  * The restore of a mark into a cluster without keys.
  *
  * @param position the entry as which every replica installs its state; its term also tells one restore from another
- * @param refusal why it was refused; otherwise empty
+ * @param rejection why it was refused; otherwise empty
  */
-public record Restore(String target, Mark.Place mark, LogPosition position, Stage stage, String refusal) {
+public record Restore(
+        String target, RestorePoint.Location restorePoint, LogPosition position, Stage stage, String rejection) {
     /** A cluster with so many entries in a partition is not new. */
-    private static final long NEW_ENTRIES = 1_000_000;
+    private static final long POSITION_MARGIN = 1_000_000;
 
     /** How far a restore is. The order is part of the stored form. */
     public enum Stage {
@@ -39,26 +40,31 @@ public record Restore(String target, Mark.Place mark, LogPosition position, Stag
      * @param before its last restore; one that is still installing is taken over
      */
     public static Restore of(
-            String target, Mark.Place place, Mark mark, long term, Optional<Restore> before, long wallMillis) {
-        long oldTerm = mark.ends().stream().mapToLong(LogPosition::term).max().orElse(0);
-        long index = Stream.concat(mark.ends().stream(), before.map(Restore::position).stream())
+            String target,
+            RestorePoint.Location location,
+            RestorePoint point,
+            long term,
+            Optional<Restore> before,
+            long wallMillis) {
+        long oldTerm = point.ends().stream().mapToLong(LogPosition::term).max().orElse(0);
+        long index = Stream.concat(point.ends().stream(), before.map(Restore::position).stream())
                 .mapToLong(LogPosition::index)
                 .max()
                 .orElse(0);
         long wallMicros = TimeUnit.MILLISECONDS.toMicros(wallMillis);
-        long byClock = wallMicros > oldTerm + NEW_ENTRIES ? wallMicros : oldTerm + wallMillis;
-        LogPosition position = new LogPosition(Math.max(byClock, term + NEW_ENTRIES), index + NEW_ENTRIES);
+        long byClock = wallMicros > oldTerm + POSITION_MARGIN ? wallMicros : oldTerm + wallMillis;
+        LogPosition position = new LogPosition(Math.max(byClock, term + POSITION_MARGIN), index + POSITION_MARGIN);
         boolean installing =
                 before.filter(last -> last.stage == Stage.INSTALLING).isPresent();
-        return new Restore(target, place, position, installing ? Stage.INSTALLING : Stage.CHECKING, "");
+        return new Restore(target, location, position, installing ? Stage.INSTALLING : Stage.CHECKING, "");
     }
 
-    public boolean isOver() {
+    public boolean isFinished() {
         return stage == Stage.DONE || stage == Stage.REFUSED;
     }
 
     /** Whether all partitions are in its term, without a leader. */
-    public boolean fences() {
+    public boolean isFencing() {
         return stage == Stage.FENCING || stage == Stage.INSTALLING;
     }
 
@@ -70,10 +76,10 @@ public record Restore(String target, Mark.Place mark, LogPosition position, Stag
             case INSTALLING -> Stage.DONE;
             case DONE, REFUSED -> stage;
         };
-        return new Restore(target, mark, position, next, refusal);
+        return new Restore(target, restorePoint, position, next, rejection);
     }
 
-    public Restore refused(String why) {
-        return new Restore(target, mark, position, Stage.REFUSED, why);
+    public Restore rejected(String reason) {
+        return new Restore(target, restorePoint, position, Stage.REFUSED, reason);
     }
 }

@@ -15,7 +15,7 @@ import java.util.UUID;
  * @param writeQuorum W of new configurations
  * @param routes by partition; a partition without a first configuration is absent
  * @param workers addresses of the registered workers by id
- * @param regions by id, of the workers that are in one; none below {@link #LEVEL_OF_REGIONS}
+ * @param regions by id, of the workers that are in one; none below {@link #REGIONS_LEVEL}
  */
 public record ClusterMap(
         long version,
@@ -27,7 +27,7 @@ public record ClusterMap(
         Map<String, WorkerAddress> workers,
         Map<String, String> regions) {
     /** From this level on workers are told the regions, and read each other's replicas. */
-    public static final int LEVEL_OF_REGIONS = 3;
+    public static final int REGIONS_LEVEL = 3;
 
     /** The map of a worker that has not heard from a controller. */
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());
@@ -51,7 +51,7 @@ public record ClusterMap(
     }
 
     /** This map with these regions. */
-    public ClusterMap in(Map<String, String> known) {
+    public ClusterMap withRegions(Map<String, String> known) {
         return new ClusterMap(version, cluster, partitions, replicas, writeQuorum, routes, workers, known);
     }
 
@@ -61,7 +61,7 @@ public record ClusterMap(
     }
 
     /** Whether it is a later one, or the same with the regions that the other lacks. */
-    public boolean replaces(ClusterMap other) {
+    public boolean supersedes(ClusterMap other) {
         return version > other.version || (version == other.version && regions.size() > other.regions.size());
     }
 }

@@ -7,24 +7,24 @@ package io.quorate.core.cluster;
  * started as often as the disk itself, and would otherwise be taken for the process that registered.
  */
 public final class Incarnation {
-    private static final int DRAWN_BITS = 20;
+    private static final int NONCE_BITS = 20;
 
     /** How many different numbers can be drawn. */
-    public static final int DRAWS = 1 << DRAWN_BITS;
+    public static final int NONCES = 1 << NONCE_BITS;
 
     private Incarnation() {}
 
     /**
      * The incarnation of the next start.
      *
-     * @param before the incarnation of the last start from this disk, 0 if there was none
-     * @param drawn an unpredictable number, from 0 to below {@link #DRAWS}
+     * @param previous the incarnation of the last start from this disk, 0 if there was none
+     * @param nonce an unpredictable number, from 0 to below {@link #NONCES}
      */
-    public static long next(long before, int drawn) {
-        if (drawn < 0 || drawn >= DRAWS) {
-            throw new IllegalArgumentException("drawn: " + drawn);
+    public static long next(long previous, int nonce) {
+        if (nonce < 0 || nonce >= NONCES) {
+            throw new IllegalArgumentException("drawn: " + nonce);
         }
-        return (starts(before) + 1) << DRAWN_BITS | drawn;
+        return (starts(previous) + 1) << NONCE_BITS | nonce;
     }
 
     /**
@@ -32,7 +32,7 @@ public final class Incarnation {
      * nothing was drawn.
      */
     public static long starts(long incarnation) {
-        return incarnation < DRAWS ? incarnation : incarnation >>> DRAWN_BITS;
+        return incarnation < NONCES ? incarnation : incarnation >>> NONCE_BITS;
     }
 
     /** Whether a start certainly came after another one from the same disk. */

@@ -19,7 +19,7 @@ public record Now(long monotonicNanos, long wallMillis) {
     }
 
     /** Whether that many milliseconds have passed since then. */
-    public boolean isPast(long thenNanos, long millis) {
+    public boolean hasElapsed(long thenNanos, long millis) {
         return monotonicNanos - thenNanos >= millis * NANOS_PER_MILLI;
     }
 

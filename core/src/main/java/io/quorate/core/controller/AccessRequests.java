@@ -11,16 +11,16 @@ import java.util.function.Consumer;
 final class AccessRequests {
     private final ClusterState state;
     private final Upgrades upgrades;
-    private final Request request = new Request();
+    private final RequestSlot request = new RequestSlot();
 
     AccessRequests(ClusterState state, Upgrades upgrades) {
         this.state = state;
         this.upgrades = upgrades;
     }
 
-    void add(long ticket, AccessRules rules, Consumer<ControllerEffect> effects) {
+    void add(long requestId, AccessRules rules, Consumer<ControllerEffect> effects) {
         request.add(
-                ticket,
+                requestId,
                 new AccessChanged(rules),
                 problem(rules),
                 () -> state.access().equals(rules),
@@ -28,7 +28,7 @@ final class AccessRequests {
     }
 
     private Optional<String> problem(AccessRules rules) {
-        Optional<String> lacking = upgrades.lacking(new AccessChanged(rules).level());
+        Optional<String> lacking = upgrades.levelProblem(new AccessChanged(rules).level());
         if (lacking.isPresent()) {
             return lacking;
         }
@@ -43,7 +43,7 @@ final class AccessRequests {
         if (rules.security() != Security.REQUIRED || state.access().security() == Security.REQUIRED) {
             return Optional.empty();
         }
-        String names = String.join(", ", upgrades.uncertified());
+        String names = String.join(", ", upgrades.nodesWithoutCertificate());
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("these processes have no certificate for other processes, or were not heard of late: "
@@ -51,7 +51,7 @@ final class AccessRequests {
                         + " that will not come back");
     }
 
-    Request request() {
+    RequestSlot request() {
         return request;
     }
 }

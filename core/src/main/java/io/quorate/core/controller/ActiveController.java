@@ -6,36 +6,36 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.controller.ControllerEffect.AnswerHeartbeat;
-import io.quorate.core.controller.ControllerEffect.Note;
-import io.quorate.core.controller.ControllerEffect.Note.Weight;
+import io.quorate.core.controller.ControllerEffect.HeartbeatReply;
+import io.quorate.core.controller.ControllerEffect.Log;
+import io.quorate.core.controller.ControllerEffect.Log.Severity;
 import io.quorate.core.controller.ControllerInput.LinkChanged;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
-import io.quorate.core.controller.leadership.Retry;
+import io.quorate.core.controller.leadership.ResendBackoff;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
 import io.quorate.core.controller.liveness.Link;
-import io.quorate.core.controller.liveness.OldCopies;
+import io.quorate.core.controller.liveness.StaleDisks;
 import io.quorate.core.controller.liveness.Watermarks;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.placement.Balancer;
-import io.quorate.core.controller.placement.FirstConfigurations;
-import io.quorate.core.controller.state.Changes;
+import io.quorate.core.controller.placement.InitialPlacement;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
+import io.quorate.core.controller.state.StateChanges;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer.Heard;
-import io.quorate.core.message.HeartbeatAnswer.NotYet;
-import io.quorate.core.message.OrderAnswer;
+import io.quorate.core.message.HeartbeatResponse.Accepted;
+import io.quorate.core.message.HeartbeatResponse.NotReady;
 import io.quorate.core.port.ClusterEvent.Kind;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
@@ -66,26 +66,26 @@ final class ActiveController {
     private final UUID newCluster;
     private final long epoch;
     private final Workers workers;
-    private final Partitions partitions;
+    private final PartitionReconciler partitions;
     private final Watermarks watermarks;
-    private final OldCopies oldCopies;
+    private final StaleDisks staleDisks;
     private final Admission admission;
-    private final Registration registration;
-    private final Reports reports;
+    private final PendingRegistrations registration;
+    private final ReportProcessor reports;
     private final SettingRequests settingRequests;
     private final Upgrades upgrades;
     private final AccessRequests accessRequests;
     private final Drains drains;
-    private final Request backup = new Request();
+    private final RequestSlot backup = new RequestSlot();
     private final Salvage salvage;
-    private final FirstConfigurations firstConfigurations;
+    private final InitialPlacement firstConfigurations;
     private final Balancer balancer;
     private final MapSender mapSender;
     private final RecentEvents events;
-    private final OrdersByWorker outbox = new OrdersByWorker();
-    private final DecisionNotes decisionNotes = new DecisionNotes();
-    private final LateNotes lateNotes = new LateNotes();
-    private final Retry proposing = new Retry();
+    private final DirectiveOutbox outbox = new DirectiveOutbox();
+    private final ChangeReasonLogger decisionLog = new ChangeReasonLogger();
+    private final PauseLogger pauseLog = new PauseLogger();
+    private final ResendBackoff proposalBackoff = new ResendBackoff();
 
     private Optional<Long> inFlight = Optional.empty();
 
@@ -94,7 +94,7 @@ final class ActiveController {
 
     private long lastCheckNanos;
     private long lastBalanceNanos;
-    private boolean balanceWorthwhile = true;
+    private boolean balanceNeeded = true;
 
     ActiveController(
             ControllerSettings settings,
@@ -105,7 +105,7 @@ final class ActiveController {
             SortedMap<String, Software> controllers,
             MapCache maps,
             ControllerRules rules,
-            OptionalLong survivedMillis,
+            OptionalLong recoveredMillis,
             Now now) {
         this.settings = settings;
         this.state = state;
@@ -113,34 +113,34 @@ final class ActiveController {
         this.newCluster = newCluster;
         this.epoch = epoch;
         this.workers = new Workers(settings, state, links, now);
-        this.partitions = new Partitions(state, workers, rules, now);
+        this.partitions = new PartitionReconciler(state, workers, rules, now);
         this.upgrades = new Upgrades(state, workers, controllers, rules);
         this.watermarks = new Watermarks(state);
-        this.oldCopies = new OldCopies(state, workers, watermarks, rules);
+        this.staleDisks = new StaleDisks(state, workers, watermarks, rules);
         this.salvage = new Salvage(
                 state,
                 workers,
                 partitions,
                 upgrades,
-                oldCopies,
-                survivedMillis,
+                staleDisks,
+                recoveredMillis,
                 settings.heartbeatTimeoutMillis(),
                 now);
-        this.admission = new Admission(state, workers, settings, oldCopies, salvage::hearing);
-        this.registration = new Registration(state, admission);
-        this.reports = new Reports(state, workers, partitions, admission);
+        this.admission = new Admission(state, workers, settings, staleDisks, salvage::isRequired);
+        this.registration = new PendingRegistrations(state, admission);
+        this.reports = new ReportProcessor(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
 
         this.accessRequests = new AccessRequests(state, upgrades);
         this.drains = new Drains(state, workers, upgrades);
         this.firstConfigurations =
-                new FirstConfigurations(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
+                new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
                 state,
                 workers,
                 partitions.index(),
                 partitions.replacement(),
-                partitions::watch,
+                partitions::tracker,
                 settings.movesAtOnce());
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
@@ -160,8 +160,8 @@ final class ActiveController {
         return events;
     }
 
-    OldCopies oldCopies() {
-        return oldCopies;
+    StaleDisks staleDisks() {
+        return staleDisks;
     }
 
     Salvage salvage() {
@@ -176,68 +176,68 @@ final class ActiveController {
         return upgrades;
     }
 
-    Partitions partitions() {
+    PartitionReconciler partitions() {
         return partitions;
     }
 
-    void heartbeat(long ticket, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
-        if (knowsLaterDecisions(heartbeat)) {
-            salvage.fellBehind(heartbeat.worker(), now, effects);
+    void heartbeat(long requestId, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
+        if (provesRollback(heartbeat)) {
+            salvage.rollbackDetected(heartbeat.worker(), now, effects);
         }
-        boolean wasHeld = oldCopies.holds(heartbeat.worker(), now);
-        switch (admission.judge(heartbeat, now)) {
-            case Verdict.Known known -> heard(ticket, heartbeat, now, effects);
-            case Verdict.Register register -> registration.add(ticket, heartbeat, effects);
+        boolean wasHeld = staleDisks.holds(heartbeat.worker(), now);
+        switch (admission.evaluate(heartbeat, now)) {
+            case Verdict.Known known -> acceptHeartbeat(requestId, heartbeat, now, effects);
+            case Verdict.Register register -> registration.add(requestId, heartbeat, effects);
             case Verdict.Wait wait -> {
-                if (!wasHeld && oldCopies.holds(heartbeat.worker(), now)) {
-                    effects.accept(new Note(Weight.WARNING, wait.reason()));
+                if (!wasHeld && staleDisks.holds(heartbeat.worker(), now)) {
+                    effects.accept(new Log(Severity.WARNING, wait.reason()));
                 }
-                effects.accept(new AnswerHeartbeat(ticket, new NotYet(wait.reason())));
+                effects.accept(new HeartbeatReply(requestId, new NotReady(wait.reason())));
             }
-            case Verdict.Refuse refuse -> {
-                effects.accept(new Note(Weight.WARNING, refuse.answer().detail()));
-                effects.accept(new AnswerHeartbeat(ticket, refuse.answer()));
+            case Verdict.Reject refuse -> {
+                effects.accept(new Log(Severity.WARNING, refuse.answer().detail()));
+                effects.accept(new HeartbeatReply(requestId, refuse.answer()));
             }
         }
     }
 
     /** Map versions and terms come only from the metadata log, so a later one proves that the log was rolled back. */
-    private boolean knowsLaterDecisions(Heartbeat heartbeat) {
+    private boolean provesRollback(Heartbeat heartbeat) {
         return heartbeat.cluster().isPresent()
                 && heartbeat.cluster().equals(state.cluster())
-                && !state.gaveUp(heartbeat.member())
-                && (rules.provesLostDecisions(state.mapVersion(), heartbeat.mapVersion())
+                && !state.isAbandoned(heartbeat.member())
+                && (rules.provesLostMetadata(state.mapVersion(), heartbeat.mapVersion())
                         || heartbeat.reports().stream()
                                 .anyMatch(report -> isUnknownTerm(report.partition(), report.term())));
     }
 
     private boolean isUnknownTerm(int partition, long term) {
         return state.partition(partition)
-                .filter(known -> rules.provesLostDecisions(known.term(), term))
+                .filter(known -> rules.provesLostMetadata(known.term(), term))
                 .isPresent();
     }
 
-    private void heard(long ticket, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
-        WorkerWatch watch = workers.watch(heartbeat.worker(), now);
-        boolean wasMissed = !watch.up() && watch.condition != WorkerWatch.Condition.UNHEARD;
+    private void acceptHeartbeat(long requestId, Heartbeat heartbeat, Now now, Consumer<ControllerEffect> effects) {
+        WorkerTracker watch = workers.tracker(heartbeat.worker(), now);
+        boolean wasUnreachable = !watch.up() && watch.condition != WorkerTracker.Condition.UNHEARD;
         if (reports.heartbeat(heartbeat, now)) {
             check(now, effects);
         }
         if (watermarks.reported(heartbeat.member(), heartbeat.watermark())) {
             // The worker has ignored all orders up to its confirmation.
-            partitions.touchAllOf(watch.id);
+            partitions.markWorkerDirty(watch.id);
         }
-        if (wasMissed && watch.up()) {
-            effects.accept(events.of(watch.id, Kind.BACK, "", now));
+        if (wasUnreachable && watch.up()) {
+            effects.accept(events.workerEvent(watch.id, Kind.BACK, "", now));
         }
-        balanceWorthwhile |= !heartbeat.reports().isEmpty();
-        effects.accept(new AnswerHeartbeat(
-                ticket,
-                new Heard(
+        balanceNeeded |= !heartbeat.reports().isEmpty();
+        effects.accept(new HeartbeatReply(
+                requestId,
+                new Accepted(
                         state.cluster().orElseThrow(),
                         heartbeat.sequence(),
                         !watch.fullReport,
-                        salvage.hearing() ? Optional.empty() : mapSender.ifWanted(watch, now),
+                        salvage.isRequired() ? Optional.empty() : mapSender.mapIfOutdated(watch, now),
                         access(heartbeat),
                         state.level())));
     }
@@ -246,28 +246,28 @@ final class ActiveController {
     private Optional<AccessRules> access(Heartbeat heartbeat) {
         AccessRules rules = state.access();
         return rules.version() == heartbeat.accessVersion()
-                        || (salvage.hearing() && rules.version() < heartbeat.accessVersion())
+                        || (salvage.isRequired() && rules.version() < heartbeat.accessVersion())
                 ? Optional.empty()
                 : Optional.of(rules.security() == Security.OFF ? rules.withoutSecrets() : rules);
     }
 
-    void answers(List<OrderAnswer> answers, Now now, Consumer<ControllerEffect> effects) {
-        for (OrderAnswer answer : answers) {
-            if (answer instanceof OrderAnswer.TermTooOld refusal
-                    && workers.onItsDisk(refusal.from())
+    void handleReplies(List<DirectiveReply> answers, Now now, Consumer<ControllerEffect> effects) {
+        for (DirectiveReply answer : answers) {
+            if (answer instanceof DirectiveReply.TermTooOld refusal
+                    && workers.hasCurrentDisk(refusal.from())
                     && isUnknownTerm(refusal.partition(), refusal.term())) {
-                salvage.fellBehind(refusal.from().worker(), now, effects);
+                salvage.rollbackDetected(refusal.from().worker(), now, effects);
             }
-            reports.answer(answer);
+            reports.handleReply(answer);
         }
     }
 
     void tick(Now now, Consumer<ControllerEffect> effects) {
-        if (now.isPast(lastCheckNanos, settings.checkIntervalMillis())) {
+        if (now.hasElapsed(lastCheckNanos, settings.checkIntervalMillis())) {
             check(now, effects);
         }
-        partitions.due(now);
-        decisionNotes.say(now, effects);
+        partitions.markDueDirty(now);
+        decisionLog.log(now, effects);
     }
 
     private void check(Now now, Consumer<ControllerEffect> effects) {
@@ -275,94 +275,95 @@ final class ActiveController {
         events.checkClocks(workers, now, effects);
         SortedSet<String> changed = workers.check(now);
         for (String worker : changed) {
-            WorkerWatch watch = workers.watch(worker, now);
-            effects.accept(
-                    events.of(worker, watch.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(watch, now), now));
-            partitions.touchAllOf(worker);
+            WorkerTracker watch = workers.tracker(worker, now);
+            effects.accept(events.workerEvent(
+                    worker, watch.down() ? Kind.DOWN : Kind.SUSPECTED, workers.evidence(watch, now), now));
+            partitions.markWorkerDirty(worker);
         }
-        balanceWorthwhile |= !changed.isEmpty();
+        balanceNeeded |= !changed.isEmpty();
     }
 
     /** Whether there is nothing to decide, to say or to wait for. */
-    boolean atRest(Now now) {
+    boolean isIdle(Now now) {
         return inFlight.isEmpty()
-                && proposing.due(now)
-                && partitions.atRest()
-                && mapSender.atRest()
-                && workers.atRest();
+                && proposalBackoff.due(now)
+                && partitions.isQuiescent()
+                && mapSender.isQuiescent()
+                && workers.isQuiescent();
     }
 
     /** Takes in that this controller did not run for a while. */
-    void late(long gapNanos, long lateNanos, Now now, Consumer<ControllerEffect> effects) {
-        workers.late(lateNanos, now);
-        lateNotes.late(gapNanos, now, effects);
+    void handlePause(long gapNanos, long lateNanos, Now now, Consumer<ControllerEffect> effects) {
+        workers.controllerPaused(lateNanos, now);
+        pauseLog.paused(gapNanos, now, effects);
     }
 
     void linkChanged(LinkChanged change, Now now, Consumer<ControllerEffect> effects) {
         if (state.worker(change.worker()).isEmpty()) {
             return;
         }
-        WorkerWatch watch = workers.watch(change.worker(), now);
+        WorkerTracker watch = workers.tracker(change.worker(), now);
         watch.link = change.link();
         switch (change.link()) {
-            case CONNECTED -> partitions.touchAllOf(change.worker());
+            case CONNECTED -> partitions.markWorkerDirty(change.worker());
             case REFUSED -> check(now, effects);
             case DISCONNECTED -> {}
         }
     }
 
-    void configure(long ticket, SettingChange change, Consumer<ControllerEffect> effects) {
-        settingRequests.add(ticket, change, effects);
+    void configure(long requestId, SettingChange change, Consumer<ControllerEffect> effects) {
+        settingRequests.add(requestId, change, effects);
     }
 
-    void forget(long ticket, List<String> ids, Consumer<ControllerEffect> effects) {
-        upgrades.forget(ticket, ids, effects);
+    void forget(long requestId, List<String> ids, Consumer<ControllerEffect> effects) {
+        upgrades.forget(requestId, ids, effects);
     }
 
-    void access(long ticket, AccessRules rules, Consumer<ControllerEffect> effects) {
-        accessRequests.add(ticket, rules, effects);
+    void access(long requestId, AccessRules rules, Consumer<ControllerEffect> effects) {
+        accessRequests.add(requestId, rules, effects);
     }
 
-    void drain(long ticket, WorkersDrained wanted, Consumer<ControllerEffect> effects) {
-        drains.add(ticket, wanted, effects);
+    void drain(long requestId, WorkersDrained wanted, Consumer<ControllerEffect> effects) {
+        drains.add(requestId, wanted, effects);
     }
 
-    void backup(long ticket, BackupState next, Consumer<ControllerEffect> effects) {
-        Optional<String> problem = upgrades.lacking(BackupState.LEVEL);
-        backup.add(ticket, new MetadataRecord.BackupChanged(next), problem, () -> next.equals(state.backup()), effects);
+    void backup(long requestId, BackupState next, Consumer<ControllerEffect> effects) {
+        Optional<String> problem = upgrades.levelProblem(BackupState.LEVEL);
+        backup.add(
+                requestId, new MetadataRecord.BackupChanged(next), problem, () -> next.equals(state.backup()), effects);
     }
 
-    private List<Request> requests() {
+    private List<RequestSlot> requests() {
         return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request(), backup);
     }
 
     /** Takes in what a command changed. */
-    void applied(Changes changes, Now now, Consumer<ControllerEffect> effects) {
-        changes.acceptedCopies().forEach(watermarks::forget);
+    void applied(StateChanges changes, Now now, Consumer<ControllerEffect> effects) {
+        changes.acceptedStaleDisks().forEach(watermarks::forget);
         for (String worker : changes.workers()) {
             reports.restarted(worker, now);
             if (state.worker(worker).isPresent()) {
                 firstConfigurations.joined(now);
-                effects.accept(events.of(worker, Kind.REGISTERED, "", now));
+                effects.accept(events.workerEvent(worker, Kind.REGISTERED, "", now));
             } else {
                 workers.forget(worker);
-                effects.accept(events.of(worker, Kind.FORGOTTEN, "", now));
+                effects.accept(events.workerEvent(worker, Kind.FORGOTTEN, "", now));
             }
         }
         partitions.applied(changes, now);
         events.applied(changes, workers, now);
         if (changes.settingsChanged()) {
-            partitions.touchEverything();
+            partitions.markAllDirty();
         }
         if (!changes.workers().isEmpty()) {
             effects.accept(new ControllerEffect.Connect(addresses()));
-            registration.applied((ticket, heartbeat) -> heard(ticket, heartbeat, now, effects));
+            registration.applied((requestId, heartbeat) -> acceptHeartbeat(requestId, heartbeat, now, effects));
         }
         if (changes.accessChanged()) {
-            effects.accept(new ControllerEffect.CallWorkers(
+            effects.accept(new ControllerEffect.RequestHeartbeats(
                     addresses().sequencedKeySet().stream().toList()));
         }
-        balanceWorthwhile |= !changes.isEmpty();
+        balanceNeeded |= !changes.isEmpty();
         tookEffect |= !changes.isEmpty() || changes.watermarksChanged();
     }
 
@@ -372,64 +373,64 @@ final class ActiveController {
         return addresses;
     }
 
-    void proposalDecided(long proposal, ProposalOutcome outcome, Now now, Consumer<ControllerEffect> effects) {
+    void proposalCompleted(long proposal, ProposalOutcome outcome, Now now, Consumer<ControllerEffect> effects) {
         if (!inFlight.equals(Optional.of(proposal))) {
             return;
         }
         inFlight = Optional.empty();
         boolean committed = outcome instanceof ProposalOutcome.Committed && tookEffect;
-        settingRequests.decided(committed, effects);
-        requests().forEach(request -> request.decided(effects));
+        settingRequests.proposalCompleted(committed, effects);
+        requests().forEach(request -> request.proposalCompleted(effects));
         if (committed) {
-            proposing.reset();
+            proposalBackoff.reset();
         } else {
-            proposing.said(now);
-            partitions.touchEverything();
-            effects.accept(new Note(Weight.WARNING, "a decision came to nothing and is made anew: " + outcome));
+            proposalBackoff.sent(now);
+            partitions.markAllDirty();
+            effects.accept(new Log(Severity.WARNING, "a decision came to nothing and is made anew: " + outcome));
         }
     }
 
     /** Does what there is to be done after an input. */
-    void settle(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
-        if (!salvage.hearing()) {
-            partitions.order(now, outbox);
+    void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
+        if (!salvage.isRequired()) {
+            partitions.sendDirectives(now, outbox);
             outbox.flush(effects);
             mapSender.send(now, effects);
         }
-        if (inFlight.isEmpty() && proposing.due(now)) {
-            decide(nextProposal, now, effects);
+        if (inFlight.isEmpty() && proposalBackoff.due(now)) {
+            propose(nextProposal, now, effects);
         }
     }
 
-    private void decide(long proposal, Now now, Consumer<ControllerEffect> effects) {
-        DecisionBatch batch = new DecisionBatch();
+    private void propose(long proposal, Now now, Consumer<ControllerEffect> effects) {
+        MetadataBatch batch = new MetadataBatch();
         if (salvage.request().record().isPresent()) {
-            salvage.decide(batch);
-        } else if (salvage.hearing()) {
-            registration.decide(now, batch, effects);
-            settingRequests.decide(batch, effects);
-            drains.request().decide(batch);
+            salvage.propose(batch);
+        } else if (salvage.isRequired()) {
+            registration.propose(now, batch, effects);
+            settingRequests.propose(batch, effects);
+            drains.request().propose(batch);
         } else if (state.cluster().isEmpty()) {
             batch.add(new ClusterCreated(newCluster, initialSettings()));
         } else {
-            registration.decide(now, batch, effects);
-            settingRequests.decide(batch, effects);
-            upgrades.decide(batch, effects);
-            accessRequests.request().decide(batch);
-            drains.decide(batch, effects);
-            firstConfigurations.decide(now, batch);
-            backup.decide(batch);
-            if (!state.backup().fences()) {
-                partitions.decide(now, batch);
+            registration.propose(now, batch, effects);
+            settingRequests.propose(batch, effects);
+            upgrades.propose(batch, effects);
+            accessRequests.request().propose(batch);
+            drains.propose(batch, effects);
+            firstConfigurations.propose(now, batch);
+            backup.propose(batch);
+            if (!state.backup().isFencing()) {
+                partitions.propose(now, batch);
                 balance(now, batch);
             }
-            watermarks.decide(now, batch);
+            watermarks.propose(now, batch);
         }
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {
             events.proposed(batch);
-            decisionNotes.add(batch.reasons());
-            decisionNotes.say(now, effects);
+            decisionLog.add(batch.reasons());
+            decisionLog.log(now, effects);
             inFlight = Optional.of(proposal);
             tookEffect = false;
             effects.accept(
@@ -437,13 +438,13 @@ final class ActiveController {
         }
     }
 
-    private void balance(Now now, DecisionBatch batch) {
-        boolean soon = balanceWorthwhile && now.isPast(lastBalanceNanos, BALANCE_PAUSE_MILLIS);
+    private void balance(Now now, MetadataBatch batch) {
+        boolean soon = balanceNeeded && now.hasElapsed(lastBalanceNanos, BALANCE_PAUSE_MILLIS);
         long pause = settings.checkIntervalMillis() * (1 + state.partitions().size() / PARTITIONS_PER_BALANCE_PAUSE);
-        if (batch.isEmpty() && (soon || now.isPast(lastBalanceNanos, pause))) {
+        if (batch.isEmpty() && (soon || now.hasElapsed(lastBalanceNanos, pause))) {
             lastBalanceNanos = now.monotonicNanos();
-            balanceWorthwhile = false;
-            balancer.decide(now, batch);
+            balanceNeeded = false;
+            balancer.propose(now, batch);
         }
     }
 
@@ -455,9 +456,9 @@ final class ActiveController {
     }
 
     /** Answers everybody who waits, as this controller is not active any more. */
-    void end(Optional<String> activeController, Consumer<ControllerEffect> effects) {
-        registration.end(activeController, effects);
-        settingRequests.end(effects);
-        requests().forEach(request -> request.end(effects));
+    void deactivate(Optional<String> activeController, Consumer<ControllerEffect> effects) {
+        registration.close(activeController, effects);
+        settingRequests.deactivate(effects);
+        requests().forEach(request -> request.reply(effects));
     }
 }

@@ -4,36 +4,36 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.controller.ControllerEffect.AnswerHeartbeat;
-import io.quorate.core.controller.ControllerEffect.AnswerSetting;
-import io.quorate.core.controller.ControllerEffect.Note;
+import io.quorate.core.controller.ControllerEffect.AdminReply;
+import io.quorate.core.controller.ControllerEffect.HeartbeatReply;
+import io.quorate.core.controller.ControllerEffect.Log;
 import io.quorate.core.controller.ControllerInput.AccessRequested;
 import io.quorate.core.controller.ControllerInput.ActivityChanged;
-import io.quorate.core.controller.ControllerInput.AnswersArrived;
 import io.quorate.core.controller.ControllerInput.CaughtUp;
 import io.quorate.core.controller.ControllerInput.Committed;
-import io.quorate.core.controller.ControllerInput.ControllersHeard;
+import io.quorate.core.controller.ControllerInput.ControllersProbed;
 import io.quorate.core.controller.ControllerInput.DrainRequested;
 import io.quorate.core.controller.ControllerInput.ForgetRequested;
 import io.quorate.core.controller.ControllerInput.HeartbeatArrived;
 import io.quorate.core.controller.ControllerInput.LinkChanged;
-import io.quorate.core.controller.ControllerInput.ProposalDecided;
+import io.quorate.core.controller.ControllerInput.ProposalCompleted;
+import io.quorate.core.controller.ControllerInput.RepliesArrived;
 import io.quorate.core.controller.ControllerInput.Restored;
 import io.quorate.core.controller.ControllerInput.SettingRequested;
 import io.quorate.core.controller.ControllerInput.Tick;
 import io.quorate.core.controller.liveness.Link;
-import io.quorate.core.controller.state.Changes;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.controller.state.MetadataCodec;
-import io.quorate.core.message.HeartbeatAnswer.NotActive;
+import io.quorate.core.controller.state.StateChanges;
+import io.quorate.core.message.HeartbeatResponse.NotActive;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.ClusterView;
+import io.quorate.core.port.ControllerService.Maintenance;
 import io.quorate.core.port.ControllerService.SettingsProgress;
-import io.quorate.core.port.ControllerService.Upkeep;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.SalvagePlan;
 import java.time.Instant;
@@ -59,10 +59,10 @@ public final class ControllerCore {
     public static final long TICK_MILLIS = 100;
 
     /** How often it comes while every worker rests and every partition is as it should be. */
-    public static final long RESTING_TICK_MILLIS = 500;
+    public static final long IDLE_TICK_MILLIS = 500;
 
-    /** What a person is told who asks for a change while the controller is {@link #hearing}. */
-    public static final String HEARING =
+    /** What a person is told who asks for a change while the controller is {@link #awaitsSalvage}. */
+    public static final String AWAITS_SALVAGE =
             "this controller was recovered or restored from an old copy, and decides nothing: run \"quorate salvage\""
                     + " first";
 
@@ -79,20 +79,20 @@ public final class ControllerCore {
     private Optional<ActiveController> active = Optional.empty();
     private Optional<String> activeController = Optional.empty();
     private long proposals;
-    private OptionalLong survivedMillis = OptionalLong.empty();
+    private OptionalLong recoveredMillis = OptionalLong.empty();
     private Optional<Long> lastTickNanos = Optional.empty();
 
     /** How long after the last tick the next one was to come. */
     private long plannedTickMillis = TICK_MILLIS;
 
     /** Whether nothing is going on that has to be looked at often. */
-    private boolean resting;
+    private boolean idle;
 
     /** Whether everything is applied that was decided before this controller was started. */
     private boolean caughtUp;
 
     /** Whether the settings that it was started with were compared with the cluster's. */
-    private boolean compared;
+    private boolean settingsChecked;
 
     /** Whether the log already says that no worker is in LEADER_REGION. */
     private boolean regionLogged;
@@ -116,76 +116,88 @@ public final class ControllerCore {
 
     /** Takes an input in; what is to be done because of it is handed to {@code effects} before this returns. */
     public void handle(ControllerInput input, Now now, Consumer<ControllerEffect> effects) {
-        noticeLateness(now, effects);
+        detectPause(now, effects);
         switch (input) {
             case HeartbeatArrived arrived -> heartbeat(arrived, now, effects);
-            case AnswersArrived arrived -> active.ifPresent(on -> on.answers(arrived.answers(), now, effects));
+            case RepliesArrived arrived ->
+                active.ifPresent(current -> current.handleReplies(arrived.answers(), now, effects));
             case Tick tick -> tick(now, effects);
             case Committed committed -> committed(committed, now, effects);
             case CaughtUp _ -> caughtUp = true;
-            case Restored restored -> state.become(MetadataCodec.decodeState(restored.snapshot()));
+            case Restored restored -> state.replaceWith(MetadataCodec.decodeState(restored.snapshot()));
             case ActivityChanged changed -> activity(changed, now, effects);
-            case ProposalDecided decided ->
-                active.ifPresent(on -> on.proposalDecided(decided.proposal(), decided.outcome(), now, effects));
+            case ProposalCompleted decided ->
+                active.ifPresent(
+                        current -> current.proposalCompleted(decided.proposal(), decided.outcome(), now, effects));
             case LinkChanged changed -> link(changed, now, effects);
             case SettingRequested requested ->
                 evenWhileHearing(
-                        requested.ticket(),
+                        requested.requestId(),
                         effects,
-                        on -> on.configure(requested.ticket(), requested.change(), effects));
+                        current -> current.configure(requested.requestId(), requested.change(), effects));
             case ForgetRequested requested ->
                 ofActive(
-                        requested.ticket(), effects, on -> on.forget(requested.ticket(), requested.workers(), effects));
+                        requested.requestId(),
+                        effects,
+                        current -> current.forget(requested.requestId(), requested.workers(), effects));
             case DrainRequested requested -> drain(requested, effects);
             case ControllerInput.BackupRequested requested ->
-                ofActive(requested.ticket(), effects, on -> on.backup(requested.ticket(), requested.next(), effects));
+                ofActive(
+                        requested.requestId(),
+                        effects,
+                        current -> current.backup(requested.requestId(), requested.next(), effects));
             case AccessRequested requested ->
-                ofActive(requested.ticket(), effects, on -> on.access(requested.ticket(), requested.rules(), effects));
-            case ControllerInput.Survived survived -> survivedMillis = OptionalLong.of(survived.atMillis());
+                ofActive(
+                        requested.requestId(),
+                        effects,
+                        current -> current.access(requested.requestId(), requested.rules(), effects));
+            case ControllerInput.Recovered survived -> recoveredMillis = OptionalLong.of(survived.atMillis());
             case ControllerInput.SalvageRequested requested ->
                 evenWhileHearing(
-                        requested.ticket(),
+                        requested.requestId(),
                         effects,
-                        on -> on.salvage().confirm(requested.ticket(), requested.gone(), now, effects));
-            case ControllersHeard heard -> {
+                        current -> current.salvage().confirm(requested.requestId(), requested.gone(), now, effects));
+            case ControllersProbed heard -> {
                 controllers.clear();
                 controllers.putAll(heard.controllers());
             }
         }
-        active.ifPresent(on -> settle(on, now, effects));
-        compareSettings(effects);
-        rest(input, now);
+        active.ifPresent(current -> flush(current, now, effects));
+        checkSettings(effects);
+        updateIdle(input, now);
     }
 
     /** Nothing that happens leaves a controller at rest but a heartbeat of a worker that rests too. */
-    private void rest(ControllerInput input, Now now) {
+    private void updateIdle(ControllerInput input, Now now) {
         switch (input) {
             case Tick _ -> {
-                resting = active.map(on -> on.atRest(now)).orElse(caughtUp);
+                idle = active.map(current -> current.isIdle(now)).orElse(caughtUp);
                 plannedTickMillis = tickMillis();
             }
-            case HeartbeatArrived arrived -> resting &= arrived.heartbeat().quietMillis() > 0;
-            case ControllersHeard _ -> {}
-            default -> resting = false;
+            case HeartbeatArrived arrived -> idle &= arrived.heartbeat().quietMillis() > 0;
+            case ControllersProbed _ -> {}
+            default -> idle = false;
         }
     }
 
     /** How many milliseconds are to be between two ticks; an input may shorten it. */
     public long tickMillis() {
-        return resting ? RESTING_TICK_MILLIS : TICK_MILLIS;
+        return idle ? IDLE_TICK_MILLIS : TICK_MILLIS;
     }
 
     /** Compares once: a controller that runs already goes on when the settings are changed. */
-    private void compareSettings(Consumer<ControllerEffect> effects) {
-        if (!compared && (caughtUp || active.isPresent()) && state.settings().isPresent()) {
-            compared = true;
-            settings.contradiction(state.settings().get())
-                    .ifPresent(line -> effects.accept(new ControllerEffect.Contradiction(line)));
+    private void checkSettings(Consumer<ControllerEffect> effects) {
+        if (!settingsChecked
+                && (caughtUp || active.isPresent())
+                && state.settings().isPresent()) {
+            settingsChecked = true;
+            settings.conflict(state.settings().get())
+                    .ifPresent(line -> effects.accept(new ControllerEffect.SettingsConflict(line)));
         }
     }
 
-    private void settle(ActiveController on, Now now, Consumer<ControllerEffect> effects) {
-        on.settle(proposals + 1, now, effect -> {
+    private void flush(ActiveController current, Now now, Consumer<ControllerEffect> effects) {
+        current.flush(proposals + 1, now, effect -> {
             if (effect instanceof ControllerEffect.Propose) {
                 proposals++;
             }
@@ -194,75 +206,77 @@ public final class ControllerCore {
     }
 
     /** A loop that comes late heard nothing meanwhile: it must not blame the workers for that. */
-    private void noticeLateness(Now now, Consumer<ControllerEffect> effects) {
+    private void detectPause(Now now, Consumer<ControllerEffect> effects) {
         long allowed = (plannedTickMillis + settings.heartbeatIntervalMillis()) * Now.NANOS_PER_MILLI;
         long since = now.monotonicNanos() - lastTickNanos.orElse(now.monotonicNanos());
         if (since > allowed) {
             lastTickNanos = Optional.of(now.monotonicNanos());
-            active.ifPresent(on -> on.late(since, since - allowed, now, effects));
+            active.ifPresent(current -> current.handlePause(since, since - allowed, now, effects));
         }
     }
 
     private void heartbeat(HeartbeatArrived arrived, Now now, Consumer<ControllerEffect> effects) {
         active.ifPresentOrElse(
-                on -> on.heartbeat(arrived.ticket(), arrived.heartbeat(), now, effects),
-                () -> effects.accept(new AnswerHeartbeat(arrived.ticket(), new NotActive(activeController))));
+                current -> current.heartbeat(arrived.requestId(), arrived.heartbeat(), now, effects),
+                () -> effects.accept(new HeartbeatReply(arrived.requestId(), new NotActive(activeController))));
     }
 
     private void tick(Now now, Consumer<ControllerEffect> effects) {
         lastTickNanos = Optional.of(now.monotonicNanos());
-        active.ifPresent(on -> on.tick(now, effects));
+        active.ifPresent(current -> current.tick(now, effects));
         // A standby logs it too: its setting would otherwise go unnoticed until it takes over.
         Optional<String> region = Warnings.leaderRegion(settings, state).filter(_ -> caughtUp || active());
-        region.filter(_ -> !regionLogged).ifPresent(line -> effects.accept(new Note(Note.Weight.WARNING, line)));
+        region.filter(_ -> !regionLogged).ifPresent(line -> effects.accept(new Log(Log.Severity.WARNING, line)));
         regionLogged = region.isPresent();
     }
 
     private void committed(Committed committed, Now now, Consumer<ControllerEffect> effects) {
-        Changes changes = state.apply(MetadataCodec.decodeCommand(committed.command()), committed.epoch());
-        active.ifPresent(on -> on.applied(changes, now, effects));
+        StateChanges changes = state.apply(MetadataCodec.decodeCommand(committed.command()), committed.epoch());
+        active.ifPresent(current -> current.applied(changes, now, effects));
     }
 
     private void activity(ActivityChanged changed, Now now, Consumer<ControllerEffect> effects) {
         activeController = changed.activeController();
         long epoch = changed.activity().epoch();
         if (changed.activity().active()
-                && active.filter(on -> on.epoch() == epoch).isPresent()) {
+                && active.filter(current -> current.epoch() == epoch).isPresent()) {
             return;
         }
-        active.ifPresent(on -> on.end(activeController, effects));
+        active.ifPresent(current -> current.deactivate(activeController, effects));
         active = changed.activity().active()
                 ? Optional.of(new ActiveController(
-                        settings, state, newCluster, epoch, links, controllers, maps, rules, survivedMillis, now))
+                        settings, state, newCluster, epoch, links, controllers, maps, rules, recoveredMillis, now))
                 : Optional.empty();
-        active.ifPresent(on -> effects.accept(new ControllerEffect.Connect(on.addresses())));
+        active.ifPresent(current -> effects.accept(new ControllerEffect.Connect(current.addresses())));
     }
 
     private void link(LinkChanged changed, Now now, Consumer<ControllerEffect> effects) {
         links.put(changed.worker(), changed.link());
-        active.ifPresent(on -> on.linkChanged(changed, now, effects));
+        active.ifPresent(current -> current.linkChanged(changed, now, effects));
     }
 
     /** A recovered controller may remember a drain that was cancelled since, and its salvage may need that worker. */
     private void drain(DrainRequested requested, Consumer<ControllerEffect> effects) {
-        Consumer<ActiveController> request = on -> on.drain(requested.ticket(), requested.wanted(), effects);
-        if (requested.wanted().leave()) {
-            ofActive(requested.ticket(), effects, request);
+        Consumer<ActiveController> request =
+                current -> current.drain(requested.requestId(), requested.wanted(), effects);
+        if (requested.wanted().draining()) {
+            ofActive(requested.requestId(), effects, request);
         } else {
-            evenWhileHearing(requested.ticket(), effects, request);
+            evenWhileHearing(requested.requestId(), effects, request);
         }
     }
 
-    private void ofActive(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
-        if (hearing()) {
-            effects.accept(new AnswerSetting(ticket, Optional.of(HEARING)));
+    private void ofActive(long requestId, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
+        if (awaitsSalvage()) {
+            effects.accept(new AdminReply(requestId, Optional.of(AWAITS_SALVAGE)));
         } else {
-            evenWhileHearing(ticket, effects, request);
+            evenWhileHearing(requestId, effects, request);
         }
     }
 
-    private void evenWhileHearing(long ticket, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
-        active.ifPresentOrElse(request, () -> effects.accept(new AnswerSetting(ticket, Optional.of(NOT_ACTIVE))));
+    private void evenWhileHearing(
+            long requestId, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
+        active.ifPresentOrElse(request, () -> effects.accept(new AdminReply(requestId, Optional.of(NOT_ACTIVE))));
     }
 
     /** Whether it has applied all that was decided before it was started. */
@@ -287,7 +301,7 @@ public final class ControllerCore {
 
     /** Every registered worker by id; empty while this controller is not active. */
     public List<WorkerView> workers(Now now) {
-        return active.map(on -> new WorkerViews(state, on).all(now)).orElse(List.of());
+        return active.map(current -> new WorkerViews(state, current).all(now)).orElse(List.of());
     }
 
     /** Every partition; while this controller is not active only as decided, not as heard. */
@@ -302,17 +316,17 @@ public final class ControllerCore {
 
     /** How far the partitions have taken the cluster's settings over. */
     public SettingsProgress settingsProgress() {
-        return new TakenOver(state, active).progress();
+        return new SettingsRollout(state, active).progress();
     }
 
     /** Whether it has outlived its group, and orders nothing until a person confirms a salvage. */
-    public boolean hearing() {
-        return active.filter(on -> on.salvage().hearing()).isPresent();
+    public boolean awaitsSalvage() {
+        return active.filter(current -> current.salvage().isRequired()).isPresent();
     }
 
     /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
-    public Optional<String> lacking(int level) {
-        return active.map(on -> on.upgrades().lacking(level)).orElse(Optional.of(NOT_ACTIVE));
+    public Optional<String> levelProblem(int level) {
+        return active.map(current -> current.upgrades().levelProblem(level)).orElse(Optional.of(NOT_ACTIVE));
     }
 
     /**
@@ -322,27 +336,27 @@ public final class ControllerCore {
      * @param heard what the controllers run, the new one included
      */
     public Optional<String> groupProblem(GroupChange change, Map<String, Software> heard) {
-        if (active.isEmpty() || hearing()) {
-            return Optional.of(hearing() ? HEARING : NOT_ACTIVE);
+        if (active.isEmpty() || awaitsSalvage()) {
+            return Optional.of(awaitsSalvage() ? AWAITS_SALVAGE : NOT_ACTIVE);
         }
         Map<String, Software> staying = new TreeMap<>(heard);
         staying.entrySet()
                 .removeIf(each -> !change.after().contains(each.getKey())
                         && each.getValue().equals(Software.UNKNOWN));
         return change.problem(state.level(), heard)
-                .or(() -> active.get().upgrades().heldBack(GroupChange.LEVEL, staying, List.of()));
+                .or(() -> active.get().upgrades().blockers(GroupChange.LEVEL, staying, List.of()));
     }
 
     /** What people have set going, and what waits for them. */
-    public Upkeep upkeep() {
+    public Maintenance maintenance() {
         List<String> draining = state.drained().stream().filter(state::needs).toList();
-        return new Upkeep(
+        return new Maintenance(
                 draining,
                 state.drained().stream().filter(id -> !draining.contains(id)).toList(),
-                hearing(),
+                awaitsSalvage(),
                 state.salvages(),
                 rollbacks(),
-                active.map(on -> Warnings.all(settings, state, on)).orElse(List.of()));
+                active.map(current -> Warnings.all(settings, state, current)).orElse(List.of()));
     }
 
     private List<String> rollbacks() {
@@ -357,21 +371,21 @@ public final class ControllerCore {
 
     /** What a salvage would give up now; empty while this controller is not active. */
     public Optional<SalvagePlan> salvagePlan(Now now) {
-        return active.map(on -> on.salvage().plan(now));
+        return active.map(current -> current.salvage().plan(now));
     }
 
     /** What would follow from a change; empty while this controller is not active. */
-    public Optional<ChangePlan> plan(ChangePlan.Question question, Now now) {
-        return active.map(on -> new Forecast(state, on, question, now).plan());
+    public Optional<ChangePlan> plan(ChangePlan.Change question, Now now) {
+        return active.map(current -> new ChangePlanner(state, current, question, now).plan());
     }
 
     /** What happened lately, the oldest first; empty while this controller is not active. */
     public List<ClusterEvent> events() {
-        return active.map(on -> on.events().all()).orElse(List.of());
+        return active.map(current -> current.events().all()).orElse(List.of());
     }
 
     /** How many workers are up. */
     public int workersUp() {
-        return active.map(on -> on.workers().up()).orElse(0);
+        return active.map(current -> current.workers().up()).orElse(0);
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.core.controller;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ public sealed interface ControllerEffect {
     record Propose(long proposal, Bytes command) implements ControllerEffect {}
 
     /** Send orders to a worker; they may be dropped while it is not connected. */
-    record SendOrders(String worker, Message.Orders orders) implements ControllerEffect {}
+    record SendOrders(String worker, Message.Directives orders) implements ControllerEffect {}
 
     /** Send the map to these workers; it may be dropped for those not connected. */
     record SendMap(List<String> workers, ClusterMap map) implements ControllerEffect {
@@ -25,28 +25,28 @@ public sealed interface ControllerEffect {
     }
 
     /** Have these workers send a heartbeat now, as there is news for them; those not connected come by themselves. */
-    record CallWorkers(List<String> workers) implements ControllerEffect {
-        public CallWorkers {
+    record RequestHeartbeats(List<String> workers) implements ControllerEffect {
+        public RequestHeartbeats {
             workers = List.copyOf(workers);
         }
     }
 
     /** Answer a heartbeat. */
-    record AnswerHeartbeat(long ticket, HeartbeatAnswer answer) implements ControllerEffect {}
+    record HeartbeatReply(long requestId, HeartbeatResponse answer) implements ControllerEffect {}
 
     /** Answer a request for other settings: an empty text when it was decided, else why not. */
-    record AnswerSetting(long ticket, Optional<String> problem) implements ControllerEffect {}
+    record AdminReply(long requestId, Optional<String> problem) implements ControllerEffect {}
 
     /** Keep links to exactly these workers; told on every controller, while it is active. */
     record Connect(SortedMap<String, WorkerAddress> workers) implements ControllerEffect {}
 
     /** The controller was started with settings that contradict the cluster's: one line that says what to do. */
-    record Contradiction(String line) implements ControllerEffect {}
+    record SettingsConflict(String line) implements ControllerEffect {}
 
     /** Something happened that a person may want to read in the log. */
-    record Note(Weight weight, String line) implements ControllerEffect {
+    record Log(Severity severity, String line) implements ControllerEffect {
         /** How much a note matters. */
-        public enum Weight {
+        public enum Severity {
             /** Everything goes as it should. */
             INFO,
             /** Something is wrong, or was done because something was. */

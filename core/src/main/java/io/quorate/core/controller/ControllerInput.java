@@ -6,8 +6,8 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +16,11 @@ import java.util.SortedMap;
 /** What a controller is told. */
 public sealed interface ControllerInput {
     /** A heartbeat; it is answered with the ticket, sometimes only after a decision. */
-    record HeartbeatArrived(long ticket, Heartbeat heartbeat) implements ControllerInput {}
+    record HeartbeatArrived(long requestId, Heartbeat heartbeat) implements ControllerInput {}
 
     /** What a worker answers to orders. */
-    record AnswersArrived(String worker, List<OrderAnswer> answers) implements ControllerInput {
-        public AnswersArrived {
+    record RepliesArrived(String worker, List<DirectiveReply> answers) implements ControllerInput {
+        public RepliesArrived {
             answers = List.copyOf(answers);
         }
     }
@@ -47,16 +47,16 @@ public sealed interface ControllerInput {
             implements ControllerInput {}
 
     /** What became of a proposal; if it was committed, {@link Committed} came before. */
-    record ProposalDecided(long proposal, MetadataLog.ProposalOutcome outcome) implements ControllerInput {}
+    record ProposalCompleted(long proposal, MetadataLog.ProposalOutcome outcome) implements ControllerInput {}
 
     /** How the link to a worker's peer port stands. */
     record LinkChanged(String worker, Link link) implements ControllerInput {}
 
     /** A person wants other settings; answered with the ticket. */
-    record SettingRequested(long ticket, SettingChange change) implements ControllerInput {}
+    record SettingRequested(long requestId, SettingChange change) implements ControllerInput {}
 
     /** A person wants workers to leave, or to stay after all; answered with the ticket, like a setting. */
-    record DrainRequested(long ticket, WorkersDrained wanted) implements ControllerInput {}
+    record DrainRequested(long requestId, WorkersDrained wanted) implements ControllerInput {}
 
     /**
      * This controller was made the only one of its group, so its state may lack decisions. Comes at every start, before
@@ -64,30 +64,30 @@ public sealed interface ControllerInput {
      *
      * @param atMillis when that was, the same at every start
      */
-    record Survived(long atMillis) implements ControllerInput {}
+    record Recovered(long atMillis) implements ControllerInput {}
 
     /** A person confirms the salvage that gives these workers up; answered with the ticket, like a setting. */
-    record SalvageRequested(long ticket, List<String> gone) implements ControllerInput {
+    record SalvageRequested(long requestId, List<String> gone) implements ControllerInput {
         public SalvageRequested {
             gone = List.copyOf(gone);
         }
     }
 
     /** A person wants workers forgotten that are gone for good; answered with the ticket, like a setting. */
-    record ForgetRequested(long ticket, List<String> workers) implements ControllerInput {
+    record ForgetRequested(long requestId, List<String> workers) implements ControllerInput {
         public ForgetRequested {
             workers = List.copyOf(workers);
         }
     }
 
     /** A person wants these rules of access in place of the present ones; answered with the ticket, like a setting. */
-    record AccessRequested(long ticket, AccessRules rules) implements ControllerInput {}
+    record AccessRequested(long requestId, AccessRules rules) implements ControllerInput {}
 
     /**
      * What every controller of the group runs, this one included, by id; {@link Software#UNKNOWN} when one did not answer.
      */
-    record ControllersHeard(SortedMap<String, Software> controllers) implements ControllerInput {}
+    record ControllersProbed(SortedMap<String, Software> controllers) implements ControllerInput {}
 
     /** A backup or a restore is to change; answered with the ticket, like a setting. */
-    record BackupRequested(long ticket, BackupState next) implements ControllerInput {}
+    record BackupRequested(long requestId, BackupState next) implements ControllerInput {}
 }

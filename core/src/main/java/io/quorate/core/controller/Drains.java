@@ -1,11 +1,11 @@
 package io.quorate.core.controller;
 
-import io.quorate.core.controller.ControllerEffect.Note;
+import io.quorate.core.controller.ControllerEffect.Log;
 import io.quorate.core.controller.liveness.Link;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
@@ -20,7 +20,7 @@ final class Drains {
     private final ClusterState state;
     private final Workers workers;
     private final Upgrades upgrades;
-    private final Request request = new Request();
+    private final RequestSlot request = new RequestSlot();
 
     Drains(ClusterState state, Workers workers, Upgrades upgrades) {
         this.upgrades = upgrades;
@@ -28,41 +28,41 @@ final class Drains {
         this.workers = workers;
     }
 
-    void add(long ticket, WorkersDrained wanted, Consumer<ControllerEffect> effects) {
+    void add(long requestId, WorkersDrained drain, Consumer<ControllerEffect> effects) {
         request.add(
-                ticket,
-                wanted,
-                problem(wanted),
-                () -> wanted.workers().stream().allMatch(id -> state.drained().contains(id) == wanted.leave()),
+                requestId,
+                drain,
+                problem(drain),
+                () -> drain.workers().stream().allMatch(id -> state.drained().contains(id) == drain.draining()),
                 effects);
     }
 
-    Optional<String> problem(WorkersDrained wanted) {
-        if (state.level() < wanted.level()) {
-            return upgrades.lacking(wanted.level());
+    Optional<String> problem(WorkersDrained drain) {
+        if (state.level() < drain.level()) {
+            return upgrades.levelProblem(drain.level());
         }
-        Optional<String> unknown = wanted.workers().stream()
+        Optional<String> unknown = drain.workers().stream()
                 .filter(id -> state.worker(id).isEmpty())
                 .findFirst();
         if (unknown.isPresent()) {
             return unknown.map(id -> "no worker " + id + " is registered");
         }
-        long left = state.workers().keySet().stream()
-                .filter(id -> !wanted.workers().contains(id) && !state.drained().contains(id))
+        long remaining = state.workers().keySet().stream()
+                .filter(id -> !drain.workers().contains(id) && !state.drained().contains(id))
                 .count();
         int replicas = state.settings().orElseThrow().replicas();
-        return wanted.leave() && left < replicas
-                ? Optional.of("each key is to have " + replicas + " replicas, and " + left
+        return drain.draining() && remaining < replicas
+                ? Optional.of("each key is to have " + replicas + " replicas, and " + remaining
                         + " workers would be left: start others first")
                 : Optional.empty();
     }
 
     /** Forgets those that have given everything away and were stopped. Called after the batch has its registrations. */
-    void decide(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+    void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         keepRemovedWorkersDrained(batch, effects);
-        request.decide(batch);
+        request.propose(batch);
         List<String> gone = state.drained().stream()
-                .filter(id -> workers.known(id).map(Drains::hasStopped).orElse(false) && !state.needs(id))
+                .filter(id -> workers.find(id).map(Drains::hasStopped).orElse(false) && !state.needs(id))
                 .toList();
         if (!gone.isEmpty()) {
             batch.add(new WorkersForgotten(gone));
@@ -70,12 +70,12 @@ final class Drains {
     }
 
     /** Silence is not enough: a worker that is only cut off or paused would come back as a new one. */
-    private static boolean hasStopped(WorkerWatch watch) {
+    private static boolean hasStopped(WorkerTracker watch) {
         return watch.down() && (watch.draining || watch.link == Link.REFUSED);
     }
 
     /** A forgotten worker that is started on its former disk, as after a reboot, is not meant to get replicas. */
-    private void keepRemovedWorkersDrained(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+    private void keepRemovedWorkersDrained(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         for (MetadataRecord record : batch.records()) {
             if (record instanceof WorkerRegistered(RegisteredWorker worker)
                     && state.worker(worker.id()).isEmpty()
@@ -83,8 +83,8 @@ final class Drains {
                 WorkersDrained drained = new WorkersDrained(List.of(worker.id()), true);
                 if (state.level() >= drained.level()) {
                     batch.add(drained);
-                    effects.accept(new Note(
-                            Note.Weight.WARNING,
+                    effects.accept(new Log(
+                            Log.Severity.WARNING,
                             "worker " + worker.id() + " was removed from the cluster and is back on its former disk, so"
                                     + " it is drained: stop it, or run \"quorate drain " + worker.id()
                                     + " --cancel\""));
@@ -93,7 +93,7 @@ final class Drains {
         }
     }
 
-    Request request() {
+    RequestSlot request() {
         return request;
     }
 }

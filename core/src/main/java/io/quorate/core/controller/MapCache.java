@@ -6,7 +6,7 @@ import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Elected;
+import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,18 +24,18 @@ final class MapCache {
     ClusterMap map() {
         if (map.version() != state.mapVersion() || level != state.level()) {
             level = state.level();
-            map = make();
+            map = build();
         }
         return map;
     }
 
-    private ClusterMap make() {
+    private ClusterMap build() {
         SortedMap<Integer, PartitionRoute> routes = new TreeMap<>();
         state.partitions().forEach((number, partition) -> routes.put(number, route(partition)));
         SortedMap<String, WorkerAddress> workers = new TreeMap<>();
         state.workers().forEach((id, worker) -> workers.put(id, worker.address()));
         SortedMap<String, String> regions = new TreeMap<>();
-        if (state.level() >= ClusterMap.LEVEL_OF_REGIONS) {
+        if (state.level() >= ClusterMap.REGIONS_LEVEL) {
             state.workers().forEach((id, worker) -> regions.put(id, Zones.region(worker.zone())));
             regions.values().removeIf(String::isEmpty);
         }
@@ -54,7 +54,7 @@ final class MapCache {
         return new PartitionRoute(
                 partition.partition(),
                 partition.term(),
-                partition.elected().map(Elected::leader),
+                partition.elected().map(ElectedLeader::leader),
                 partition.establishedTerm(),
                 partition.configuration(),
                 partition.learners());

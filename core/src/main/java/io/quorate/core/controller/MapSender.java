@@ -3,7 +3,7 @@ package io.quorate.core.controller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.Link;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** Sends the map to the workers whenever it changed, at a pace that a large map can bear. */
 final class MapSender {
     /** The map is sent at most once in this time, and in one more millisecond for so many partitions. */
-    private static final long MAP_PAUSE_MILLIS = 5;
+    private static final long MIN_INTERVAL_MILLIS = 5;
 
     private static final int PARTITIONS_PER_MAP_MILLI = 64;
 
@@ -33,14 +33,14 @@ final class MapSender {
     }
 
     void send(Now now, Consumer<ControllerEffect> effects) {
-        if (atRest() || !rested(now)) {
+        if (isQuiescent() || !intervalElapsed(now)) {
             return;
         }
         sentRegions = !cache.map().regions().isEmpty();
         sentVersion = state.mapVersion();
         sentNanos = Optional.of(now.monotonicNanos());
         List<String> receivers = new ArrayList<>();
-        for (WorkerWatch watch : workers.all()) {
+        for (WorkerTracker watch : workers.all()) {
             if (watch.link == Link.CONNECTED) {
                 watch.mapSent(sentVersion, now);
                 receivers.add(watch.id);
@@ -50,22 +50,22 @@ final class MapSender {
     }
 
     /** Regions come with the cluster's level, which may rise without a new version. */
-    boolean atRest() {
+    boolean isQuiescent() {
         return sentVersion == state.mapVersion()
                 && (sentRegions || cache.map().regions().isEmpty());
     }
 
     /** The map for a worker that has an old one and to which none is on its way. */
-    Optional<ClusterMap> ifWanted(WorkerWatch watch, Now now) {
-        if (!watch.wantsMap(state.mapVersion(), now)) {
+    Optional<ClusterMap> mapIfOutdated(WorkerTracker watch, Now now) {
+        if (!watch.needsMap(state.mapVersion(), now)) {
             return Optional.empty();
         }
         watch.mapSent(state.mapVersion(), now);
         return Optional.of(cache.map());
     }
 
-    private boolean rested(Now now) {
-        long pause = MAP_PAUSE_MILLIS + state.partitions().size() / PARTITIONS_PER_MAP_MILLI;
-        return sentNanos.map(then -> now.isPast(then, pause)).orElse(true);
+    private boolean intervalElapsed(Now now) {
+        long pause = MIN_INTERVAL_MILLIS + state.partitions().size() / PARTITIONS_PER_MAP_MILLI;
+        return sentNanos.map(then -> now.hasElapsed(then, pause)).orElse(true);
     }
 }

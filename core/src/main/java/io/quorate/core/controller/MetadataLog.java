@@ -25,10 +25,10 @@ public interface MetadataLog extends AutoCloseable {
      *
      * <p>Commands that one thread proposes are committed in that order, except for those that are refused.
      *
-     * @param whenDecided called once: before this method returns when the command is refused at once, else on the
+     * @param callback called once: before this method returns when the command is refused at once, else on the
      *     thread of the {@link Listener}, after the command was applied there if it is committed
      */
-    void propose(Bytes command, Consumer<ProposalOutcome> whenDecided);
+    void propose(Bytes command, Consumer<ProposalOutcome> callback);
 
     /** Who is active, as far as this controller knows. */
     Activity activity();
@@ -68,14 +68,14 @@ public interface MetadataLog extends AutoCloseable {
         record Committed(long index) implements ProposalOutcome {}
 
         /** The command is surely not in the log. */
-        record Refused(Refusal refusal, Optional<String> activeControllerId) implements ProposalOutcome {}
+        record Rejected(RejectReason reason, Optional<String> activeControllerId) implements ProposalOutcome {}
 
         /** The command may be in the log; whether it is shows only when later entries are applied. */
         record Unknown(String reason) implements ProposalOutcome {}
     }
 
     /** Why a command was not taken. */
-    enum Refusal {
+    enum RejectReason {
         /** Another controller is active, or none; the hint says which if it is known. */
         NOT_ACTIVE,
         /** Too many commands, or too many bytes of them, are waiting to be decided: propose again later. */

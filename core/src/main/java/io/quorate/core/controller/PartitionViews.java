@@ -3,13 +3,13 @@ package io.quorate.core.controller;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.controller.leadership.PartitionWatch;
+import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.Elected;
-import io.quorate.core.controller.state.KeptConfiguration;
+import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
@@ -36,11 +36,11 @@ final class PartitionViews {
     private final Optional<ActiveController> active;
 
     /** The members whose workers are held on old copies of their disks. */
-    private final List<Member> oldCopies;
+    private final List<Member> staleMembers;
 
     PartitionViews(ClusterState state, Optional<ActiveController> active, Now now) {
-        this.oldCopies = active.stream()
-                .flatMap(on -> on.oldCopies().held(now).stream())
+        this.staleMembers = active.stream()
+                .flatMap(current -> current.staleDisks().held(now).stream())
                 .map(Heartbeat::member)
                 .toList();
         this.state = state;
@@ -57,7 +57,7 @@ final class PartitionViews {
             PartitionView view = view(partition, replicas);
             views.add(view);
             underReplicated += healthyReplicas(view) < replicas ? 1 : 0;
-            leaderless += led(partition) ? 0 : 1;
+            leaderless += hasLeader(partition) ? 0 : 1;
             moving += partition.move().isPresent() ? 1 : 0;
         }
         return new ClusterView(
@@ -75,24 +75,29 @@ final class PartitionViews {
     }
 
     /** Whether it has a leader that is established and alive. */
-    private boolean led(PartitionState partition) {
+    private boolean hasLeader(PartitionState partition) {
         return partition.established()
-                && partition.elected().map(Elected::leader).filter(this::alive).isPresent();
+                && partition
+                        .elected()
+                        .map(ElectedLeader::leader)
+                        .filter(this::alive)
+                        .isPresent();
     }
 
     private boolean alive(Member member) {
-        return active.map(on -> on.workers().alive(member)).orElse(true);
+        return active.map(current -> current.workers().alive(member)).orElse(true);
     }
 
-    private PartitionView view(PartitionState partition, int wanted) {
-        Optional<PartitionWatch> watch = active.map(on -> on.partitions().watch(partition.partition()));
+    private PartitionView view(PartitionState partition, int target) {
+        Optional<PartitionTracker> watch =
+                active.map(current -> current.partitions().tracker(partition.partition()));
         List<ReplicaView> replicas = partition.configuration().members().stream()
                 .map(member -> replica(member, partition, watch))
                 .toList();
         List<ReplicaView> learners = partition.learners().stream()
                 .map(member -> replica(member, partition, watch))
                 .toList();
-        Condition condition = condition(partition, watch, replicas, wanted);
+        Condition condition = condition(partition, watch, replicas, target);
         return new PartitionView(
                 partition.partition(),
                 partition.term(),
@@ -108,8 +113,8 @@ final class PartitionViews {
     private record Condition(String name, String detail) {}
 
     private Condition condition(
-            PartitionState partition, Optional<PartitionWatch> watch, List<ReplicaView> replicas, int wanted) {
-        if (!led(partition)) {
+            PartitionState partition, Optional<PartitionTracker> watch, List<ReplicaView> replicas, int target) {
+        if (!hasLeader(partition)) {
             return leaderless(partition, watch);
         }
         if (partition.move().isPresent()) {
@@ -117,12 +122,12 @@ final class PartitionViews {
         }
         return noQuorum(partition)
                 .or(() -> damage(partition, watch))
-                .or(() -> shortage(partition, replicas, wanted))
+                .or(() -> shortage(partition, replicas, target))
                 .map(detail -> new Condition("under-replicated", detail))
                 .orElse(new Condition("healthy", ""));
     }
 
-    private Condition leaderless(PartitionState partition, Optional<PartitionWatch> watch) {
+    private Condition leaderless(PartitionState partition, Optional<PartitionTracker> watch) {
         if (partition.elected().isEmpty()) {
             SortedSet<String> awaited = awaited(partition, watch);
             return awaited.isEmpty()
@@ -157,9 +162,9 @@ final class PartitionViews {
                 : Optional.of("no quorum for reads and writes: " + unreachable(missing));
     }
 
-    private static Optional<String> damage(PartitionState partition, Optional<PartitionWatch> watch) {
+    private static Optional<String> damage(PartitionState partition, Optional<PartitionTracker> watch) {
         String damaged = partition.configuration().members().stream()
-                .filter(member -> watch.filter(has -> has.isDamaged(member)).isPresent())
+                .filter(member -> watch.filter(found -> found.isDamaged(member)).isPresent())
                 .map(Member::worker)
                 .collect(Collectors.joining(", "));
         return damaged.isEmpty()
@@ -167,16 +172,16 @@ final class PartitionViews {
                 : Optional.of("part of the replica on " + damaged + " does not read back and is replaced");
     }
 
-    private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int wanted) {
-        if (replicas.stream().filter(ReplicaView::healthy).count() >= wanted) {
+    private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int target) {
+        if (replicas.stream().filter(ReplicaView::healthy).count() >= target) {
             return Optional.empty();
         }
         List<String> missing = missing(partition);
         if (!missing.isEmpty()) {
             return Optional.of(unreachable(missing));
         }
-        if (replicas.size() < wanted) {
-            return Optional.of("only " + replicas.size() + " of " + wanted + " replicas exist. Add workers.");
+        if (replicas.size() < target) {
+            return Optional.of("only " + replicas.size() + " of " + target + " replicas exist. Add workers.");
         }
         return Optional.of(replicas.stream()
                 .filter(replica -> !replica.healthy())
@@ -205,7 +210,7 @@ final class PartitionViews {
 
     /** A worker that runs on another disk is shown as up, so its name alone would mislead. */
     private String name(Member member) {
-        if (oldCopies.contains(member)) {
+        if (staleMembers.contains(member)) {
             return member.worker() + " with its original disk (it runs on an old copy)";
         }
         boolean replaced = state.worker(member.worker())
@@ -222,19 +227,19 @@ final class PartitionViews {
     }
 
     /** Who has to come back before the fence can be complete; empty when those that are there can complete it. */
-    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionWatch> watch) {
-        SortedSet<Member> reachable = new TreeSet<>(partition.fenced());
+    private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> watch) {
+        SortedSet<Member> reachable = new TreeSet<>(partition.fenceTargets());
         reachable.removeIf(member -> !alive(member)
-                && !watch.map(has -> has.fenced.containsKey(member)).orElse(false));
+                && !watch.map(found -> found.fenced.containsKey(member)).orElse(false));
         SortedSet<String> awaited = new TreeSet<>();
         if (!ControllerRules.STANDARD.fenceIsComplete(partition, reachable, member -> !alive(member))) {
-            partition.kept().stream()
-                    .map(KeptConfiguration::configuration)
+            partition.retained().stream()
+                    .map(RetainedConfiguration::configuration)
                     .map(Configuration::members)
                     .flatMap(List::stream)
                     .filter(member -> !reachable.contains(member))
                     .forEach(member -> awaited.add(name(member)));
-            if (partition.kept().isEmpty()) {
+            if (partition.retained().isEmpty()) {
                 partition.configuration().members().stream()
                         .filter(member -> !reachable.contains(member))
                         .forEach(member -> awaited.add(name(member)));
@@ -243,9 +248,9 @@ final class PartitionViews {
         return awaited;
     }
 
-    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionWatch> watch) {
-        Optional<PartitionReport> own = watch.flatMap(has -> Optional.ofNullable(has.reports.get(member.worker())));
-        Optional<PartitionReport> leader = watch.flatMap(has -> has.leaderReport(partition));
+    private ReplicaView replica(Member member, PartitionState partition, Optional<PartitionTracker> watch) {
+        Optional<PartitionReport> own = watch.flatMap(found -> Optional.ofNullable(found.reports.get(member.worker())));
+        Optional<PartitionReport> leader = watch.flatMap(found -> found.leaderReport(partition));
         Optional<PeerProgress> progress = leader.flatMap(report -> report.peers().stream()
                 .filter(peer -> peer.member().equals(member))
                 .findFirst());

@@ -3,13 +3,13 @@ package io.quorate.core.controller;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.controller.ControllerEffect.Note;
+import io.quorate.core.controller.ControllerEffect.Log;
 import io.quorate.core.controller.liveness.ClockEvents;
 import io.quorate.core.controller.liveness.Workers;
-import io.quorate.core.controller.state.Changes;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ClusterEvent.Kind;
 import java.util.ArrayDeque;
@@ -24,21 +24,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The last {@link ClusterEvent#MOST_KEPT} events since a controller became active. What happens to many partitions for one
+ * The last {@link ClusterEvent#MAX_RETAINED} events since a controller became active. What happens to many partitions for one
  * reason is one event, so that a fail-over of thousands does not push its own cause out.
  */
 final class RecentEvents {
-    private static final long TOGETHER_MILLIS = 10_000;
+    private static final long MERGE_WINDOW_MILLIS = 10_000;
 
     private record Subject(Kind kind, String who, String what, String why) {}
 
-    private record Kept(Subject subject, Now since, BitSet partitions) {}
+    private record MergedEvent(Subject subject, Now since, BitSet partitions) {}
 
     private final ClusterState state;
     private final ClockEvents clocks;
-    private final Deque<Kept> ring = new ArrayDeque<>();
+    private final Deque<MergedEvent> ring = new ArrayDeque<>();
     /** The events that further partitions may join: those since the last news of a process. */
-    private final Map<Subject, Kept> open = new LinkedHashMap<>();
+    private final Map<Subject, MergedEvent> mergeable = new LinkedHashMap<>();
 
     private final Map<Integer, PartitionState> before;
     private final Map<Integer, String> termReasons = new LinkedHashMap<>();
@@ -56,65 +56,76 @@ final class RecentEvents {
         return ring.stream().map(RecentEvents::event).toList();
     }
 
-    private static ClusterEvent event(Kept kept) {
-        Subject subject = kept.subject();
-        int count = kept.partitions().cardinality();
+    private static ClusterEvent event(MergedEvent merged) {
+        Subject subject = merged.subject();
+        int count = merged.partitions().cardinality();
         String where = switch (count) {
             case 0 -> "";
-            case 1 -> " in partition " + kept.partitions().nextSetBit(0);
+            case 1 -> " in partition " + merged.partitions().nextSetBit(0);
             default -> " in " + count + " partitions";
         };
         return new ClusterEvent(
-                kept.since().wallMillis(), subject.kind(), subject.who(), count, subject.what() + where, subject.why());
+                merged.since().wallMillis(),
+                subject.kind(),
+                subject.who(),
+                count,
+                subject.what() + where,
+                subject.why());
     }
 
     /** Keeps news of a worker, and returns its line for the log. */
-    Note of(String worker, Kind kind, String why, Now now) {
+    Log workerEvent(String worker, Kind kind, String why, Now now) {
         String what = "worker " + worker + " is "
                 + (kind == Kind.BACK ? "heard again" : kind.name().toLowerCase(Locale.ROOT));
-        open.clear();
+        mergeable.clear();
         add(new Subject(kind, worker, what, why), now);
-        return why.isEmpty() ? new Note(Note.Weight.INFO, what) : new Note(Note.Weight.WARNING, what + ": " + why);
+        return why.isEmpty() ? new Log(Log.Severity.INFO, what) : new Log(Log.Severity.WARNING, what + ": " + why);
     }
 
     /** Reports a step of this controller's clock, and workers whose clocks differ from it. */
     void checkClocks(Workers workers, Now now, Consumer<ControllerEffect> effects) {
         for (ClusterEvent event : clocks.check(workers.all(), now)) {
             add(new Subject(event.kind(), event.who(), event.what(), event.why()), now);
-            effects.accept(new Note(Note.Weight.WARNING, event.what() + ": " + event.why()));
+            effects.accept(new Log(Log.Severity.WARNING, event.what() + ": " + event.why()));
         }
     }
 
     /** Keeps the reasons of decisions, which become events only if they are committed. */
-    void proposed(DecisionBatch batch) {
+    void proposed(MetadataBatch batch) {
         termReasons.putAll(batch.termReasons());
         moveReasons.putAll(batch.moveReasons());
     }
 
-    void applied(Changes changes, Workers workers, Now now) {
+    void applied(StateChanges changes, Workers workers, Now now) {
         changes.partitions().stream()
                 .forEach(number -> state.partition(number).ifPresent(next -> {
-                    PartitionState was = before.put(number, next);
-                    if (was != null) {
-                        compare(was, next, workers, now);
+                    PartitionState previous = before.put(number, next);
+                    if (previous != null) {
+                        compare(previous, next, workers, now);
                     }
                 }));
     }
 
-    private void compare(PartitionState was, PartitionState next, Workers workers, Now now) {
+    private void compare(PartitionState previous, PartitionState next, Workers workers, Now now) {
         int number = next.partition();
         String why = termReasons.getOrDefault(number, "");
-        if (next.term() > was.term()) {
-            join(new Subject(Kind.ELECTION, "", "an election begins", why), number, now);
+        if (next.term() > previous.term()) {
+            merge(new Subject(Kind.ELECTION, "", "an election begins", why), number, now);
         }
-        if (was.elected().isEmpty() && next.elected().isPresent()) {
+        if (previous.elected().isEmpty() && next.elected().isPresent()) {
             String leader = next.elected().get().leader().worker();
-            join(new Subject(Kind.ELECTED, leader, leader + " is elected", why), number, now);
+            merge(new Subject(Kind.ELECTED, leader, leader + " is elected", why), number, now);
         }
-        String heirs = onlyIn(next.inForce(), was.inForce()).map(Member::worker).collect(Collectors.joining(" and "));
-        onlyIn(was.inForce(), next.inForce()).forEach(gone -> {
-            String what = gone.worker() + (heirs.isEmpty() ? " gives up its replica" : " is replaced by " + heirs);
-            join(new Subject(Kind.REPLACED, gone.worker(), what, whyReplaced(gone, workers, number)), number, now);
+        String successors = onlyIn(next.effectiveConfiguration(), previous.effectiveConfiguration())
+                .map(Member::worker)
+                .collect(Collectors.joining(" and "));
+        onlyIn(previous.effectiveConfiguration(), next.effectiveConfiguration()).forEach(removed -> {
+            String what = removed.worker()
+                    + (successors.isEmpty() ? " gives up its replica" : " is replaced by " + successors);
+            merge(
+                    new Subject(Kind.REPLACED, removed.worker(), what, replacementReason(removed, workers, number)),
+                    number,
+                    now);
         });
     }
 
@@ -122,31 +133,31 @@ final class RecentEvents {
         return one.members().stream().filter(member -> !other.contains(member));
     }
 
-    private String whyReplaced(Member gone, Workers workers, int partition) {
-        if (workers.lost(gone)) {
-            return gone.worker() + (workers.onItsDisk(gone) ? " is down" : " has another disk");
+    private String replacementReason(Member removed, Workers workers, int partition) {
+        if (workers.lost(removed)) {
+            return removed.worker() + (workers.hasCurrentDisk(removed) ? " is down" : " has another disk");
         }
-        return workers.drained(gone) ? gone.worker() + " is drained" : moveReasons.getOrDefault(partition, "");
+        return workers.drained(removed) ? removed.worker() + " is drained" : moveReasons.getOrDefault(partition, "");
     }
 
-    private void join(Subject subject, int partition, Now now) {
-        Kept kept = open.get(subject);
-        if (kept == null
-                || kept.partitions().get(partition)
-                || now.isPast(kept.since().monotonicNanos(), TOGETHER_MILLIS)) {
-            kept = add(subject, now);
-            open.put(subject, kept);
+    private void merge(Subject subject, int partition, Now now) {
+        MergedEvent merged = mergeable.get(subject);
+        if (merged == null
+                || merged.partitions().get(partition)
+                || now.hasElapsed(merged.since().monotonicNanos(), MERGE_WINDOW_MILLIS)) {
+            merged = add(subject, now);
+            mergeable.put(subject, merged);
         }
-        kept.partitions().set(partition);
+        merged.partitions().set(partition);
     }
 
-    private Kept add(Subject subject, Now now) {
-        if (ring.size() == ClusterEvent.MOST_KEPT) {
-            Kept oldest = ring.removeFirst();
-            open.remove(oldest.subject(), oldest);
+    private MergedEvent add(Subject subject, Now now) {
+        if (ring.size() == ClusterEvent.MAX_RETAINED) {
+            MergedEvent oldest = ring.removeFirst();
+            mergeable.remove(oldest.subject(), oldest);
         }
-        Kept kept = new Kept(subject, now, new BitSet());
-        ring.addLast(kept);
-        return kept;
+        MergedEvent merged = new MergedEvent(subject, now, new BitSet());
+        ring.addLast(merged);
+        return merged;
     }
 }

@@ -1,20 +1,20 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.SalvageMark;
-import io.quorate.core.controller.liveness.OldCopies;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.cluster.SalvageRecord;
+import io.quorate.core.controller.liveness.StaleDisks;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
 import io.quorate.core.controller.state.Members;
-import io.quorate.core.controller.state.MetadataRecord.CopiesAccepted;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
+import io.quorate.core.controller.state.MetadataRecord.StaleDisksAccepted;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.message.Heartbeat;
@@ -36,55 +36,55 @@ import java.util.stream.Stream;
  */
 final class Salvage {
     /** How far terms and versions leap, to pass any that only lost processes know. */
-    private static final long LEAP = 1_000_000;
+    private static final long VERSION_GAP = 1_000_000;
 
     private final ClusterState state;
     private final Workers workers;
-    private final Partitions partitions;
+    private final PartitionReconciler partitions;
     private final Upgrades upgrades;
-    private final OldCopies oldCopies;
-    private final long everybodyHeardNanos;
-    private final Request request = new Request();
+    private final StaleDisks staleDisks;
+    private final long reportDeadlineNanos;
+    private final RequestSlot request = new RequestSlot();
 
-    /** When the state was last found to lack decisions, by a recovery or by {@link #fellBehind}. */
-    private OptionalLong survivedMillis;
+    /** When the state was last found to lack decisions, by a recovery or by {@link #rollbackDetected}. */
+    private OptionalLong recoveredMillis;
 
     /** The old copies that the open request continues from. */
-    private CopiesAccepted accepted = new CopiesAccepted(0, List.of());
+    private StaleDisksAccepted accepted = new StaleDisksAccepted(0, List.of());
 
-    /** @param survivedMillis when this controller was made the only one of its group, if it ever was */
+    /** @param recoveredMillis when this controller was made the only one of its group, if it ever was */
     Salvage(
             ClusterState state,
             Workers workers,
-            Partitions partitions,
+            PartitionReconciler partitions,
             Upgrades upgrades,
-            OldCopies oldCopies,
-            OptionalLong survivedMillis,
+            StaleDisks staleDisks,
+            OptionalLong recoveredMillis,
             long heartbeatTimeoutMillis,
             Now now) {
         this.state = state;
         this.workers = workers;
         this.partitions = partitions;
         this.upgrades = upgrades;
-        this.oldCopies = oldCopies;
-        this.survivedMillis = survivedMillis;
-        this.everybodyHeardNanos = now.monotonicNanos() + heartbeatTimeoutMillis * Now.NANOS_PER_MILLI;
+        this.staleDisks = staleDisks;
+        this.recoveredMillis = recoveredMillis;
+        this.reportDeadlineNanos = now.monotonicNanos() + heartbeatTimeoutMillis * Now.NANOS_PER_MILLI;
     }
 
     /** Whether the state may lack decisions, so that the controller only listens. */
-    boolean hearing() {
-        return survivedMillis.isPresent()
+    boolean isRequired() {
+        return recoveredMillis.isPresent()
                 && state.salvages().stream()
-                        .noneMatch(mark -> mark.kind() == SalvageMark.Kind.CONTROLLERS
-                                && mark.atMillis() == survivedMillis.getAsLong());
+                        .noneMatch(mark -> mark.kind() == SalvageRecord.Kind.CONTROLLERS
+                                && mark.atMillis() == recoveredMillis.getAsLong());
     }
 
     /** Stops deciding until a salvage, because a worker knows a decision that the state lacks. */
-    void fellBehind(String worker, Now now, Consumer<ControllerEffect> effects) {
-        if (!hearing() && state.level() >= Salvaged.LEVEL) {
-            survivedMillis = OptionalLong.of(now.wallMillis());
-            effects.accept(new ControllerEffect.Note(
-                    ControllerEffect.Note.Weight.WARNING,
+    void rollbackDetected(String worker, Now now, Consumer<ControllerEffect> effects) {
+        if (!isRequired() && state.level() >= Salvaged.LEVEL) {
+            recoveredMillis = OptionalLong.of(now.wallMillis());
+            effects.accept(new ControllerEffect.Log(
+                    ControllerEffect.Log.Severity.WARNING,
                     "worker " + worker
                             + " knows later decisions than this controller, which stops deciding. Unless another"
                             + " controller has just become active, this one runs on an old copy of its folder: put the"
@@ -93,98 +93,107 @@ final class Salvage {
     }
 
     SalvagePlan plan(Now now) {
-        List<Remains> concerned = concerned(now);
-        List<String> copied = copies(now).stream().map(Heartbeat::worker).toList();
+        List<SurvivingReplicas> affected = affected(now);
+        List<String> onStaleDisks =
+                staleHeartbeats(now).stream().map(Heartbeat::worker).toList();
         Stream<String> silent = state.workers().keySet().stream()
                 .flatMap(id -> workers.memberOf(id).stream())
                 .filter(member -> !workers.alive(member))
                 .map(Member::worker);
         return new SalvagePlan(
-                hearing() ? SalvageMark.Kind.CONTROLLERS : SalvageMark.Kind.REPLICAS,
-                problem(concerned, now),
-                Stream.concat(silent, concerned.stream().flatMap(Remains::missed))
-                        .filter(id -> !copied.contains(id))
+                isRequired() ? SalvageRecord.Kind.CONTROLLERS : SalvageRecord.Kind.REPLICAS,
+                problem(affected, now),
+                Stream.concat(silent, affected.stream().flatMap(SurvivingReplicas::missingWorkers))
+                        .filter(id -> !onStaleDisks.contains(id))
                         .distinct()
                         .sorted()
                         .toList(),
-                concerned.stream()
-                        .filter(each -> !each.isWhole())
-                        .map(Remains::loss)
+                affected.stream()
+                        .filter(each -> !each.isLossless())
+                        .map(SurvivingReplicas::loss)
                         .toList(),
                 Stream.concat(
-                                copied.stream().map(Salvage::copyWarning),
-                                hearing() ? warnings().stream() : Stream.empty())
+                                onStaleDisks.stream().map(Salvage::staleDiskWarning),
+                                isRequired() ? warnings().stream() : Stream.empty())
                         .toList());
     }
 
-    private static String copyWarning(String worker) {
+    private static String staleDiskWarning(String worker) {
         return worker
                 + " runs on an old copy of its disk, and keeps that data. Never put its original disk back afterwards.";
     }
 
     /** The workers that are held on old copies of their disks, if every other node can record their acceptance. */
-    private List<Heartbeat> copies(Now now) {
+    private List<Heartbeat> staleHeartbeats(Now now) {
         List<String> down = workers.all().stream()
-                .filter(WorkerWatch::down)
+                .filter(WorkerTracker::down)
                 .map(watch -> watch.id)
                 .toList();
-        boolean readable = upgrades.heldBack(Level.V0_3, down).isEmpty();
-        return oldCopies.held(now).stream()
-                .filter(copy -> readable && copy.software().level() >= Level.V0_3)
+        boolean readable = upgrades.blockers(FeatureLevel.V0_3, down).isEmpty();
+        return staleDisks.held(now).stream()
+                .filter(copy -> readable && copy.software().level() >= FeatureLevel.V0_3)
                 .toList();
     }
 
     /** The partitions that restart. An old copy must not vote in an ordinary election, so all of its partitions do. */
-    private List<Remains> concerned(Now now) {
-        boolean hearing = hearing();
-        List<Heartbeat> copies = copies(now);
-        Map<Integer, Map<Member, PartitionReport>> copied = new TreeMap<>();
-        copies.forEach(copy -> copy.reports()
-                .forEach(report -> copied.computeIfAbsent(report.partition(), _ -> new TreeMap<>(Members.ORDER))
+    private List<SurvivingReplicas> affected(Now now) {
+        boolean required = isRequired();
+        List<Heartbeat> stale = staleHeartbeats(now);
+        Map<Integer, Map<Member, PartitionReport>> onStaleDisks = new TreeMap<>();
+        stale.forEach(copy -> copy.reports()
+                .forEach(report -> onStaleDisks
+                        .computeIfAbsent(report.partition(), _ -> new TreeMap<>(Members.ORDER))
                         .put(copy.member(), report)));
-        List<Remains> concerned = new ArrayList<>();
+        List<SurvivingReplicas> affected = new ArrayList<>();
         for (int number = 0;
                 number < state.settings().map(ClusterSettings::partitions).orElse(0);
                 number++) {
-            Remains remains = new Remains(
-                    number, state, partitions.watch(number), workers, hearing, copied.getOrDefault(number, Map.of()));
-            boolean hasCopy = state.partition(number)
-                    .filter(partition -> copies.stream().map(Heartbeat::member).anyMatch(partition::needs))
+            SurvivingReplicas remains = new SurvivingReplicas(
+                    number,
+                    state,
+                    partitions.tracker(number),
+                    workers,
+                    required,
+                    onStaleDisks.getOrDefault(number, Map.of()));
+            boolean hasStaleDisk = state.partition(number)
+                    .filter(partition -> stale.stream().map(Heartbeat::member).anyMatch(partition::needs))
                     .isPresent();
-            if (hearing || hasCopy || !remains.isWhole()) {
-                concerned.add(remains);
+            if (required || hasStaleDisk || !remains.isLossless()) {
+                affected.add(remains);
             }
         }
-        return concerned;
+        return affected;
     }
 
-    private Optional<String> problem(List<Remains> concerned, Now now) {
+    private Optional<String> problem(List<SurvivingReplicas> affected, Now now) {
         if (state.settings().isEmpty()) {
             return Optional.of("this controller knows of no cluster");
         }
-        if (concerned.isEmpty()) {
+        if (affected.isEmpty()) {
             return Optional.of("there is nothing to salvage: every partition can elect a leader");
         }
-        boolean unsure = workers.all().stream().anyMatch(watch -> !watch.down() && !(watch.up() && watch.fullReport));
-        if (unsure || now.monotonicNanos() - everybodyHeardNanos < 0) {
+        boolean awaitingReports =
+                workers.all().stream().anyMatch(watch -> !watch.down() && !(watch.up() && watch.fullReport));
+        if (awaitingReports || now.monotonicNanos() - reportDeadlineNanos < 0) {
             return Optional.of("workers may still be heard, so the plan is not final: try again in a few seconds");
         }
         List<String> down = workers.all().stream()
-                .filter(WorkerWatch::down)
+                .filter(WorkerTracker::down)
                 .map(watch -> watch.id)
                 .toList();
-        return upgrades.heldBack(Salvaged.LEVEL, down).or(() -> tooFewWorkers(concerned));
+        return upgrades.blockers(Salvaged.LEVEL, down).or(() -> tooFewWorkers(affected));
     }
 
-    private Optional<String> tooFewWorkers(List<Remains> concerned) {
-        if (anew(concerned).size() == concerned.size()) {
+    private Optional<String> tooFewWorkers(List<SurvivingReplicas> affected) {
+        if (restarted(affected).size() == affected.size()) {
             return Optional.empty();
         }
-        int left = workers.goodOnes().size();
+        int left = workers.healthyWorkers().size();
         String lower = left == 0 || left >= writeQuorum()
                 ? ""
                 : ", or lower the quorum with \"quorate config set write-quorum " + left + "\"";
-        String cancel = heard().map(watch -> watch.id)
+        String cancel = liveWorkers()
+                .map(watch -> watch.id)
                 .filter(id -> state.drained().contains(id))
                 .findFirst()
                 .map(id -> ", or cancel a drain with \"quorate drain " + id + " --cancel\"")
@@ -211,38 +220,38 @@ final class Salvage {
     }
 
     /** A person gives these workers up; answered when that is decided or cannot be. */
-    void confirm(long ticket, List<String> gone, Now now, Consumer<ControllerEffect> effects) {
+    void confirm(long requestId, List<String> gone, Now now, Consumer<ControllerEffect> effects) {
         SalvagePlan plan = plan(now);
         Optional<String> problem = plan.problem()
                 .or(() -> gone.stream().distinct().sorted().toList().equals(plan.gone())
                         ? Optional.empty()
                         : Optional.of("the workers that are gone are " + plan.gone() + ", not " + gone
                                 + ": look again at what would be lost"));
-        SalvageMark mark = new SalvageMark(
+        SalvageRecord mark = new SalvageRecord(
                 plan.kind(),
-                hearing() ? survivedMillis.orElseThrow() : now.wallMillis(),
+                isRequired() ? recoveredMillis.orElseThrow() : now.wallMillis(),
                 plan.gone(),
                 plan.losses().stream().map(SalvagePlan.Loss::partition).toList());
         Salvaged salvaged = new Salvaged(
                 state.mapVersion(),
                 mark,
                 Stream.concat(
-                                heard().flatMap(watch -> workers.memberOf(watch.id).stream()),
-                                copies(now).stream().map(Heartbeat::member))
+                                liveWorkers().flatMap(watch -> workers.memberOf(watch.id).stream()),
+                                staleHeartbeats(now).stream().map(Heartbeat::member))
                         .toList(),
-                anew(concerned(now)),
-                heard().mapToLong(watch -> watch.mapVersion).reduce(state.mapVersion(), Math::max) + LEAP,
-                accessVersion() + (hearing() ? LEAP : 0));
+                restarted(affected(now)),
+                liveWorkers().mapToLong(watch -> watch.mapVersion).reduce(state.mapVersion(), Math::max) + VERSION_GAP,
+                accessVersion() + (isRequired() ? VERSION_GAP : 0));
         if (request.record().isEmpty()) {
-            accepted = new CopiesAccepted(
+            accepted = new StaleDisksAccepted(
                     state.mapVersion(),
-                    copies(now).stream().map(RegisteredWorker::of).toList());
+                    staleHeartbeats(now).stream().map(RegisteredWorker::of).toList());
         }
-        request.add(ticket, salvaged, problem, () -> state.salvages().contains(mark), effects);
+        request.add(requestId, salvaged, problem, () -> state.salvages().contains(mark), effects);
     }
 
     /** Puts a salvage that was confirmed into the batch. Workers that are given up do not hold the level back. */
-    void decide(DecisionBatch batch) {
+    void propose(MetadataBatch batch) {
         request.record()
                 .filter(record -> record.level() > state.level())
                 .ifPresent(record -> batch.add(new LevelRaised(record.level())));
@@ -250,27 +259,28 @@ final class Salvage {
             batch.add(new LevelRaised(accepted.level()));
             batch.add(accepted);
         }
-        request.decide(batch);
+        request.propose(batch);
     }
 
-    Request request() {
+    RequestSlot request() {
         return request;
     }
 
-    private List<PartitionState> anew(List<Remains> concerned) {
-        return concerned.stream()
-                .flatMap(each -> each.anew(LEAP, writeQuorum(), partitions.replacement()).stream())
+    private List<PartitionState> restarted(List<SurvivingReplicas> affected) {
+        return affected.stream()
+                .flatMap(each -> each.salvagedState(VERSION_GAP, writeQuorum(), partitions.replacement()).stream())
                 .toList();
     }
 
     private long accessVersion() {
-        return heard().mapToLong(watch -> watch.accessVersion)
+        return liveWorkers()
+                .mapToLong(watch -> watch.accessVersion)
                 .filter(version -> version != AccessRules.UNKNOWN.version())
                 .reduce(state.access().version(), Math::max);
     }
 
-    private Stream<WorkerWatch> heard() {
-        return workers.all().stream().filter(WorkerWatch::up);
+    private Stream<WorkerTracker> liveWorkers() {
+        return workers.all().stream().filter(WorkerTracker::up);
     }
 
     private int writeQuorum() {

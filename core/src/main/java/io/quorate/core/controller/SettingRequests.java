@@ -3,7 +3,7 @@ package io.quorate.core.controller;
 import io.quorate.api.Limits;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ final class SettingRequests {
     /** The most heartbeats and settings that wait for a decision. */
     static final int MAX_WAITING = 1_024;
 
-    private record Waiting(long ticket, SettingChange change) {}
+    private record Waiting(long requestId, SettingChange change) {}
 
     private final ClusterState state;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -26,23 +26,23 @@ final class SettingRequests {
         this.state = state;
     }
 
-    void add(long ticket, SettingChange change, Consumer<ControllerEffect> effects) {
+    void add(long requestId, SettingChange change, Consumer<ControllerEffect> effects) {
         Optional<String> problem =
                 waiting.size() >= MAX_WAITING ? Optional.of("too many changes wait: try again") : problem(change);
         if (problem.isPresent()) {
-            effects.accept(new ControllerEffect.AnswerSetting(ticket, problem));
+            effects.accept(new ControllerEffect.AdminReply(requestId, problem));
         } else {
-            waiting.add(new Waiting(ticket, change));
+            waiting.add(new Waiting(requestId, change));
         }
     }
 
     /** Puts the next one that changes something into the batch; those that change nothing are answered. */
-    void decide(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+    void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         while (!waiting.isEmpty() && proposed.isEmpty()) {
             Waiting next = waiting.removeFirst();
             Optional<String> problem = problem(next.change);
             if (problem.isPresent() || changesNothing(next.change)) {
-                effects.accept(new ControllerEffect.AnswerSetting(next.ticket, problem));
+                effects.accept(new ControllerEffect.AdminReply(next.requestId, problem));
             } else {
                 proposed = Optional.of(next);
                 batch.add(record(next.change));
@@ -51,18 +51,18 @@ final class SettingRequests {
     }
 
     /** Answers the request that was proposed. */
-    void decided(boolean committed, Consumer<ControllerEffect> effects) {
-        proposed.ifPresent(request -> effects.accept(new ControllerEffect.AnswerSetting(
-                request.ticket,
+    void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
+        proposed.ifPresent(request -> effects.accept(new ControllerEffect.AdminReply(
+                request.requestId,
                 committed ? Optional.empty() : Optional.of("it may not have been decided: look, and try again"))));
         proposed = Optional.empty();
     }
 
     /** Answers everybody who waits, as this controller is not active any more. */
-    void end(Consumer<ControllerEffect> effects) {
-        decided(false, effects);
-        waiting.forEach(request -> effects.accept(new ControllerEffect.AnswerSetting(
-                request.ticket, Optional.of("another controller is active now: try again"))));
+    void deactivate(Consumer<ControllerEffect> effects) {
+        proposalCompleted(false, effects);
+        waiting.forEach(request -> effects.accept(new ControllerEffect.AdminReply(
+                request.requestId, Optional.of("another controller is active now: try again"))));
         waiting.clear();
     }
 

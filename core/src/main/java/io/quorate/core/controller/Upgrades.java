@@ -1,11 +1,11 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.cluster.Software;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.LevelRaised;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class Upgrades {
     private final Workers workers;
     private final SortedMap<String, Software> controllers;
     private final ControllerRules rules;
-    private final Request request = new Request();
+    private final RequestSlot request = new RequestSlot();
 
     /**
      * @param controllers what each controller runs, kept up to date by its owner; empty until they were asked
@@ -40,9 +40,9 @@ final class Upgrades {
     }
 
     /** A person wants these workers forgotten; answered when that is decided or cannot be. */
-    void forget(long ticket, List<String> ids, Consumer<ControllerEffect> effects) {
+    void forget(long requestId, List<String> ids, Consumer<ControllerEffect> effects) {
         request.add(
-                ticket,
+                requestId,
                 new WorkersForgotten(ids),
                 problem(ids),
                 () -> ids.stream().noneMatch(id -> state.worker(id).isPresent()),
@@ -50,18 +50,18 @@ final class Upgrades {
     }
 
     /** Waits while the batch has anything: a worker that it registers may run an older release. */
-    void decide(DecisionBatch batch, Consumer<ControllerEffect> effects) {
+    void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         if (!batch.isEmpty()) {
             return;
         }
         if (problem(leaving()).isPresent()) {
-            request.end(effects);
+            request.reply(effects);
         }
         int level = lowest(leaving());
         if (level > state.level() && !state.workers().isEmpty()) {
             batch.add(new LevelRaised(level));
         }
-        request.decide(batch);
+        request.propose(batch);
     }
 
     private List<String> leaving() {
@@ -70,19 +70,19 @@ final class Upgrades {
                 .toList();
     }
 
-    Request request() {
+    RequestSlot request() {
         return request;
     }
 
     private Optional<String> problem(List<String> ids) {
-        return ids.stream().flatMap(id -> problem(id).stream()).findFirst().or(() -> heldBack(ids));
+        return ids.stream().flatMap(id -> problem(id).stream()).findFirst().or(() -> blockers(ids));
     }
 
     private Optional<String> problem(String id) {
         if (state.worker(id).isEmpty()) {
             return Optional.of("no worker " + id + " is registered");
         }
-        if (!workers.known(id).map(WorkerWatch::down).orElse(false)) {
+        if (!workers.find(id).map(WorkerTracker::down).orElse(false)) {
             return Optional.of("worker " + id + " is not down: stop it, and wait until it is");
         }
         return state.needs(id)
@@ -92,16 +92,16 @@ final class Upgrades {
     }
 
     /** A cluster in which the first release takes part cannot write down that a worker is forgotten. */
-    private Optional<String> heldBack(List<String> leaving) {
-        return heldBack(new WorkersForgotten(leaving).level(), leaving);
+    private Optional<String> blockers(List<String> leaving) {
+        return blockers(new WorkersForgotten(leaving).level(), leaving);
     }
 
     /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
-    Optional<String> lacking(int needed) {
+    Optional<String> levelProblem(int needed) {
         if (state.level() >= needed) {
             return Optional.empty();
         }
-        return heldBack(needed, controllers, List.of())
+        return blockers(needed, controllers, List.of())
                 .or(() -> Optional.of(
                         state.workers().isEmpty()
                                 ? "the cluster has no workers yet: start one first"
@@ -114,7 +114,7 @@ final class Upgrades {
      * @param group what the controllers that stay run
      * @param leaving the workers that do not count
      */
-    Optional<String> heldBack(int needed, Map<String, Software> group, List<String> leaving) {
+    Optional<String> blockers(int needed, Map<String, Software> group, List<String> leaving) {
         if (state.level() >= needed) {
             return Optional.empty();
         }
@@ -125,11 +125,11 @@ final class Upgrades {
         }
         List<String> causes = new ArrayList<>();
         List<String> silentWorkers = new ArrayList<>();
-        software(group, leaving).forEach((node, runs) -> {
+        software(group, leaving).forEach((node, software) -> {
             String id = node.substring(node.indexOf(' ') + 1);
-            if (!runs.equals(Software.UNKNOWN)) {
-                if (runs.level() < needed) {
-                    causes.add(node + " runs an older release, " + runs.version() + ": upgrade it");
+            if (!software.equals(Software.UNKNOWN)) {
+                if (software.level() < needed) {
+                    causes.add(node + " runs an older release, " + software.version() + ": upgrade it");
                 }
             } else if (node.startsWith(WORKER)) {
                 silentWorkers.add(id);
@@ -150,8 +150,8 @@ final class Upgrades {
     }
 
     /** The same among the controllers as they were last heard. */
-    Optional<String> heldBack(int needed, List<String> leaving) {
-        return heldBack(needed, controllers, leaving);
+    Optional<String> blockers(int needed, List<String> leaving) {
+        return blockers(needed, controllers, leaving);
     }
 
     /** The lowest level of all processes but these workers. */
@@ -160,10 +160,10 @@ final class Upgrades {
     }
 
     /** The processes that have no certificate for others, and the workers that are silent, which may have none. */
-    List<String> uncertified() {
+    List<String> nodesWithoutCertificate() {
         SortedMap<String, Software> all = software(controllers, List.of());
         state.workers().keySet().stream()
-                .filter(id -> !workers.known(id).map(WorkerWatch::up).orElse(false))
+                .filter(id -> !workers.find(id).map(WorkerTracker::up).orElse(false))
                 .forEach(id -> all.put(WORKER + id, Software.UNKNOWN));
         all.values().removeIf(Software::certified);
         return List.copyOf(all.keySet());
@@ -172,7 +172,7 @@ final class Upgrades {
     /** What every process runs but these workers, as far as it is known. */
     private SortedMap<String, Software> software(Map<String, Software> group, List<String> leaving) {
         SortedMap<String, Software> all = new TreeMap<>();
-        group.forEach((id, runs) -> all.put("controller " + id, runs));
+        group.forEach((id, software) -> all.put("controller " + id, software));
         if (all.isEmpty()) {
             all.put("the controllers", Software.UNKNOWN);
         }
@@ -180,7 +180,7 @@ final class Upgrades {
                 .filter(id -> !leaving.contains(id))
                 .forEach(id -> all.put(
                         WORKER + id,
-                        workers.known(id).map(watch -> watch.software).orElse(Software.UNKNOWN)));
+                        workers.find(id).map(watch -> watch.software).orElse(Software.UNKNOWN)));
         return all;
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.controller;
 
 import io.quorate.core.cluster.Zones;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerSettings;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class Warnings {
         }
         state.drained().stream()
                 .filter(id ->
-                        active.workers().known(id).filter(WorkerWatch::down).isPresent() && !state.needs(id))
+                        active.workers().find(id).filter(WorkerTracker::down).isPresent() && !state.needs(id))
                 .forEach(id -> lines.add(id + " is drained and does not answer: once it has stopped for good, run"
                         + " \"quorate forget " + id + "\""));
         return lines;

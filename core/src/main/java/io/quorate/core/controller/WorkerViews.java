@@ -2,9 +2,9 @@ package io.quorate.core.controller;
 
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.Elected;
+import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.port.ControllerService.WorkerView;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** Describes the workers to people. */
 final class WorkerViews {
-    private static final double MOST_PHI = 1_000;
+    private static final double MAX_PHI = 1_000;
 
     private final ClusterState state;
     private final ActiveController active;
@@ -29,9 +29,12 @@ final class WorkerViews {
         SortedMap<String, Integer> leads = new TreeMap<>();
         SortedMap<String, Integer> holds = new TreeMap<>();
         for (PartitionState partition : state.partitions().values()) {
-            partition.elected().map(Elected::leader).ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
+            partition
+                    .elected()
+                    .map(ElectedLeader::leader)
+                    .ifPresent(leader -> leads.merge(leader.worker(), 1, Integer::sum));
             for (Member member : partition.configuration().members()) {
-                if (active.workers().onItsDisk(member)) {
+                if (active.workers().hasCurrentDisk(member)) {
                     holds.merge(member.worker(), 1, Integer::sum);
                 }
             }
@@ -43,7 +46,7 @@ final class WorkerViews {
 
     private WorkerView view(
             RegisteredWorker worker, SortedMap<String, Integer> leads, SortedMap<String, Integer> holds, Now now) {
-        WorkerWatch watch = active.workers().watch(worker.id(), now);
+        WorkerTracker watch = active.workers().tracker(worker.id(), now);
         return new WorkerView(
                 worker.id(),
                 worker.address(),
@@ -52,7 +55,7 @@ final class WorkerViews {
                 worker.zone(),
                 status(watch, state.drained().contains(worker.id())),
                 Math.max(0, now.millisSince(watch.silentSinceNanos)),
-                Math.min(MOST_PHI, watch.detector.phi(now.monotonicNanos())),
+                Math.min(MAX_PHI, watch.detector.phi(now.monotonicNanos())),
                 watch.skewMillis,
                 leads.getOrDefault(worker.id(), 0),
                 holds.getOrDefault(worker.id(), 0),
@@ -60,7 +63,7 @@ final class WorkerViews {
                 watch.diskLow);
     }
 
-    private static Status status(WorkerWatch watch, boolean drained) {
+    private static Status status(WorkerTracker watch, boolean drained) {
         return switch (watch.condition) {
             case UP -> watch.draining || drained ? Status.DRAINING : Status.UP;
             case UNHEARD, SUSPECTED -> Status.SUSPECTED;

@@ -14,7 +14,7 @@ public sealed interface Change {
             case Put put -> Optional.of(put.key());
             case Delete delete -> Optional.of(delete.key());
             case Expire expire -> expire.space() == Space.KEYS ? Optional.of(expire.key()) : Optional.empty();
-            case Remember _, Renew _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
+            case RecordOutcome _, RenewSession _, Clear _, Time _, Barrier _, Checksum _ -> Optional.empty();
         };
     }
 
@@ -38,10 +38,10 @@ public sealed interface Change {
     /**
      * Remembers the outcome of a write that its client may repeat, as the answer to repetitions, or opens a session.
      *
-     * @param id one of {@link RememberedIds}, which does not exist yet
+     * @param id one of {@link IdempotencyIds}, which does not exist yet
      * @param record its value is the outcome or the session's state; it expires when it need not be kept any longer
      */
-    record Remember(Bytes id, Record record) implements Change {}
+    record RecordOutcome(Bytes id, Record record) implements Change {}
 
     /**
      * Updates a session in which something was written.
@@ -49,7 +49,7 @@ public sealed interface Change {
      * @param id of the session, which exists
      * @param record its value is the session's state; it expires when the session ends without a further write
      */
-    record Renew(Bytes id, Record record) implements Change {}
+    record RenewSession(Bytes id, Record record) implements Change {}
 
     /** Changes nothing but log time, so that records that have expired by it are gone on every replica. */
     record Time() implements Change {}

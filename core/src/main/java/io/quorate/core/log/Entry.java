@@ -90,8 +90,8 @@ public final class Entry {
     }
 
     /** Keeps the entry's encoding, of which there is only one form. */
-    public void encoded(Bytes form) {
-        encoding = form;
+    public void cacheEncoding(Bytes encoded) {
+        encoding = encoded;
     }
 
     @Override

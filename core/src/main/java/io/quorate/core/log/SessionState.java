@@ -10,36 +10,36 @@ import java.util.TreeMap;
  * what it allows to be forgotten take effect in one step, and the session ends as a whole.
  *
  * @param lowest the lowest number that the client may still ask about; every write below it is forgotten
- * @param decided the outcomes of writes from {@code lowest} on, by their numbers
+ * @param outcomes the outcomes of writes from {@code lowest} on, by their numbers
  */
-public record SessionState(long lowest, SortedMap<Long, Remembered> decided) {
+public record SessionState(long lowest, SortedMap<Long, IdempotencyRecord> outcomes) {
     /** The state of a session in which nothing was written. */
     public static final SessionState NEW = new SessionState(1, new TreeMap<>());
 
     public SessionState {
-        decided = new TreeMap<>(decided);
+        outcomes = new TreeMap<>(outcomes);
     }
 
     /** The outcome of the write with that number, if it is remembered. */
-    public Optional<Remembered> outcome(long sequence) {
-        return Optional.ofNullable(decided.get(sequence));
+    public Optional<IdempotencyRecord> outcome(long sequence) {
+        return Optional.ofNullable(outcomes.get(sequence));
     }
 
     /** This state without the writes below that number. */
     public SessionState from(long number) {
-        return number == lowest ? this : new SessionState(number, decided.tailMap(number));
+        return number == lowest ? this : new SessionState(number, outcomes.tailMap(number));
     }
 
     /** This state with the outcome of one more write. */
-    public SessionState with(long sequence, Remembered outcome) {
-        SortedMap<Long, Remembered> more = new TreeMap<>(decided);
+    public SessionState with(long sequence, IdempotencyRecord outcome) {
+        SortedMap<Long, IdempotencyRecord> more = new TreeMap<>(outcomes);
         more.put(sequence, outcome);
         return new SessionState(lowest, more);
     }
 
     /** The outcomes by their numbers, ascending; read-only. */
     @Override
-    public SortedMap<Long, Remembered> decided() {
-        return Collections.unmodifiableSortedMap(decided);
+    public SortedMap<Long, IdempotencyRecord> outcomes() {
+        return Collections.unmodifiableSortedMap(outcomes);
     }
 }

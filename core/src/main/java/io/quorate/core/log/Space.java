@@ -4,8 +4,8 @@ package io.quorate.core.log;
 public enum Space {
     /** The records that clients store. */
     KEYS(1),
-    /** Idempotency keys with the outcomes of their writes, and sessions; see {@link RememberedIds}. */
-    REMEMBERED(2);
+    /** Idempotency keys with the outcomes of their writes, and sessions; see {@link IdempotencyIds}. */
+    IDEMPOTENCY(2);
 
     private final int code;
 

@@ -14,7 +14,7 @@ public sealed interface BackupMessage {
      * Controller → worker: back up what you lead, and say where it ends.
      *
      * @param token drawn by the controller, which also writes it into the target: who finds it there sees the same target
-     * @param askedNanos the controller's monotonic clock
+     * @param requestedNanos the controller's monotonic clock
      * @param covered up to where the target has the worker's partitions, so that a new leader knows where to go on
      * @param toCopy partitions that need a full copy
      * @param catalogued files that the worker may forget
@@ -23,7 +23,7 @@ public sealed interface BackupMessage {
     record Round(
             BackupPlan plan,
             long token,
-            long askedNanos,
+            long requestedNanos,
             Map<Integer, LogPosition> covered,
             List<Integer> toCopy,
             List<String> catalogued,
@@ -31,7 +31,7 @@ public sealed interface BackupMessage {
             implements BackupMessage {}
 
     /** Worker → controller: the last committed entries of partitions whose leaders have led since the round was asked. */
-    record Ends(long token, long askedNanos, Map<Integer, LogPosition> ends) implements BackupMessage {}
+    record CommitPositions(long token, long requestedNanos, Map<Integer, LogPosition> ends) implements BackupMessage {}
 
     /**
      * Worker → controller: what it has stored.
@@ -47,7 +47,7 @@ public sealed interface BackupMessage {
     record Stopped() implements BackupMessage {}
 
     /** Controller → worker: do the restore's stage for these partitions. */
-    record RestoreWanted(Restore restore, List<Integer> partitions) implements BackupMessage {}
+    record RestoreRequest(Restore restore, List<Integer> partitions) implements BackupMessage {}
 
     /**
      * Worker → controller: the partitions for which that is done.

@@ -11,7 +11,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.access.Rights;
+import io.quorate.core.access.Permissions;
 import java.util.stream.Collectors;
 
 /** What a client asks of a partition's leader. */
@@ -20,21 +20,21 @@ public sealed interface ClientRequest {
     int partition(Partitioning partitioning);
 
     /** Whether somebody with these rights may ask for it. */
-    boolean isAllowedBy(Rights rights);
+    boolean isAllowedBy(Permissions permissions);
 
     /** What it asks for in words, with keys and without values. */
-    String inWords();
+    String describe();
 
     /** The answer to a request that is refused and is in no log. */
-    ClientAnswer refused(Problem problem, String detail);
+    ClientReply rejected(Problem problem, String detail);
 
     /** Whether all of its keys are in {@link #partition}. */
-    default boolean isOfOnePartition(Partitioning partitioning) {
+    default boolean isSinglePartition(Partitioning partitioning) {
         return true;
     }
 
     /** Whether it may be handed to another leader even if the first one may have taken it. */
-    default boolean isRepeatable() {
+    default boolean isRetryable() {
         return true;
     }
 
@@ -42,7 +42,7 @@ public sealed interface ClientRequest {
         return key.asUtf8().orElseGet(key::toString);
     }
 
-    /** A write; answered by {@link ClientAnswer.Written}. */
+    /** A write; answered by {@link ClientReply.Written}. */
     record Write(WriteRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -50,24 +50,24 @@ public sealed interface ClientRequest {
         }
 
         @Override
-        public boolean isAllowedBy(Rights rights) {
-            return rights.write(request);
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.canWrite(request);
         }
 
         @Override
-        public String inWords() {
+        public String describe() {
             return request.commands().stream()
                     .map(command -> text(command.key()))
                     .collect(Collectors.joining(", ", "write ", ""));
         }
 
         @Override
-        public ClientAnswer refused(Problem problem, String detail) {
-            return new ClientAnswer.Written(new Outcome.NotApplied(problem, detail));
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Written(new Outcome.NotApplied(problem, detail));
         }
 
         @Override
-        public boolean isOfOnePartition(Partitioning partitioning) {
+        public boolean isSinglePartition(Partitioning partitioning) {
             return !request.isAtomic()
                     || request.commands().stream()
                                     .mapToInt(each -> partitioning.of(each.key()))
@@ -77,7 +77,7 @@ public sealed interface ClientRequest {
         }
 
         @Override
-        public boolean isRepeatable() {
+        public boolean isRetryable() {
             return request.isRepeatable();
         }
     }
@@ -90,18 +90,18 @@ public sealed interface ClientRequest {
         }
 
         @Override
-        public boolean isAllowedBy(Rights rights) {
-            return rights.read(request.key());
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.canRead(request.key());
         }
 
         @Override
-        public String inWords() {
+        public String describe() {
             return "read " + text(request.key());
         }
 
         @Override
-        public ClientAnswer refused(Problem problem, String detail) {
-            return new ClientAnswer.Read(new ReadOutcome.NotServed(problem, detail));
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Read(new ReadOutcome.NotServed(problem, detail));
         }
     }
 
@@ -113,18 +113,18 @@ public sealed interface ClientRequest {
         }
 
         @Override
-        public boolean isAllowedBy(Rights rights) {
-            return rights.read(request.prefix());
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.canRead(request.prefix());
         }
 
         @Override
-        public String inWords() {
+        public String describe() {
             return "list " + text(request.prefix());
         }
 
         @Override
-        public ClientAnswer refused(Problem problem, String detail) {
-            return new ClientAnswer.Scanned(new ScanOutcome.NotServed(problem, detail));
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Scanned(new ScanOutcome.NotServed(problem, detail));
         }
     }
 
@@ -136,18 +136,18 @@ public sealed interface ClientRequest {
         }
 
         @Override
-        public boolean isAllowedBy(Rights rights) {
-            return rights.read(request.prefix());
+        public boolean isAllowedBy(Permissions permissions) {
+            return permissions.canRead(request.prefix());
         }
 
         @Override
-        public String inWords() {
+        public String describe() {
             return "watch " + text(request.prefix());
         }
 
         @Override
-        public ClientAnswer refused(Problem problem, String detail) {
-            return new ClientAnswer.Watched(new WatchOutcome.NotServed(problem, detail));
+        public ClientReply rejected(Problem problem, String detail) {
+            return new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail));
         }
     }
 }

@@ -6,16 +6,16 @@ import java.util.List;
 /** A message on a link between two processes. It may be lost, delayed or repeated. */
 public sealed interface Message {
     /** Controller → worker: orders for many partitions, carried out in this order. */
-    record Orders(List<Order> orders) implements Message {
-        public Orders {
-            orders = List.copyOf(orders);
+    record Directives(List<Directive> directives) implements Message {
+        public Directives {
+            directives = List.copyOf(directives);
         }
     }
 
     /** Worker → controller, on the link that the controller dialled: the answers to orders. */
-    record OrderAnswers(List<OrderAnswer> answers) implements Message {
-        public OrderAnswers {
-            answers = List.copyOf(answers);
+    record DirectiveReplies(List<DirectiveReply> replies) implements Message {
+        public DirectiveReplies {
+            replies = List.copyOf(replies);
         }
     }
 
@@ -31,15 +31,15 @@ public sealed interface Message {
      * @param mapVersion the version of the worker's map
      * @param quietMillis as in {@link Heartbeat}
      */
-    record Resting(long sequence, long wallMillis, long mapVersion, long quietMillis) implements Message {}
+    record IdleHeartbeat(long sequence, long wallMillis, long mapVersion, long quietMillis) implements Message {}
 
     /**
      * Controller → worker: a heartbeat was heard.
      *
      * @param sequence of that heartbeat
-     * @param enough whether {@link Resting} will do next time; otherwise the worker has to report everything
+     * @param idleAllowed whether {@link IdleHeartbeat} will do next time; otherwise the worker has to report everything
      */
-    record Heard(long sequence, boolean enough) implements Message {}
+    record HeartbeatAck(long sequence, boolean idleAllowed) implements Message {}
 
     /**
      * Controller → worker: where the controllers are reached.
@@ -70,7 +70,7 @@ public sealed interface Message {
     record Forward(ForwardedRequest request) implements Message {}
 
     /** The same for a user who has signed in at the worker that forwards it. */
-    record ForwardFor(String user, ForwardedRequest request) implements Message {}
+    record ForwardAsUser(String user, ForwardedRequest request) implements Message {}
 
     /** Leader → the worker that forwarded the request: the reply. */
     record ForwardReply(ForwardedReply reply) implements Message {}

@@ -103,7 +103,7 @@ public final class Replication {
      * @param position the log position of the state
      * @param logTimeMillis the log time at that position
      * @param clockOffset the clock offset at that position
-     * @param remembered how many idempotency keys and sessions are in the state
+     * @param idempotencyRecords how many idempotency keys and sessions are in the state
      * @param sequence the number of the piece, from 0 without gaps
      * @param forced whether the receiver asked for the snapshot to repair itself, and takes it although it holds the
      *     position
@@ -116,7 +116,7 @@ public final class Replication {
             LogPosition position,
             long logTimeMillis,
             ClockOffset clockOffset,
-            int remembered,
+            int idempotencyRecords,
             int sequence,
             boolean last,
             boolean forced,
@@ -124,18 +124,18 @@ public final class Replication {
             implements Request {}
 
     /** The pieces up to {@code sequence} have been taken; -1 asks for the transfer from its beginning. */
-    public record SnapshotTaken(int partition, long term, Member from, long transfer, int sequence) implements Reply {}
+    public record SnapshotAck(int partition, long term, Member from, long transfer, int sequence) implements Reply {}
 
     /** Asks the leader to append a checksum entry for a comparison. A follower sends this on its own link. */
-    public record ChecksumWanted(int partition, long term, Member leader, long comparison) implements Request {}
+    public record ChecksumRequest(int partition, long term, Member leader, long comparison) implements Request {}
 
     /** The leader's digest for a comparison. */
-    public record ChecksumIs(int partition, long term, Member from, long comparison, long index, long digest)
+    public record ChecksumReply(int partition, long term, Member from, long comparison, long index, long digest)
             implements Reply {}
 
     /**
      * Asks the leader for a snapshot of at least this index, because the replica's state differs or is damaged. A
      * follower sends this on its own link.
      */
-    public record RepairWanted(int partition, long term, Member leader, long atLeastIndex) implements Request {}
+    public record RepairRequest(int partition, long term, Member leader, long atLeastIndex) implements Request {}
 }

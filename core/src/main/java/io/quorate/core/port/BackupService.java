@@ -1,7 +1,7 @@
 package io.quorate.core.port;
 
 import io.quorate.core.backup.BackupState;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,32 +18,32 @@ public interface BackupService {
      * @param replicasLeft in the present stage of a restore
      * @param problems what is in the way of either, a line each
      */
-    record Standing(
+    record Status(
             BackupState state,
-            Optional<Mark> newest,
+            Optional<RestorePoint> newest,
             long lagMillis,
             int copiesDue,
             long spooledBytes,
             int replicasLeft,
             List<String> problems) {
-        public static final Standing NONE = new Standing(BackupState.NONE, Optional.empty(), 0, 0, 0, 0, List.of());
+        public static final Status NONE = new Status(BackupState.NONE, Optional.empty(), 0, 0, 0, 0, List.of());
     }
 
-    Standing standing();
+    Status status();
 
     /** Writes the marks that an idle cluster has deferred, and calls back then, or after a second at most. */
-    default void flush(Runnable whenDone) {
-        whenDone.run();
+    default void flush(Runnable callback) {
+        callback.run();
     }
 
     /** Claims the target, and begins with a full copy. */
-    void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> whenDone);
+    void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback);
 
-    void stop(Consumer<Optional<String>> whenDone);
+    void stop(Consumer<Optional<String>> callback);
 
     /** Begins to restore a mark into this cluster. */
-    void restore(String target, Mark.Place mark, Consumer<Optional<String>> whenDone);
+    void restore(String target, RestorePoint.Location mark, Consumer<Optional<String>> callback);
 
     /** Adds the backup's roles, and those of its users that this cluster lacks. */
-    void restoreUsers(String target, Consumer<Optional<String>> whenDone);
+    void restoreUsers(String target, Consumer<Optional<String>> callback);
 }

@@ -18,15 +18,15 @@ public record ChangePlan(Optional<String> problem, List<Step> steps) {
     private static final long MILLIS_PER_STEP = 100;
 
     /** A change that a person thinks about. */
-    public sealed interface Question {
+    public sealed interface Change {
         /** These workers are drained. Asked during their drain, the plan says what is left of it. */
-        record Drain(List<String> workers) implements Question {}
+        record Drain(List<String> workers) implements Change {}
 
         /** The cluster gets other settings. */
-        record Configure(SettingChange change) implements Question {}
+        record Configure(SettingChange change) implements Change {}
 
         /** All workers of a zone or region are lost at once. */
-        record LoseZone(String zone) implements Question {}
+        record LoseZone(String zone) implements Change {}
     }
 
     /**
@@ -35,9 +35,10 @@ public record ChangePlan(Optional<String> problem, List<Step> steps) {
      * @param from the workers that would have no replica any more
      * @param to the workers that would get one
      * @param bytes still to be copied, as the store keeps them
-     * @param lacking how many replicas would be missing in the end, for want of workers
+     * @param missingReplicas how many replicas would be missing in the end, for want of workers
      */
-    public record Step(int partition, List<String> from, List<String> to, long bytes, Writes writes, int lacking) {}
+    public record Step(
+            int partition, List<String> from, List<String> to, long bytes, Writes writes, int missingReplicas) {}
 
     /** What would become of the writes to a partition. */
     public enum Writes {

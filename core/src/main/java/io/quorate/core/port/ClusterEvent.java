@@ -11,7 +11,7 @@ package io.quorate.core.port;
  */
 public record ClusterEvent(long atMillis, Kind kind, String who, int partitions, String what, String why) {
     /** How many events a controller keeps; the oldest make room. */
-    public static final int MOST_KEPT = 500;
+    public static final int MAX_RETAINED = 500;
 
     /** What can happen. */
     public enum Kind {

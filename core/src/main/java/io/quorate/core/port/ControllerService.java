@@ -2,11 +2,11 @@ package io.quorate.core.port;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /** What a controller's front end asks of it. Calls and answers are made on the controller's event loop. */
 public interface ControllerService {
     /** Handles a heartbeat. */
-    void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenDone);
+    void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
 
     /** The map, with everything decided so far. */
     ClusterMap map();
@@ -38,31 +38,31 @@ public interface ControllerService {
      * Changes a setting of the cluster. The answer is empty once that is decided, otherwise it is the reason against
      * it.
      */
-    void configure(SettingChange change, Consumer<Optional<String>> whenDone);
+    void configure(SettingChange change, Consumer<Optional<String>> callback);
 
     /**
      * Forgets workers that are gone for good. The answer is empty once that is decided, otherwise it is the reason
      * against it.
      */
-    void forget(List<String> workers, Consumer<Optional<String>> whenDone);
+    void forget(List<String> workers, Consumer<Optional<String>> callback);
 
     /**
      * Has workers give their replicas away before they leave; answered in the same way.
      *
      * @param leave false if they are to stay after all
      */
-    void drain(List<String> workers, boolean leave, Consumer<Optional<String>> whenDone);
+    void drain(List<String> workers, boolean leave, Consumer<Optional<String>> callback);
 
     /** What would follow from a change. For the active controller. */
-    ChangePlan plan(ChangePlan.Question question);
+    ChangePlan plan(ChangePlan.Change question);
 
     /** What a salvage would give up now. For the active controller. */
     SalvagePlan salvagePlan();
 
     /** Gives up the workers that the plan names; answered like a setting. */
-    void salvage(List<String> gone, Consumer<Optional<String>> whenDone);
+    void salvage(List<String> gone, Consumer<Optional<String>> callback);
 
-    Upkeep upkeep();
+    Maintenance maintenance();
 
     /**
      * What people have set going.
@@ -73,15 +73,16 @@ public interface ControllerService {
      * @param rollbacks the salvages that may have lost writes and the last restore; mirrors store and compare the texts
      * @param warnings what will not change until a person acts, each with its way out
      */
-    record Upkeep(
+    record Maintenance(
             List<String> draining,
             List<String> drained,
             boolean awaitsSalvage,
-            List<SalvageMark> salvages,
+            List<SalvageRecord> salvages,
             List<String> rollbacks,
             List<String> warnings) {
         /** Nothing was. */
-        public static final Upkeep NONE = new Upkeep(List.of(), List.of(), false, List.of(), List.of(), List.of());
+        public static final Maintenance NONE =
+                new Maintenance(List.of(), List.of(), false, List.of(), List.of(), List.of());
     }
 
     /** Who may do what. */
@@ -92,10 +93,10 @@ public interface ControllerService {
      *
      * @param change makes the next rules of those of the moment
      */
-    void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> whenDone);
+    void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback);
 
     /** Makes the hash under which a password is kept, which takes a moment. */
-    void hash(String password, Consumer<String> whenDone);
+    void hash(String password, Consumer<String> callback);
 
     /** Makes a token that there has not been. */
     NewToken newToken();
@@ -203,7 +204,7 @@ public interface ControllerService {
      * @param activeController the HTTP address of the one that does, if it is known
      * @param checks by name, whether each holds
      * @param software what the controller runs
-     * @param clusterLevel the {@link io.quorate.core.cluster.Level} of the cluster
+     * @param clusterLevel the {@link io.quorate.core.cluster.FeatureLevel} of the cluster
      * @param controllers what each controller runs, by id, as far as this one has asked
      * @param open whether nobody has to sign in, though other machines reach a process of the cluster
      */

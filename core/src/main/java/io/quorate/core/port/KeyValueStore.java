@@ -80,7 +80,7 @@ public interface KeyValueStore extends AutoCloseable {
      *
      * @return whether more is left
      */
-    default boolean upkeep() {
+    default boolean maintain() {
         return false;
     }
 

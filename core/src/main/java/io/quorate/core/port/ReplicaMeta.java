@@ -13,7 +13,7 @@ import io.quorate.core.log.ClockOffset;
  * @param applied the last entry that the stored state contains
  * @param logTimeMillis that entry's log time
  * @param clockOffset that entry's clock offset
- * @param remembered how many idempotency keys and sessions are in the state
+ * @param idempotencyRecords how many idempotency keys and sessions are in the state
  */
 public record ReplicaMeta(
         int partition,
@@ -23,7 +23,7 @@ public record ReplicaMeta(
         LogPosition applied,
         long logTimeMillis,
         ClockOffset clockOffset,
-        int remembered) {
+        int idempotencyRecords) {
     /** The meta record of a replica without a clock offset. */
     public ReplicaMeta(
             int partition,
@@ -32,13 +32,14 @@ public record ReplicaMeta(
             long term,
             LogPosition applied,
             long logTimeMillis,
-            int remembered) {
-        this(partition, generation, present, term, applied, logTimeMillis, ClockOffset.NONE, remembered);
+            int idempotencyRecords) {
+        this(partition, generation, present, term, applied, logTimeMillis, ClockOffset.NONE, idempotencyRecords);
     }
 
     /** This record with another clock offset. */
     public ReplicaMeta with(ClockOffset offset) {
-        return new ReplicaMeta(partition, generation, present, term, applied, logTimeMillis, offset, remembered);
+        return new ReplicaMeta(
+                partition, generation, present, term, applied, logTimeMillis, offset, idempotencyRecords);
     }
 
     /** The meta record of a deleted replica, of which only the term is kept. */

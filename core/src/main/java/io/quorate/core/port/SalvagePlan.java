@@ -1,7 +1,7 @@
 package io.quorate.core.port;
 
 import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +14,11 @@ import java.util.Optional;
  * @param warnings what else may be lost, a sentence each
  */
 public record SalvagePlan(
-        SalvageMark.Kind kind, Optional<String> problem, List<String> gone, List<Loss> losses, List<String> warnings) {
+        SalvageRecord.Kind kind,
+        Optional<String> problem,
+        List<String> gone,
+        List<Loss> losses,
+        List<String> warnings) {
     /**
      * A partition that loses whatever was written beyond the log of its first survivor, or all keys if there is none.
      *

@@ -5,7 +5,7 @@ import io.quorate.api.Bytes;
 /** Receives a snapshot; used by one thread at a time. */
 public interface SnapshotSink {
     /** Adds the next piece, as {@link SnapshotSource#next} returned it. */
-    void add(Bytes piece);
+    void add(Bytes chunk);
 
     /**
      * Makes the pieces the partition's state under {@code meta}, whose generation is greater than the current one. A

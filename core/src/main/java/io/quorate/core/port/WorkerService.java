@@ -24,29 +24,29 @@ public interface WorkerService {
     }
 
     /** Writes through the partition's leader, wherever it is. The answer comes within the time-out. */
-    void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> whenDone);
+    void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback);
 
     /**
      * Reads from the replica here if that is enough, otherwise from the partition's leader. If this worker has no
      * replica, a {@code LOCAL} read without a minimum is answered {@code MISDIRECTED}, with the names of those that
      * have one.
      */
-    void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> whenDone);
+    void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback);
 
     /** Reads some of a partition's keys, as of one moment, from its leader, wherever it is. */
-    void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> whenDone);
+    void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback);
 
     /**
      * Waits for changes of some of a partition's keys at its leader, wherever it is. The answer comes within the
      * time-out.
      */
-    void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> whenDone);
+    void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback);
 
     /** Lists keys held by this worker, ascending over all its partitions. */
-    void keys(KeyQuery query, Consumer<KeyPage> whenDone);
+    void keys(KeyQuery query, Consumer<KeyPage> callback);
 
     /** Compares every replica that follows with its leader's, and repairs those that differ. */
-    void pull(Consumer<PullReport> whenDone);
+    void pull(Consumer<PullReport> callback);
 
     /** The map as this worker knows it. */
     ClusterMap map();

@@ -2,21 +2,21 @@ package io.quorate.core.replica;
 
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
-import io.quorate.core.replica.follow.Comparison;
-import io.quorate.core.replica.follow.Damage;
+import io.quorate.core.replica.follow.ConsistencyCheck;
+import io.quorate.core.replica.follow.CorruptionRepair;
 import io.quorate.core.replica.follow.Fencing;
 import io.quorate.core.replica.follow.Follower;
 import io.quorate.core.replica.follow.SnapshotReceiver;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.rules.Invariants;
-import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 import java.util.Optional;
@@ -32,21 +32,21 @@ public final class ReplicaRoles implements Replica.Role {
     private final Replica replica;
     private final Fencing fencing;
     private final Follower follower;
-    private final Comparison comparison;
+    private final ConsistencyCheck consistencyCheck;
     private final SnapshotReceiver receiver;
-    private final Damage damage;
+    private final CorruptionRepair corruptionRepair;
     private @Nullable Leader leader;
     private long storedBytes;
 
-    public ReplicaRoles(RecoveredReplica recovered, WorkerContext context, Answers answers) {
+    public ReplicaRoles(RecoveredReplica recovered, WorkerContext context, Responder responder) {
         this.partition = recovered.partition();
         this.context = context;
-        this.replica = new Replica(recovered, context, answers, this);
+        this.replica = new Replica(recovered, context, responder, this);
         this.fencing = new Fencing(replica, context);
         this.follower = new Follower(replica, context, fencing);
-        this.comparison = new Comparison(replica, context, follower);
-        this.receiver = new SnapshotReceiver(replica, context, follower, comparison, fencing);
-        this.damage = new Damage(replica, context, follower, receiver);
+        this.consistencyCheck = new ConsistencyCheck(replica, context, follower);
+        this.receiver = new SnapshotReceiver(replica, context, follower, consistencyCheck, fencing);
+        this.corruptionRepair = new CorruptionRepair(replica, context, follower, receiver);
         replica.committed(context.rules.committedAtStart(
                 recovered.commitIndex(), replica.log().last().index()));
     }
@@ -68,12 +68,12 @@ public final class ReplicaRoles implements Replica.Role {
         return receiver;
     }
 
-    public Comparison comparison() {
-        return comparison;
+    public ConsistencyCheck consistencyCheck() {
+        return consistencyCheck;
     }
 
-    public Damage damage() {
-        return damage;
+    public CorruptionRepair corruptionRepair() {
+        return corruptionRepair;
     }
 
     public Optional<Leader> leader() {
@@ -97,7 +97,7 @@ public final class ReplicaRoles implements Replica.Role {
         replica.raiseTerm(newTerm);
         follower.termRaised();
         fencing.termRaised();
-        receiver.end();
+        receiver.cancel();
         context.changed.set(partition);
     }
 
@@ -110,35 +110,35 @@ public final class ReplicaRoles implements Replica.Role {
     }
 
     /** Leads if the order is for this incarnation and exactly the replica's term. Action {@code Lead}. */
-    public void lead(Order.Lead order) {
-        boolean accepted = context.rules.obeys(order, replica.term(), context.incarnation)
-                && order.configuration().contains(context.self)
+    public void lead(Directive.Lead directive) {
+        boolean accepted = context.rules.acceptsLead(directive, replica.term(), context.incarnation)
+                && directive.configuration().contains(context.self)
                 && leader == null
                 && follower.leader().isEmpty()
                 && !replica.isInstalling();
         if (accepted) {
-            leader = new Leader(replica, context, order);
-            leader.begin();
+            leader = new Leader(replica, context, directive);
+            leader.start();
             context.changed.set(partition);
         }
     }
 
     /** Gives up every older term, and answers once it is certain that no leader of one still serves. */
-    public void fence(String controller, Order.Fence order) {
-        if (order.term() < replica.term()) {
-            context.emit(new Effect.AnswerOrder(
-                    controller, new OrderAnswer.TermTooOld(partition, replica.term(), context.self)));
+    public void fence(String controller, Directive.Fence directive) {
+        if (directive.term() < replica.term()) {
+            context.emit(new Effect.ReplyToController(
+                    controller, new DirectiveReply.TermTooOld(partition, replica.term(), context.self)));
             return;
         }
-        if (order.term() > replica.term()) {
+        if (directive.term() > replica.term()) {
             long ledTerm = leads() ? replica.term() : 0;
-            raiseTerm(order.term());
+            raiseTerm(directive.term());
             if (ledTerm > 0) {
-                context.emit(new Effect.AnswerOrder(
-                        controller, new OrderAnswer.LeaseReleased(partition, ledTerm, context.self)));
+                context.emit(new Effect.ReplyToController(
+                        controller, new DirectiveReply.LeaseReleased(partition, ledTerm, context.self)));
             }
         }
-        fencing.answer(controller, order.releasedTerm());
+        fencing.requestFence(controller, directive.releasedTerm());
     }
 
     /** Ends the replica's role, its requests and its work on the store, because it is deleted. */
@@ -146,7 +146,7 @@ public final class ReplicaRoles implements Replica.Role {
         depose();
         follower.termRaised();
         fencing.termRaised();
-        receiver.end();
+        receiver.cancel();
         replica.retire();
     }
 
@@ -184,7 +184,7 @@ public final class ReplicaRoles implements Replica.Role {
         }
         for (Change change : entry.changes()) {
             if (change instanceof Change.Checksum checksum) {
-                comparison.reached(checksum.comparison(), entry.index());
+                consistencyCheck.reached(checksum.comparison(), entry.index());
             }
         }
     }

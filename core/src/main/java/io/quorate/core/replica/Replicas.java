@@ -11,10 +11,10 @@ public final class Replicas {
     private final TreeMap<Integer, ReplicaRoles> byPartition = new TreeMap<>();
 
     /** The same replicas, each at the place of its partition: every message looks one up. */
-    private @Nullable ReplicaRoles[] places = {};
+    private @Nullable ReplicaRoles[] byIndex = {};
 
     public Optional<ReplicaRoles> find(int partition) {
-        return partition < places.length ? Optional.ofNullable(places[partition]) : Optional.empty();
+        return partition < byIndex.length ? Optional.ofNullable(byIndex[partition]) : Optional.empty();
     }
 
     public Collection<ReplicaRoles> all() {
@@ -23,13 +23,13 @@ public final class Replicas {
 
     public void add(ReplicaRoles replica) {
         byPartition.put(replica.partition, replica);
-        places = Arrays.copyOf(places, Math.max(places.length, replica.partition + 1));
-        places[replica.partition] = replica;
+        byIndex = Arrays.copyOf(byIndex, Math.max(byIndex.length, replica.partition + 1));
+        byIndex[replica.partition] = replica;
     }
 
     public void remove(int partition) {
         if (byPartition.remove(partition) != null) {
-            places[partition] = null;
+            byIndex[partition] = null;
         }
     }
 }

@@ -17,8 +17,8 @@ public final class CountScan implements PartitionScans {
 
     private final Bytes prefix;
     private final ScanDetail detail;
-    private final Deque<Step> toAsk = new ArrayDeque<>();
-    private int asked;
+    private final Deque<Step> pending = new ArrayDeque<>();
+    private int inFlight;
     private long count;
     private long expiring;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
@@ -37,16 +37,16 @@ public final class CountScan implements PartitionScans {
         this.prefix = prefix;
         this.detail = detail;
         for (int partition = 0; partition < partitions; partition++) {
-            toAsk.addLast(new Step(partition, Bytes.EMPTY));
+            pending.addLast(new Step(partition, Bytes.EMPTY));
         }
     }
 
     @Override
-    public List<ScanRequest> ask() {
+    public List<ScanRequest> nextRequests() {
         List<ScanRequest> requests = new ArrayList<>();
-        while (failure.isEmpty() && asked < MergedScan.MAX_ASKED && !toAsk.isEmpty()) {
-            Step step = toAsk.removeFirst();
-            asked++;
+        while (failure.isEmpty() && inFlight < MergedScan.MAX_IN_FLIGHT && !pending.isEmpty()) {
+            Step step = pending.removeFirst();
+            inFlight++;
             requests.add(new ScanRequest(
                     step.partition(), prefix, step.from(), ScanRequest.MAX_LIMIT, ScanRequest.MAX_BYTES, detail));
         }
@@ -54,8 +54,8 @@ public final class CountScan implements PartitionScans {
     }
 
     @Override
-    public void answered(int partition, ScanOutcome outcome) {
-        asked--;
+    public void onReply(int partition, ScanOutcome outcome) {
+        inFlight--;
         if (failure.isPresent()) {
             return;
         }
@@ -65,15 +65,15 @@ public final class CountScan implements PartitionScans {
                 expiring += page.records().stream()
                         .filter(each -> each.record().expiresMillis() != Record.NEVER)
                         .count();
-                page.next().ifPresent(next -> toAsk.addLast(new Step(partition, next)));
+                page.next().ifPresent(next -> pending.addLast(new Step(partition, next)));
             }
             case ScanOutcome.NotServed notServed -> failure = Optional.of(notServed);
         }
     }
 
     @Override
-    public boolean isEnded() {
-        return failure.isPresent() || (asked == 0 && toAsk.isEmpty());
+    public boolean isFinished() {
+        return failure.isPresent() || (inFlight == 0 && pending.isEmpty());
     }
 
     /** How many keys there are; valid only if the scan ended without a failure. */

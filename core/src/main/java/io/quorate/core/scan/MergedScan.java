@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public final class MergedScan implements PartitionScans {
     /** How many pages are asked for at once. */
-    static final int MAX_ASKED = 8;
+    static final int MAX_IN_FLIGHT = 8;
 
     /** A page ends when its keys and values reach this many bytes; the last record may exceed it. */
     static final int MAX_BYTES = 4 << 20;
@@ -30,17 +30,17 @@ public final class MergedScan implements PartitionScans {
     private static final int MAX_BUFFERED_BYTES = 16 << 20;
 
     private static final int RECORD_BYTES = 128;
-    private static final int MIN_PART_BYTES = 4 << 10;
-    private static final int MIN_PART_LIMIT = 16;
+    private static final int MIN_REQUEST_BYTES = 4 << 10;
+    private static final int MIN_REQUEST_LIMIT = 16;
 
-    private static final class Part {
+    private static final class Cursor {
         private final int partition;
         private final Deque<KeyedRecord> buffered = new ArrayDeque<>();
         private Optional<Bytes> next;
         /** Whether the buffered records were dropped. It is still known that there is no key before {@link #next}. */
-        private boolean isHollow;
+        private boolean isEvicted;
 
-        Part(int partition, Bytes from) {
+        Cursor(int partition, Bytes from) {
             this.partition = partition;
             this.next = Optional.of(from);
         }
@@ -49,24 +49,24 @@ public final class MergedScan implements PartitionScans {
     private final Bytes prefix;
     private final int limit;
     private final ScanDetail detail;
-    private final int partLimit;
-    private final int partBytes;
-    private final Part[] parts;
-    private final Deque<Part> toAsk = new ArrayDeque<>();
+    private final int requestLimit;
+    private final int requestBytes;
+    private final Cursor[] cursors;
+    private final Deque<Cursor> pending = new ArrayDeque<>();
     /** The parts whose first key is known, by that key. */
-    private final TreeMap<Bytes, Part> heads = new TreeMap<>();
+    private final TreeMap<Bytes, Cursor> heads = new TreeMap<>();
 
     /** The parts that have their first key buffered; the last one is needed last. */
-    private final TreeMap<Bytes, Part> kept = new TreeMap<>();
+    private final TreeMap<Bytes, Cursor> evictable = new TreeMap<>();
 
     private final List<KeyedRecord> records = new ArrayList<>();
     private long bytes;
     private long bufferedBytes;
-    private int asked;
+    private int inFlight;
     /** How many parts have neither a known first key nor a known end. */
     private int unknown;
 
-    private boolean ended;
+    private boolean finished;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
 
     /**
@@ -79,105 +79,105 @@ public final class MergedScan implements PartitionScans {
         this.prefix = prefix;
         this.limit = limit;
         this.detail = detail;
-        this.partLimit = Math.clamp(MIN_PART_LIMIT + 3L * limit / (2L * partitions), 1, limit);
-        this.partBytes = Math.clamp(MAX_BUFFERED_BYTES / partitions, MIN_PART_BYTES, ScanRequest.MAX_BYTES);
-        this.parts = new Part[partitions];
+        this.requestLimit = Math.clamp(MIN_REQUEST_LIMIT + 3L * limit / (2L * partitions), 1, limit);
+        this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / partitions, MIN_REQUEST_BYTES, ScanRequest.MAX_BYTES);
+        this.cursors = new Cursor[partitions];
         for (int partition = 0; partition < partitions; partition++) {
-            parts[partition] = new Part(partition, from);
-            toAsk.addLast(parts[partition]);
+            cursors[partition] = new Cursor(partition, from);
+            pending.addLast(cursors[partition]);
         }
         this.unknown = partitions;
     }
 
     @Override
-    public List<ScanRequest> ask() {
+    public List<ScanRequest> nextRequests() {
         List<ScanRequest> requests = new ArrayList<>();
-        while (!ended && asked < MAX_ASKED && !toAsk.isEmpty()) {
-            Part part = toAsk.removeFirst();
-            asked++;
-            requests.add(
-                    new ScanRequest(part.partition, prefix, part.next.orElseThrow(), partLimit, partBytes, detail));
+        while (!finished && inFlight < MAX_IN_FLIGHT && !pending.isEmpty()) {
+            Cursor cursor = pending.removeFirst();
+            inFlight++;
+            requests.add(new ScanRequest(
+                    cursor.partition, prefix, cursor.next.orElseThrow(), requestLimit, requestBytes, detail));
         }
         return requests;
     }
 
     @Override
-    public void answered(int partition, ScanOutcome outcome) {
-        asked--;
-        if (ended) {
+    public void onReply(int partition, ScanOutcome outcome) {
+        inFlight--;
+        if (finished) {
             return;
         }
         switch (outcome) {
-            case ScanOutcome.Page page -> add(parts[partition], page);
+            case ScanOutcome.Page page -> add(cursors[partition], page);
             case ScanOutcome.NotServed notServed -> {
                 failure = Optional.of(notServed);
-                ended = true;
+                finished = true;
             }
         }
     }
 
-    private void add(Part part, ScanOutcome.Page page) {
-        part.next = page.next();
-        part.buffered.addAll(page.records());
+    private void add(Cursor cursor, ScanOutcome.Page page) {
+        cursor.next = page.next();
+        cursor.buffered.addAll(page.records());
         page.records().forEach(record -> bufferedBytes += size(record));
-        settle(part);
-        while (!ended && unknown == 0) {
+        updateHead(cursor);
+        while (!finished && unknown == 0) {
             if (heads.isEmpty()) {
-                ended = true;
+                finished = true;
             } else {
-                take(heads.pollFirstEntry().getValue());
+                emit(heads.pollFirstEntry().getValue());
             }
         }
-        while (bufferedBytes > MAX_BUFFERED_BYTES && kept.size() > 1) {
-            giveUp(kept.pollLastEntry().getValue());
+        while (bufferedBytes > MAX_BUFFERED_BYTES && evictable.size() > 1) {
+            evict(evictable.pollLastEntry().getValue());
         }
     }
 
-    private void giveUp(Part part) {
-        part.next = Optional.of(part.buffered.getFirst().key());
-        part.buffered.forEach(record -> bufferedBytes -= size(record));
-        part.buffered.clear();
-        part.isHollow = true;
+    private void evict(Cursor cursor) {
+        cursor.next = Optional.of(cursor.buffered.getFirst().key());
+        cursor.buffered.forEach(record -> bufferedBytes -= size(record));
+        cursor.buffered.clear();
+        cursor.isEvicted = true;
     }
 
     private static long size(KeyedRecord record) {
         return (long) record.key().length() + record.record().value().bytes().length() + RECORD_BYTES;
     }
 
-    private void take(Part part) {
-        if (part.isHollow) {
-            part.isHollow = false;
+    private void emit(Cursor cursor) {
+        if (cursor.isEvicted) {
+            cursor.isEvicted = false;
             unknown++;
-            toAsk.addFirst(part);
+            pending.addFirst(cursor);
             return;
         }
-        KeyedRecord first = part.buffered.removeFirst();
-        kept.remove(first.key());
+        KeyedRecord first = cursor.buffered.removeFirst();
+        evictable.remove(first.key());
         bufferedBytes -= size(first);
         records.add(first);
         bytes += first.key().length() + first.record().value().bytes().length();
         unknown++;
-        settle(part);
-        ended = records.size() >= limit || bytes >= MAX_BYTES;
+        updateHead(cursor);
+        finished = records.size() >= limit || bytes >= MAX_BYTES;
     }
 
     /** Notes the part's first key or its end, or asks for more if neither is known. */
-    private void settle(Part part) {
-        if (!part.buffered.isEmpty()) {
-            Bytes first = part.buffered.getFirst().key();
-            heads.put(first, part);
-            kept.put(first, part);
+    private void updateHead(Cursor cursor) {
+        if (!cursor.buffered.isEmpty()) {
+            Bytes first = cursor.buffered.getFirst().key();
+            heads.put(first, cursor);
+            evictable.put(first, cursor);
             unknown--;
-        } else if (part.next.isEmpty()) {
+        } else if (cursor.next.isEmpty()) {
             unknown--;
         } else {
-            toAsk.addLast(part);
+            pending.addLast(cursor);
         }
     }
 
     @Override
-    public boolean isEnded() {
-        return ended;
+    public boolean isFinished() {
+        return finished;
     }
 
     /** Estimate of the bytes that are kept to be given out later. */

@@ -6,15 +6,15 @@ import java.util.List;
 
 /** Puts a result together from scans of partitions; used by one thread. */
 public interface PartitionScans {
-    /** The requests to send now; {@link #answered} takes the answer to each. */
-    List<ScanRequest> ask();
+    /** The requests to send now; {@link #onReply} takes the answer to each. */
+    List<ScanRequest> nextRequests();
 
     /** Takes the answer to a request. */
-    void answered(int partition, ScanOutcome outcome);
+    void onReply(int partition, ScanOutcome outcome);
 
     /**
      * Whether the result is complete or was given up. Nothing more is asked for then, and further answers change
      * nothing.
      */
-    boolean isEnded();
+    boolean isFinished();
 }

@@ -19,34 +19,34 @@ import java.util.Optional;
  */
 public final class ClusterWatch {
     /** If more than this waits to be taken, nothing further is kept. */
-    static final int MAX_KEPT_BYTES = 1 << 20;
+    static final int MAX_BUFFERED_BYTES = 1 << 20;
 
-    private static final int LEAST_ASKED_BYTES = 16 << 10;
-    private static final int MOST_ASKED_BYTES = 256 << 10;
+    private static final int MIN_REQUEST_BYTES = 16 << 10;
+    private static final int MAX_REQUEST_BYTES = 256 << 10;
 
     /**
      * A change, and the position of the watch once the change was taken.
      *
      * @param partition of the key
      */
-    public record Given(KeyChange change, int partition, WatchPosition position) {}
+    public record Delivery(KeyChange change, int partition, WatchPosition position) {}
 
-    private record Answer(int partition, WatchOutcome.Changes changes, long bytes) {}
+    private record Reply(int partition, WatchOutcome.Changes changes, long bytes) {}
 
     private final WatchScope scope;
     private final Bytes prefix;
     private final int waitMillis;
-    private final int askedBytes;
-    private final boolean[] begun;
-    private final Deque<Integer> toAsk = new ArrayDeque<>();
+    private final int requestBytes;
+    private final boolean[] started;
+    private final Deque<Integer> pending = new ArrayDeque<>();
     private final List<Integer> notServed = new ArrayList<>();
-    private final Deque<Answer> kept = new ArrayDeque<>();
+    private final Deque<Reply> buffered = new ArrayDeque<>();
     private WatchPosition position;
     private Optional<WatchOutcome.NotServed> failure = Optional.empty();
-    private int notBegun;
-    private int taken;
-    private boolean ended;
-    private long keptBytes;
+    private int notStarted;
+    private int delivered;
+    private boolean closed;
+    private long bufferedBytes;
 
     /**
      * @param from where to continue; empty to begin where each partition is now
@@ -56,59 +56,60 @@ public final class ClusterWatch {
         this.scope = scope;
         this.prefix = prefix;
         this.waitMillis = waitMillis;
-        this.askedBytes = Math.clamp(MAX_KEPT_BYTES / scope.count(), LEAST_ASKED_BYTES, MOST_ASKED_BYTES);
+        this.requestBytes = Math.clamp(MAX_BUFFERED_BYTES / scope.count(), MIN_REQUEST_BYTES, MAX_REQUEST_BYTES);
         this.position = from.orElseGet(() -> WatchPosition.unknown(scope));
-        this.begun = new boolean[scope.count()];
-        this.notBegun = scope.count();
+        this.started = new boolean[scope.count()];
+        this.notStarted = scope.count();
         for (int i = 0; i < scope.count(); i++) {
-            toAsk.add(scope.first() + i);
+            pending.add(scope.first() + i);
         }
     }
 
-    /** The requests to send now; {@link #answered} takes the answer to each. */
-    public List<WatchRequest> ask() {
+    /** The requests to send now; {@link #onReply} takes the answer to each. */
+    public List<WatchRequest> nextRequests() {
         List<WatchRequest> requests = new ArrayList<>();
-        while (!ended && failure.isEmpty() && keptBytes < MAX_KEPT_BYTES && !toAsk.isEmpty()) {
-            int partition = toAsk.removeFirst();
+        while (!closed && failure.isEmpty() && bufferedBytes < MAX_BUFFERED_BYTES && !pending.isEmpty()) {
+            int partition = pending.removeFirst();
             requests.add(new WatchRequest(
                     partition,
                     prefix,
                     position.after(partition),
                     position.items(partition),
-                    askedBytes,
-                    hasBegun(partition) ? waitMillis : 0));
+                    requestBytes,
+                    hasStarted(partition) ? waitMillis : 0));
         }
         return requests;
     }
 
-    private boolean hasBegun(int partition) {
-        return begun[partition - scope.first()];
+    private boolean hasStarted(int partition) {
+        return started[partition - scope.first()];
     }
 
     /**
      * Takes the answer to a request.
      *
-     * @param mayKeep whether there is room for changes that nobody takes at once; otherwise they are asked for again
+     * @param mayBuffer whether there is room for changes that nobody takes at once; otherwise they are asked for again
      */
-    public void answered(int partition, WatchOutcome outcome, boolean mayKeep) {
-        if (ended) {
+    public void onReply(int partition, WatchOutcome outcome, boolean mayBuffer) {
+        if (closed) {
             return;
         }
         switch (outcome) {
-            case WatchOutcome.Changes changes -> add(partition, changes, mayKeep);
-            case WatchOutcome.NotServed not -> {
-                if (!not.problem().retryable() || position.after(partition).isEmpty()) {
-                    failure = failure.or(() -> Optional.of(not));
+            case WatchOutcome.Changes changes -> add(partition, changes, mayBuffer);
+            case WatchOutcome.NotServed rejection -> {
+                if (!rejection.problem().retryable()
+                        || position.after(partition).isEmpty()) {
+                    failure = failure.or(() -> Optional.of(rejection));
                 } else {
                     notServed.add(partition);
-                    begins(partition);
+                    markStarted(partition);
                 }
             }
         }
     }
 
-    private void add(int partition, WatchOutcome.Changes changes, boolean mayKeep) {
-        begins(partition);
+    private void add(int partition, WatchOutcome.Changes changes, boolean mayBuffer) {
+        markStarted(partition);
         if (changes.changes().isEmpty()) {
             boolean isAhead = position.after(partition)
                     .filter(after -> after.index() > changes.upTo().index())
@@ -116,48 +117,48 @@ public final class ClusterWatch {
             if (!isAhead) {
                 position = position.with(partition, changes.upTo(), 0);
             }
-            toAsk.addLast(partition);
-        } else if (keptBytes >= MAX_KEPT_BYTES) {
-            toAsk.addLast(partition);
-        } else if (!mayKeep) {
+            pending.addLast(partition);
+        } else if (bufferedBytes >= MAX_BUFFERED_BYTES) {
+            pending.addLast(partition);
+        } else if (!mayBuffer) {
             notServed.add(partition);
         } else {
             long bytes = changes.changes().stream().mapToLong(KeyChange::bytes).sum();
-            keptBytes += bytes;
-            kept.addLast(new Answer(partition, changes, bytes));
+            bufferedBytes += bytes;
+            buffered.addLast(new Reply(partition, changes, bytes));
         }
     }
 
-    private void begins(int partition) {
-        if (!hasBegun(partition)) {
-            begun[partition - scope.first()] = true;
-            notBegun--;
+    private void markStarted(int partition) {
+        if (!hasStarted(partition)) {
+            started[partition - scope.first()] = true;
+            notStarted--;
         }
     }
 
     /** The next change, if there is one. */
-    public Optional<Given> next() {
-        if (kept.isEmpty()) {
+    public Optional<Delivery> next() {
+        if (buffered.isEmpty()) {
             return Optional.empty();
         }
-        Answer answer = kept.getFirst();
-        List<KeyChange> changes = answer.changes().changes();
-        KeyChange change = changes.get(taken++);
-        if (taken == changes.size()) {
-            position = position.with(answer.partition(), answer.changes().upTo(), 0);
-            kept.removeFirst();
-            keptBytes -= answer.bytes();
-            taken = 0;
-            toAsk.addLast(answer.partition());
+        Reply reply = buffered.getFirst();
+        List<KeyChange> changes = reply.changes().changes();
+        KeyChange change = changes.get(delivered++);
+        if (delivered == changes.size()) {
+            position = position.with(reply.partition(), reply.changes().upTo(), 0);
+            buffered.removeFirst();
+            bufferedBytes -= reply.bytes();
+            delivered = 0;
+            pending.addLast(reply.partition());
         } else {
-            position = position.with(answer.partition(), change.revision(), change.item() + 1);
+            position = position.with(reply.partition(), change.revision(), change.item() + 1);
         }
-        return Optional.of(new Given(change, answer.partition(), position));
+        return Optional.of(new Delivery(change, reply.partition(), position));
     }
 
     /** Asks the partitions again that did not answer. */
     public void retry() {
-        toAsk.addAll(notServed);
+        pending.addAll(notServed);
         notServed.clear();
     }
 
@@ -165,8 +166,8 @@ public final class ClusterWatch {
      * Whether every partition has said where it begins or continues, so that whatever is written from now on is given
      * out.
      */
-    public boolean hasBegun() {
-        return notBegun == 0;
+    public boolean hasStarted() {
+        return notStarted == 0;
     }
 
     /** The position of the watch; everything before it was given out. */
@@ -175,7 +176,7 @@ public final class ClusterWatch {
     }
 
     /** Whether all changes of the last entry seen of the partition were given out. */
-    public boolean isWhole(int partition) {
+    public boolean isAtEntryBoundary(int partition) {
         return position.items(partition) == 0;
     }
 
@@ -185,16 +186,16 @@ public final class ClusterWatch {
     }
 
     /** Estimate of the bytes of changes that wait to be taken. */
-    public long keptBytes() {
-        return keptBytes;
+    public long bufferedBytes() {
+        return bufferedBytes;
     }
 
     /** Ends the watch. What is kept is dropped, and answers that are still to come change nothing. */
-    public void end() {
-        ended = true;
-        kept.clear();
-        keptBytes = 0;
-        toAsk.clear();
+    public void close() {
+        closed = true;
+        buffered.clear();
+        bufferedBytes = 0;
+        pending.clear();
         notServed.clear();
     }
 

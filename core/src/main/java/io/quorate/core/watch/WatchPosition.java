@@ -72,16 +72,16 @@ public final class WatchPosition {
     /**
      * This position, with one partition seen up to that entry.
      *
-     * @param changesOfIt how many of the entry's changes were seen; 0 for all
+     * @param deliveredItems how many of the entry's changes were seen; 0 for all
      */
-    WatchPosition with(int partition, Revision entry, int changesOfIt) {
+    WatchPosition with(int partition, Revision entry, int deliveredItems) {
         int at = partition - scope.first();
         long[] newIndices = indices.clone();
         long[] newTerms = terms.clone();
         int[] newItems = items.clone();
         newIndices[at] = entry.index();
         newTerms[at] = entry.term();
-        newItems[at] = changesOfIt;
+        newItems[at] = deliveredItems;
         return new WatchPosition(scope, newIndices, newTerms, newItems);
     }
 
@@ -142,17 +142,17 @@ public final class WatchPosition {
             return Optional.empty();
         }
         try {
-            byte[] whole = Base64.getUrlDecoder().decode(text);
-            int end = whole.length - CHECKSUM_BYTES;
-            if (end < 2 || whole[0] != VERSION) {
+            byte[] decoded = Base64.getUrlDecoder().decode(text);
+            int end = decoded.length - CHECKSUM_BYTES;
+            if (end < 2 || decoded[0] != VERSION) {
                 return Optional.empty();
             }
-            int checksum = new ByteReader(Bytes.copyOf(whole, end, CHECKSUM_BYTES)).fixed32();
-            if (checksum != checksum(Arrays.copyOf(whole, end))) {
+            int checksum = new ByteReader(Bytes.copyOf(decoded, end, CHECKSUM_BYTES)).fixed32();
+            if (checksum != checksum(Arrays.copyOf(decoded, end))) {
                 return Optional.empty();
             }
-            byte[] body = Arrays.copyOfRange(whole, 2, end);
-            return Optional.of(read(new ByteReader(Bytes.wrap(whole[1] == DEFLATED ? inflated(body) : body))));
+            byte[] body = Arrays.copyOfRange(decoded, 2, end);
+            return Optional.of(read(new ByteReader(Bytes.wrap(decoded[1] == DEFLATED ? inflated(body) : body))));
         } catch (IllegalArgumentException | MalformedException | DataFormatException malformed) {
             return Optional.empty();
         }
@@ -168,12 +168,12 @@ public final class WatchPosition {
         long[] terms = readDifferences(reader, count);
         int[] items = new int[count];
         for (int left = reader.count(count, 2); left > 0; left--) {
-            int place = reader.nonNegativeInt();
-            if (place >= count) {
+            int offset = reader.nonNegativeInt();
+            if (offset >= count) {
                 throw reader.malformed("a position in a partition that is not watched");
             }
-            items[place] = reader.nonNegativeInt();
-            if (indices[place] == 0) {
+            items[offset] = reader.nonNegativeInt();
+            if (indices[offset] == 0) {
                 throw reader.malformed("a position within an entry that does not exist");
             }
         }

@@ -9,8 +9,8 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.EntryRange;
-import io.quorate.core.backup.Mark;
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RestorePoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,8 +31,8 @@ public final class BackupCodecV1 {
     public static Bytes encode(CatalogPage page) {
         ByteWriter out = new ByteWriter();
         out.list(page.files(), MAX_ITEMS, BackupCodecV1::writeFile);
-        out.list(page.marks(), MAX_ITEMS, (to, mark) -> {
-            to.zigzag(mark.beganMillis());
+        out.list(page.restorePoints(), MAX_ITEMS, (to, mark) -> {
+            to.zigzag(mark.startedMillis());
             to.zigzag(mark.endedMillis());
             to.list(mark.ends(), Limits.MAX_PARTITIONS, ClusterCodecV1::writePosition);
         });
@@ -45,7 +45,7 @@ public final class BackupCodecV1 {
                 in.list(
                         MAX_ITEMS,
                         1,
-                        from -> new Mark(
+                        from -> new RestorePoint(
                                 from.zigzag(),
                                 from.zigzag(),
                                 from.list(Limits.MAX_PARTITIONS, 2, ClusterCodecV1::readPosition))));
@@ -144,17 +144,17 @@ public final class BackupCodecV1 {
 
     static void writeRestore(ByteWriter out, Restore restore) {
         writeText(out, restore.target());
-        writeText(out, restore.mark().page());
-        out.nonNegative(restore.mark().number());
+        writeText(out, restore.restorePoint().page());
+        out.nonNegative(restore.restorePoint().number());
         ClusterCodecV1.writePosition(out, restore.position());
         out.u8(List.of(Restore.Stage.values()).indexOf(restore.stage()));
-        writeText(out, restore.refusal());
+        writeText(out, restore.rejection());
     }
 
     static Restore readRestore(ByteReader in) {
         return new Restore(
                 readText(in),
-                new Mark.Place(readText(in), in.nonNegativeInt()),
+                new RestorePoint.Location(readText(in), in.nonNegativeInt()),
                 ClusterCodecV1.readPosition(in),
                 readStage(in),
                 readText(in));
@@ -169,10 +169,10 @@ public final class BackupCodecV1 {
     }
 
     static void writeText(ByteWriter out, String text) {
-        out.text(text, WireLimits.MAX_SENTENCE_BYTES);
+        out.text(text, WireLimits.MAX_TEXT_BYTES);
     }
 
     static String readText(ByteReader in) {
-        return in.text(WireLimits.MAX_SENTENCE_BYTES);
+        return in.text(WireLimits.MAX_TEXT_BYTES);
     }
 }

@@ -26,16 +26,16 @@ final class BackupMessageCodecV1 {
                 out.u8(ROUND);
                 BackupCodecV1.writePlan(out, round.plan());
                 out.fixed64(round.token());
-                out.fixed64(round.askedNanos());
+                out.fixed64(round.requestedNanos());
                 writePositions(out, round.covered());
                 writePartitions(out, round.toCopy());
                 out.list(round.catalogued(), MAX_ITEMS, BackupCodecV1::writeText);
                 out.flag(round.labelled());
             }
-            case BackupMessage.Ends ends -> {
+            case BackupMessage.CommitPositions ends -> {
                 out.u8(ENDS);
                 out.fixed64(ends.token());
-                out.fixed64(ends.askedNanos());
+                out.fixed64(ends.requestedNanos());
                 writePositions(out, ends.ends());
             }
             case BackupMessage.Stored stored -> {
@@ -47,7 +47,7 @@ final class BackupMessageCodecV1 {
                 BackupCodecV1.writeText(out, stored.problem());
             }
             case BackupMessage.Stopped _ -> out.u8(STOPPED);
-            case BackupMessage.RestoreWanted wanted -> {
+            case BackupMessage.RestoreRequest wanted -> {
                 out.u8(RESTORE_WANTED);
                 BackupCodecV1.writeRestore(out, wanted.restore());
                 writePartitions(out, wanted.partitions());
@@ -74,7 +74,7 @@ final class BackupMessageCodecV1 {
                         readPartitions(in),
                         in.list(MAX_ITEMS, 1, BackupCodecV1::readText),
                         in.flag());
-            case ENDS -> new BackupMessage.Ends(in.fixed64(), in.fixed64(), readPositions(in));
+            case ENDS -> new BackupMessage.CommitPositions(in.fixed64(), in.fixed64(), readPositions(in));
             case STORED ->
                 new BackupMessage.Stored(
                         in.fixed64(),
@@ -83,7 +83,7 @@ final class BackupMessageCodecV1 {
                         in.flag(),
                         BackupCodecV1.readText(in));
             case STOPPED -> new BackupMessage.Stopped();
-            case RESTORE_WANTED -> new BackupMessage.RestoreWanted(BackupCodecV1.readRestore(in), readPartitions(in));
+            case RESTORE_WANTED -> new BackupMessage.RestoreRequest(BackupCodecV1.readRestore(in), readPartitions(in));
             case RESTORE_PROGRESS ->
                 new BackupMessage.RestoreProgress(
                         BackupCodecV1.readRestore(in), in.uuid(), readPartitions(in), BackupCodecV1.readText(in));

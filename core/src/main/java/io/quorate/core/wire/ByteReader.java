@@ -32,7 +32,7 @@ public final class ByteReader {
 
     /** One byte, 0 to 255. */
     public int u8() {
-        need(1);
+        require(1);
         return buffer.get() & 0xFF;
     }
 
@@ -47,13 +47,13 @@ public final class ByteReader {
 
     /** Four bytes. */
     public int fixed32() {
-        need(Integer.BYTES);
+        require(Integer.BYTES);
         return buffer.getInt();
     }
 
     /** Eight bytes. */
     public long fixed64() {
-        need(Long.BYTES);
+        require(Long.BYTES);
         return buffer.getLong();
     }
 
@@ -151,7 +151,7 @@ public final class ByteReader {
 
     /** Sixteen bytes. */
     public UUID uuid() {
-        need(UUID_BYTES);
+        require(UUID_BYTES);
         return new UUID(buffer.getLong(), buffer.getLong());
     }
 
@@ -229,7 +229,7 @@ public final class ByteReader {
         return array;
     }
 
-    private void need(int bytes) {
+    private void require(int bytes) {
         if (buffer.remaining() < bytes) {
             throw malformed("cut off: " + bytes + " more bytes are needed");
         }

@@ -23,15 +23,15 @@ public final class CommandCodecV1 {
     private static final int DELETE = 2;
     private static final int REPLICATE = 3;
     private static final int ADD = 4;
-    private static final int RETIME = 5;
-    private static final int SEVERAL = 6;
+    private static final int EXPIRE = 5;
+    private static final int MULTI = 6;
     private static final int OPEN_SESSION = 7;
     private static final int GET = 8;
     private static final int CLEAR = 9;
 
-    private static final int UNNAMED = 0;
-    private static final int KEYED = 1;
-    private static final int NUMBERED = 2;
+    private static final int NOT_IDEMPOTENT = 0;
+    private static final int IDEMPOTENCY_KEY = 1;
+    private static final int SESSION_SEQUENCE = 2;
 
     private static final int ALWAYS = 1;
     private static final int EXISTS = 2;
@@ -63,7 +63,7 @@ public final class CommandCodecV1 {
 
     private static void write(ByteWriter writer, List<Command> commands) {
         if (commands.size() > 1) {
-            writer.u8(SEVERAL);
+            writer.u8(MULTI);
             writer.count(commands.size(), WriteRequest.MAX_COMMANDS);
         }
         commands.forEach(command -> write(writer, command));
@@ -72,17 +72,17 @@ public final class CommandCodecV1 {
     static void writeRequest(ByteWriter writer, WriteRequest request) {
         write(writer, request.commands());
         if (request.name().isEmpty()) {
-            writer.u8(UNNAMED);
+            writer.u8(NOT_IDEMPOTENT);
             return;
         }
         switch (request.name().get()) {
             case IdempotencyKey key -> {
-                writer.u8(KEYED);
+                writer.u8(IDEMPOTENCY_KEY);
                 writer.bytes(key.id(), IdempotencyKey.ID_BYTES);
                 writer.fixed64(key.fingerprint());
             }
             case SessionSequence numbered -> {
-                writer.u8(NUMBERED);
+                writer.u8(SESSION_SEQUENCE);
                 writer.nonNegative(numbered.session().partition());
                 OutcomeCodecV1.writeRevision(writer, numbered.session().opened());
                 writer.nonNegative(numbered.lowest());
@@ -96,19 +96,19 @@ public final class CommandCodecV1 {
         List<Command> commands = readCommands(reader);
         int kind = reader.u8();
         Optional<WriteName> name = switch (kind) {
-            case UNNAMED -> Optional.empty();
-            case KEYED -> Optional.of(readIdempotency(reader));
-            case NUMBERED -> Optional.of(readNumbered(reader));
+            case NOT_IDEMPOTENT -> Optional.empty();
+            case IDEMPOTENCY_KEY -> Optional.of(readIdempotencyKey(reader));
+            case SESSION_SEQUENCE -> Optional.of(readSessionSequence(reader));
             default -> throw reader.unknown("kind of name", kind);
         };
-        boolean isOfWhole = commands.stream().anyMatch(WriteRequest::isOfWholePartition);
-        if (isOfWhole && (commands.size() > 1 || name.isPresent())) {
+        boolean isPartitionWide = commands.stream().anyMatch(WriteRequest::isOfWholePartition);
+        if (isPartitionWide && (commands.size() > 1 || name.isPresent())) {
             throw reader.malformed("a command for a whole partition that is not alone in its write");
         }
         return new WriteRequest(commands, name);
     }
 
-    private static SessionSequence readNumbered(ByteReader reader) {
+    private static SessionSequence readSessionSequence(ByteReader reader) {
         int partition = reader.nonNegativeInt();
         Revision opened = OutcomeCodecV1.readRevision(reader);
         long lowest = reader.nonNegative();
@@ -119,7 +119,7 @@ public final class CommandCodecV1 {
         return new SessionSequence(new Session(partition, opened), sequence, lowest, reader.fixed64());
     }
 
-    private static IdempotencyKey readIdempotency(ByteReader reader) {
+    private static IdempotencyKey readIdempotencyKey(ByteReader reader) {
         Bytes id = reader.bytes(IdempotencyKey.ID_BYTES);
         if (id.length() != IdempotencyKey.ID_BYTES) {
             throw reader.malformed("an id of " + id.length() + " bytes");
@@ -143,7 +143,7 @@ public final class CommandCodecV1 {
                 writer.zigzag(add.amount());
             }
             case Command.Retime retime -> {
-                head(writer, RETIME, retime);
+                head(writer, EXPIRE, retime);
                 writeLifetime(writer, retime.lifetime());
             }
             case Command.Replicate replicate -> {
@@ -163,7 +163,7 @@ public final class CommandCodecV1 {
 
     private static List<Command> readCommands(ByteReader reader) {
         int kind = reader.u8();
-        if (kind != SEVERAL) {
+        if (kind != MULTI) {
             return List.of(read(reader, kind));
         }
         int count = reader.count(WriteRequest.MAX_COMMANDS, MIN_COMMAND_BYTES);
@@ -187,7 +187,7 @@ public final class CommandCodecV1 {
             }
             case DELETE -> new Command.Delete(key, condition);
             case ADD -> new Command.Add(key, reader.zigzag(), condition);
-            case RETIME -> new Command.Retime(key, readLifetime(reader), condition);
+            case EXPIRE -> new Command.Retime(key, readLifetime(reader), condition);
             case REPLICATE -> readReplicate(reader, key);
             case GET -> new Command.Get(key, condition);
             case OPEN_SESSION -> new Command.OpenSession(key);
@@ -265,8 +265,8 @@ public final class CommandCodecV1 {
         };
     }
 
-    private static long checked(ByteReader reader, long number, long least, long most) {
-        if (number < least || number > most) {
+    private static long checked(ByteReader reader, long number, long min, long max) {
+        if (number < min || number > max) {
             throw reader.malformed("a lifetime of " + number);
         }
         return number;

@@ -7,7 +7,7 @@ import io.quorate.api.Value;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,9 +27,9 @@ public final class EntryCodecV1 {
     private static final int BARRIER = 3;
     private static final int CHECKSUM = 4;
     private static final int EXPIRE = 5;
-    private static final int REMEMBER = 6;
+    private static final int RECORD_OUTCOME = 6;
     private static final int TIME = 7;
-    private static final int RENEW = 8;
+    private static final int RENEW_SESSION = 8;
     private static final int CLEAR = 9;
     private static final int CLOCK_OFFSET = 10;
 
@@ -40,15 +40,15 @@ public final class EntryCodecV1 {
     private static final int MAX_BYTES_PER_CHAR = 3;
 
     /** An entry keeps an encoding of up to this many bytes; a longer one is made as quickly as it is copied. */
-    private static final int KEPT_BYTES = 4 << 10;
+    private static final int MAX_CACHED_BYTES = 4 << 10;
 
     private EntryCodecV1() {}
 
     /** At least the length of the entry's encoding, and not much more; for batches that must stay below a limit. */
     public static long upperBoundBytes(Entry entry) {
-        Bytes known = entry.encoding();
-        if (known != null) {
-            return known.length();
+        Bytes cached = entry.encoding();
+        if (cached != null) {
+            return cached.length();
         }
         long bytes = MAX_ENTRY_BYTES;
         for (Change change : entry.changes()) {
@@ -57,8 +57,8 @@ public final class EntryCodecV1 {
                 case Change.Put put -> put.key().length() + upperBoundBytes(put.record());
                 case Change.Delete delete -> delete.key().length();
                 case Change.Expire expire -> expire.key().length();
-                case Change.Remember remember -> remember.id().length() + upperBoundBytes(remember.record());
-                case Change.Renew renew -> renew.id().length() + upperBoundBytes(renew.record());
+                case Change.RecordOutcome recorded -> recorded.id().length() + upperBoundBytes(recorded.record());
+                case Change.RenewSession renew -> renew.id().length() + upperBoundBytes(renew.record());
                 case Change.Barrier(), Change.Time(), Change.Clear() -> 0;
                 case Change.Checksum checksum -> MAX_VARINT_BYTES;
             };
@@ -68,19 +68,19 @@ public final class EntryCodecV1 {
 
     /** Appends the entry's encoding, which marks its own end. */
     public static void write(ByteWriter writer, Entry entry) {
-        Bytes known = entry.encoding();
-        if (known != null) {
-            writer.raw(known);
+        Bytes cached = entry.encoding();
+        if (cached != null) {
+            writer.raw(cached);
             return;
         }
         int start = writer.size();
-        writeAnew(writer, entry);
-        if (writer.size() - start <= KEPT_BYTES) {
-            entry.encoded(writer.toBytes(start));
+        writeFields(writer, entry);
+        if (writer.size() - start <= MAX_CACHED_BYTES) {
+            entry.cacheEncoding(writer.toBytes(start));
         }
     }
 
-    private static void writeAnew(ByteWriter writer, Entry entry) {
+    private static void writeFields(ByteWriter writer, Entry entry) {
         writer.nonNegative(entry.term());
         writer.nonNegative(entry.index());
         writer.below(entry.term(), entry.previousTerm());
@@ -101,14 +101,14 @@ public final class EntryCodecV1 {
     /** Reads one encoding and leaves what follows it. Throws {@link MalformedException}. */
     public static Entry read(ByteReader reader) {
         int start = reader.position();
-        Entry entry = readAnew(reader);
-        if (reader.position() - start <= KEPT_BYTES) {
-            entry.encoded(reader.since(start));
+        Entry entry = readFields(reader);
+        if (reader.position() - start <= MAX_CACHED_BYTES) {
+            entry.cacheEncoding(reader.since(start));
         }
         return entry;
     }
 
-    private static Entry readAnew(ByteReader reader) {
+    private static Entry readFields(ByteReader reader) {
         long term = reader.nonNegative();
         long index = reader.nonNegative();
         long previousTerm = reader.below(term);
@@ -146,13 +146,13 @@ public final class EntryCodecV1 {
                 SpaceCodecV1.write(writer, expire.space());
                 KeyCodecV1.write(writer, expire.key());
             }
-            case Change.Remember remember -> {
-                writer.u8(REMEMBER);
-                writeRemembered(writer, entry, remember.id(), remember.record());
+            case Change.RecordOutcome recorded -> {
+                writer.u8(RECORD_OUTCOME);
+                writeIdempotencyRecord(writer, entry, recorded.id(), recorded.record());
             }
-            case Change.Renew renew -> {
-                writer.u8(RENEW);
-                writeRemembered(writer, entry, renew.id(), renew.record());
+            case Change.RenewSession renew -> {
+                writer.u8(RENEW_SESSION);
+                writeIdempotencyRecord(writer, entry, renew.id(), renew.record());
             }
             case Change.Time() -> writer.u8(TIME);
             case Change.Barrier() -> writer.u8(BARRIER);
@@ -164,15 +164,15 @@ public final class EntryCodecV1 {
         }
     }
 
-    private static void writeRemembered(ByteWriter writer, Entry entry, Bytes id, Record record) {
-        writer.bytes(id, RememberedIds.MAX_BYTES);
+    private static void writeIdempotencyRecord(ByteWriter writer, Entry entry, Bytes id, Record record) {
+        writer.bytes(id, IdempotencyIds.MAX_BYTES);
         requireRevision(entry, record);
         RecordCodecV1.writeBody(writer, record, entry.logTimeMillis());
     }
 
     private static Bytes readId(ByteReader reader) {
-        Bytes id = reader.bytes(RememberedIds.MAX_BYTES);
-        if (!RememberedIds.isValid(id)) {
+        Bytes id = reader.bytes(IdempotencyIds.MAX_BYTES);
+        if (!IdempotencyIds.isValid(id)) {
             throw reader.malformed("an id of " + id.length() + " bytes");
         }
         return id;
@@ -184,9 +184,10 @@ public final class EntryCodecV1 {
                 new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
             case EXPIRE -> new Change.Expire(SpaceCodecV1.read(reader), KeyCodecV1.read(reader));
-            case REMEMBER ->
-                new Change.Remember(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
-            case RENEW -> new Change.Renew(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case RECORD_OUTCOME ->
+                new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
+            case RENEW_SESSION ->
+                new Change.RenewSession(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case TIME -> new Change.Time();
             case BARRIER -> new Change.Barrier();
             case CLEAR -> new Change.Clear();

@@ -9,7 +9,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -20,11 +20,11 @@ final class ForwardCodecV1 {
     private static final int READ = 2;
     private static final int SCAN = 3;
     private static final int WATCH = 4;
-    private static final int WRITE_WITH_TERMS = 5;
+    private static final int WRITE_WITH_OPTIONS = 5;
     private static final int READ_LOCAL = 6;
 
     private static final int WRITTEN = 1;
-    private static final int READ_ANSWERED = 2;
+    private static final int READ_REPLY = 2;
     private static final int NOT_LEADER = 3;
     private static final int SCANNED = 4;
     private static final int WATCHED = 5;
@@ -34,9 +34,9 @@ final class ForwardCodecV1 {
     static void writeRequest(ByteWriter writer, ForwardedRequest request) {
         switch (request.request()) {
             case ClientRequest.Write(WriteRequest write) -> {
-                boolean terms = write.acks() != WriteRequest.AS_THE_CLUSTER || write.explain();
-                head(writer, terms ? WRITE_WITH_TERMS : WRITE, request);
-                if (terms) {
+                boolean hasOptions = write.acks() != WriteRequest.AS_THE_CLUSTER || write.explain();
+                head(writer, hasOptions ? WRITE_WITH_OPTIONS : WRITE, request);
+                if (hasOptions) {
                     writer.nonNegative(write.acks());
                     writer.flag(write.explain());
                 }
@@ -59,18 +59,18 @@ final class ForwardCodecV1 {
 
     static ForwardedRequest readRequest(ByteReader reader) {
         int kind = reader.u8();
-        long ticket = reader.varint();
+        long requestId = reader.varint();
         int partition = ClusterCodecV1.readPartition(reader);
         long remainingMillis = reader.zigzag();
         long mapVersion = reader.nonNegative();
         return new ForwardedRequest(
-                ticket, partition, remainingMillis, mapVersion, readRequest(reader, kind, partition));
+                requestId, partition, remainingMillis, mapVersion, readRequest(reader, kind, partition));
     }
 
     private static ClientRequest readRequest(ByteReader reader, int kind, int partition) {
         return switch (kind) {
             case WRITE -> new ClientRequest.Write(CommandCodecV1.readRequest(reader));
-            case WRITE_WITH_TERMS -> {
+            case WRITE_WITH_OPTIONS -> {
                 int acks = reader.nonNegativeInt();
                 boolean explain = reader.flag();
                 yield new ClientRequest.Write(
@@ -86,30 +86,31 @@ final class ForwardCodecV1 {
 
     static void writeReply(ByteWriter writer, ForwardedReply reply) {
         switch (reply) {
-            case ForwardedReply.Answered(long ticket, ClientAnswer answer) -> writeAnswer(writer, ticket, answer);
-            case ForwardedReply.NotLeader(long ticket, long term) -> {
-                replyHead(writer, NOT_LEADER, ticket);
+            case ForwardedReply.Replied(long requestId, ClientReply result) ->
+                writeClientReply(writer, requestId, result);
+            case ForwardedReply.NotLeader(long requestId, long term) -> {
+                replyHead(writer, NOT_LEADER, requestId);
                 writer.nonNegative(term);
             }
         }
     }
 
-    private static void writeAnswer(ByteWriter writer, long ticket, ClientAnswer answer) {
-        switch (answer) {
-            case ClientAnswer.Written(Outcome outcome) -> {
-                replyHead(writer, WRITTEN, ticket);
+    private static void writeClientReply(ByteWriter writer, long requestId, ClientReply result) {
+        switch (result) {
+            case ClientReply.Written(Outcome outcome) -> {
+                replyHead(writer, WRITTEN, requestId);
                 OutcomeCodecV1.write(writer, outcome);
             }
-            case ClientAnswer.Read(ReadOutcome outcome) -> {
-                replyHead(writer, READ_ANSWERED, ticket);
+            case ClientReply.Read(ReadOutcome outcome) -> {
+                replyHead(writer, READ_REPLY, requestId);
                 ReadOutcomeCodecV1.write(writer, outcome);
             }
-            case ClientAnswer.Scanned(ScanOutcome outcome) -> {
-                replyHead(writer, SCANNED, ticket);
+            case ClientReply.Scanned(ScanOutcome outcome) -> {
+                replyHead(writer, SCANNED, requestId);
                 ScanCodecV1.writeOutcome(writer, outcome);
             }
-            case ClientAnswer.Watched(WatchOutcome outcome) -> {
-                replyHead(writer, WATCHED, ticket);
+            case ClientReply.Watched(WatchOutcome outcome) -> {
+                replyHead(writer, WATCHED, requestId);
                 WatchCodecV1.writeOutcome(writer, outcome);
             }
         }
@@ -117,32 +118,32 @@ final class ForwardCodecV1 {
 
     static ForwardedReply readReply(ByteReader reader) {
         int kind = reader.u8();
-        long ticket = reader.varint();
+        long requestId = reader.varint();
         return kind == NOT_LEADER
-                ? new ForwardedReply.NotLeader(ticket, reader.nonNegative())
-                : new ForwardedReply.Answered(ticket, readAnswer(reader, kind));
+                ? new ForwardedReply.NotLeader(requestId, reader.nonNegative())
+                : new ForwardedReply.Replied(requestId, readClientReply(reader, kind));
     }
 
-    private static ClientAnswer readAnswer(ByteReader reader, int kind) {
+    private static ClientReply readClientReply(ByteReader reader, int kind) {
         return switch (kind) {
-            case WRITTEN -> new ClientAnswer.Written(OutcomeCodecV1.read(reader));
-            case READ_ANSWERED -> new ClientAnswer.Read(ReadOutcomeCodecV1.read(reader));
-            case SCANNED -> new ClientAnswer.Scanned(ScanCodecV1.readOutcome(reader));
-            case WATCHED -> new ClientAnswer.Watched(WatchCodecV1.readOutcome(reader));
+            case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
+            case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
+            case SCANNED -> new ClientReply.Scanned(ScanCodecV1.readOutcome(reader));
+            case WATCHED -> new ClientReply.Watched(WatchCodecV1.readOutcome(reader));
             default -> throw reader.unknown("kind of forwarded reply", kind);
         };
     }
 
     private static void head(ByteWriter writer, int kind, ForwardedRequest request) {
         writer.u8(kind);
-        writer.varint(request.ticket());
+        writer.varint(request.requestId());
         ClusterCodecV1.writePartition(writer, request.partition());
         writer.zigzag(request.remainingMillis());
         writer.nonNegative(request.mapVersion());
     }
 
-    private static void replyHead(ByteWriter writer, int kind, long ticket) {
+    private static void replyHead(ByteWriter writer, int kind, long requestId) {
         writer.u8(kind);
-        writer.varint(ticket);
+        writer.varint(requestId);
     }
 }

@@ -38,7 +38,7 @@ public final class ItemResultsV1 {
             writer.u8((each.existed() ? EXISTED : 0)
                     | (each.result().isPresent() ? HAS_RESULT : 0)
                     | (each.found().isPresent() ? HAS_RECORD : 0));
-            each.result().ifPresent(result -> writer.bytes(result, RememberedCodecV1.MAX_RESULT_BYTES));
+            each.result().ifPresent(result -> writer.bytes(result, IdempotencyRecordCodecV1.MAX_RESULT_BYTES));
             each.found().ifPresent(record -> RecordCodecV1.write(writer, record));
         }
         return writer.toBytes();
@@ -57,7 +57,7 @@ public final class ItemResultsV1 {
             }
             Optional<Bytes> result = (flags & HAS_RESULT) == 0
                     ? Optional.empty()
-                    : Optional.of(reader.bytes(RememberedCodecV1.MAX_RESULT_BYTES));
+                    : Optional.of(reader.bytes(IdempotencyRecordCodecV1.MAX_RESULT_BYTES));
             Optional<Record> found =
                     (flags & HAS_RECORD) == 0 ? Optional.empty() : Optional.of(RecordCodecV1.read(reader));
             results.add(new ItemResult((flags & EXISTED) != 0, result, found));

@@ -36,7 +36,7 @@ public final class KeyRecordsV1 {
         /**
          * Adds the pair if the piece then has at most {@code maxBytes}, or if it is the first of the piece.
          *
-         * @return whether it was added; if not, {@link #take} the piece and add the pair to the next one
+         * @return whether it was added; if not, {@link #finishChunk} the piece and add the pair to the next one
          */
         public boolean add(Space space, Bytes key, Record record, int maxBytes) {
             int before = writer.size();
@@ -61,11 +61,11 @@ public final class KeyRecordsV1 {
         }
 
         /** Returns the piece and begins an empty one. */
-        public Bytes take() {
+        public Bytes finishChunk() {
             writer.fixed32At(COUNT_AT, count);
-            Bytes piece = writer.toBytes();
+            Bytes chunk = writer.toBytes();
             clear();
-            return piece;
+            return chunk;
         }
 
         private void clear() {
@@ -80,16 +80,16 @@ public final class KeyRecordsV1 {
      * The pairs of a piece in the order in which they were added, each decoded when it is asked for. This method and
      * {@code next} throw {@link MalformedException}. Bytes after the last pair are reported together with that pair.
      */
-    public static Iterator<KeyRecord> read(Bytes piece) {
-        return new Pairs(piece);
+    public static Iterator<KeyRecord> read(Bytes chunk) {
+        return new Pairs(chunk);
     }
 
     private static final class Pairs implements Iterator<KeyRecord> {
         private final ByteReader reader;
         private int left;
 
-        Pairs(Bytes piece) {
-            reader = new ByteReader(piece);
+        Pairs(Bytes chunk) {
+            reader = new ByteReader(chunk);
             reader.version("a piece of a snapshot", VERSION);
             left = reader.fixed32();
             if (left < 0 || (long) left * MIN_PAIR_BYTES > reader.remaining()) {

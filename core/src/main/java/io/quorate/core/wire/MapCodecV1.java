@@ -65,7 +65,7 @@ final class MapCodecV1 {
         if (regions.isEmpty()) {
             throw reader.malformed("a map with regions that has none");
         }
-        return map.in(regions);
+        return map.withRegions(regions);
     }
 
     private static void writeRoute(ByteWriter writer, PartitionRoute route, MembersV1.Sink members) {

@@ -42,13 +42,13 @@ public final class MessageCodecV1 {
     public static void write(ByteWriter writer, Message message) {
         writer.u8(VERSION);
         switch (message) {
-            case Message.Orders orders -> {
+            case Message.Directives orders -> {
                 writer.u8(ORDERS);
-                OrderCodecV1.writeOrders(writer, orders.orders());
+                DirectiveCodecV1.writeOrders(writer, orders.directives());
             }
-            case Message.OrderAnswers answers -> {
+            case Message.DirectiveReplies answers -> {
                 writer.u8(ORDER_ANSWERS);
-                OrderCodecV1.writeAnswers(writer, answers.answers());
+                DirectiveCodecV1.writeAnswers(writer, answers.replies());
             }
             case Message.MapChanged changed -> writeMap(writer, changed.map());
             case Message.ReplicationRequests requests -> {
@@ -63,7 +63,7 @@ public final class MessageCodecV1 {
                 writer.u8(FORWARD);
                 ForwardCodecV1.writeRequest(writer, forward.request());
             }
-            case Message.ForwardFor forward -> {
+            case Message.ForwardAsUser forward -> {
                 writer.u8(FORWARD_FOR);
                 writer.text(forward.user(), WireLimits.MAX_NAME_BYTES);
                 ForwardCodecV1.writeRequest(writer, forward.request());
@@ -72,7 +72,7 @@ public final class MessageCodecV1 {
                 writer.u8(FORWARD_REPLY);
                 ForwardCodecV1.writeReply(writer, reply.reply());
             }
-            case Message.Resting resting -> {
+            case Message.IdleHeartbeat resting -> {
                 writer.u8(RESTING);
                 writeResting(writer, resting);
             }
@@ -80,10 +80,10 @@ public final class MessageCodecV1 {
                 writer.u8(BACKUP);
                 BackupMessageCodecV1.write(writer, backup.content());
             }
-            case Message.Heard heard -> {
+            case Message.HeartbeatAck heard -> {
                 writer.u8(HEARD);
                 writer.nonNegative(heard.sequence());
-                writer.flag(heard.enough());
+                writer.flag(heard.idleAllowed());
             }
             case Message.Controllers controllers -> {
                 writer.u8(CONTROLLERS);
@@ -103,7 +103,7 @@ public final class MessageCodecV1 {
         }
     }
 
-    private static void writeResting(ByteWriter writer, Message.Resting resting) {
+    private static void writeResting(ByteWriter writer, Message.IdleHeartbeat resting) {
         writer.nonNegative(resting.sequence());
         writer.fixed64(resting.wallMillis());
         writer.nonNegative(resting.mapVersion());
@@ -124,20 +124,21 @@ public final class MessageCodecV1 {
         reader.version("a message", VERSION);
         int kind = reader.u8();
         Message message = switch (kind) {
-            case ORDERS -> new Message.Orders(OrderCodecV1.readOrders(reader));
-            case ORDER_ANSWERS -> new Message.OrderAnswers(OrderCodecV1.readAnswers(reader));
+            case ORDERS -> new Message.Directives(DirectiveCodecV1.readOrders(reader));
+            case ORDER_ANSWERS -> new Message.DirectiveReplies(DirectiveCodecV1.readAnswers(reader));
             case MAP_CHANGED -> new Message.MapChanged(MapCodecV1.read(reader));
             case MAP_WITH_REGIONS -> new Message.MapChanged(MapCodecV1.readWithRegions(reader));
             case REPLICATION_REQUESTS -> new Message.ReplicationRequests(ReplicationRequestCodecV1.read(reader));
             case REPLICATION_REPLIES -> new Message.ReplicationReplies(ReplicationReplyCodecV1.read(reader));
             case FORWARD -> new Message.Forward(ForwardCodecV1.readRequest(reader));
             case FORWARD_FOR ->
-                new Message.ForwardFor(reader.text(WireLimits.MAX_NAME_BYTES), ForwardCodecV1.readRequest(reader));
+                new Message.ForwardAsUser(reader.text(WireLimits.MAX_NAME_BYTES), ForwardCodecV1.readRequest(reader));
             case FORWARD_REPLY -> new Message.ForwardReply(ForwardCodecV1.readReply(reader));
             case RESTING ->
-                new Message.Resting(reader.nonNegative(), reader.fixed64(), reader.nonNegative(), reader.nonNegative());
+                new Message.IdleHeartbeat(
+                        reader.nonNegative(), reader.fixed64(), reader.nonNegative(), reader.nonNegative());
             case BACKUP -> new Message.Backup(BackupMessageCodecV1.read(reader));
-            case HEARD -> new Message.Heard(reader.nonNegative(), reader.flag());
+            case HEARD -> new Message.HeartbeatAck(reader.nonNegative(), reader.flag());
             case CONTROLLERS ->
                 new Message.Controllers(reader.list(MAX_CONTROLLERS, 1, from -> from.text(WireLimits.MAX_NAME_BYTES)));
             default -> throw reader.unknown("kind of message", kind);

@@ -29,7 +29,7 @@ final class OutcomeCodecV1 {
                 writer.nonNegative(applied.replicas());
                 writer.nonNegative(applied.quorum());
                 writer.flag(applied.result().isPresent());
-                applied.result().ifPresent(result -> writer.bytes(result, RememberedCodecV1.MAX_RESULT_BYTES));
+                applied.result().ifPresent(result -> writer.bytes(result, IdempotencyRecordCodecV1.MAX_RESULT_BYTES));
                 applied.explanation().ifPresent(how -> ExplanationCodecV1.write(writer, how));
             }
             case Outcome.ConditionFailed failed -> {
@@ -42,11 +42,11 @@ final class OutcomeCodecV1 {
             case Outcome.NotApplied notApplied -> {
                 writer.u8(NOT_APPLIED);
                 writeProblem(writer, notApplied.problem());
-                writer.text(notApplied.detail(), WireLimits.MAX_SENTENCE_BYTES);
+                writer.text(notApplied.detail(), WireLimits.MAX_TEXT_BYTES);
             }
             case Outcome.Unknown unknown -> {
                 writer.u8(unknown.forgotten() ? FORGOTTEN : UNKNOWN);
-                writer.text(unknown.detail(), WireLimits.MAX_SENTENCE_BYTES);
+                writer.text(unknown.detail(), WireLimits.MAX_TEXT_BYTES);
             }
         }
     }
@@ -58,9 +58,9 @@ final class OutcomeCodecV1 {
             case EXPLAINED -> readApplied(reader).with(ExplanationCodecV1.read(reader));
             case CONDITION_FAILED -> new Outcome.ConditionFailed(readRevision(reader));
             case ITEM_FAILED -> new Outcome.ConditionFailed(readRevision(reader), readItem(reader));
-            case NOT_APPLIED -> new Outcome.NotApplied(readProblem(reader), reader.text(WireLimits.MAX_SENTENCE_BYTES));
-            case UNKNOWN -> new Outcome.Unknown(reader.text(WireLimits.MAX_SENTENCE_BYTES));
-            case FORGOTTEN -> new Outcome.Unknown(reader.text(WireLimits.MAX_SENTENCE_BYTES), true);
+            case NOT_APPLIED -> new Outcome.NotApplied(readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
+            case UNKNOWN -> new Outcome.Unknown(reader.text(WireLimits.MAX_TEXT_BYTES));
+            case FORGOTTEN -> new Outcome.Unknown(reader.text(WireLimits.MAX_TEXT_BYTES), true);
             default -> throw reader.unknown("kind of outcome", kind);
         };
     }
@@ -104,7 +104,7 @@ final class OutcomeCodecV1 {
         int replicas = reader.nonNegativeInt();
         int quorum = reader.nonNegativeInt();
         Optional<Bytes> result =
-                reader.flag() ? Optional.of(reader.bytes(RememberedCodecV1.MAX_RESULT_BYTES)) : Optional.empty();
+                reader.flag() ? Optional.of(reader.bytes(IdempotencyRecordCodecV1.MAX_RESULT_BYTES)) : Optional.empty();
         return new Outcome.Applied(revision, existed, acks, replicas, quorum, result);
     }
 }

@@ -31,7 +31,7 @@ final class ReadOutcomeCodecV1 {
             case ReadOutcome.NotServed notServed -> {
                 writer.u8(NOT_SERVED);
                 OutcomeCodecV1.writeProblem(writer, notServed.problem());
-                writer.text(notServed.detail(), WireLimits.MAX_SENTENCE_BYTES);
+                writer.text(notServed.detail(), WireLimits.MAX_TEXT_BYTES);
             }
         }
     }
@@ -53,7 +53,7 @@ final class ReadOutcomeCodecV1 {
 
     private static ReadOutcome readNotServed(ByteReader reader) {
         Problem problem = OutcomeCodecV1.readProblem(reader);
-        return new ReadOutcome.NotServed(problem, reader.text(WireLimits.MAX_SENTENCE_BYTES));
+        return new ReadOutcome.NotServed(problem, reader.text(WireLimits.MAX_TEXT_BYTES));
     }
 
     static void writeServed(ByteWriter writer, ReadOutcome.Served served) {

@@ -11,8 +11,8 @@ final class ReplicationReplyCodecV1 {
     private static final int DEPOSED = 3;
     private static final int NO_REPLICA = 4;
     private static final int LEASE_GRANTED = 5;
-    private static final int SNAPSHOT_TAKEN = 6;
-    private static final int CHECKSUM_IS = 7;
+    private static final int SNAPSHOT_ACK = 6;
+    private static final int CHECKSUM_REPLY = 7;
     private static final int TRACED = 8;
 
     private static final int MIN_BYTES = 4;
@@ -46,14 +46,14 @@ final class ReplicationReplyCodecV1 {
                 head(writer, LEASE_GRANTED, reply, members);
                 writer.fixed64(granted.sentNanos());
             }
-            case Replication.SnapshotTaken taken -> {
-                head(writer, SNAPSHOT_TAKEN, reply, members);
-                writer.varint(taken.transfer());
+            case Replication.SnapshotAck ack -> {
+                head(writer, SNAPSHOT_ACK, reply, members);
+                writer.varint(ack.transfer());
                 // -1 asks for the transfer from its beginning.
-                writer.zigzag(taken.sequence());
+                writer.zigzag(ack.sequence());
             }
-            case Replication.ChecksumIs checksum -> {
-                head(writer, CHECKSUM_IS, reply, members);
+            case Replication.ChecksumReply checksum -> {
+                head(writer, CHECKSUM_REPLY, reply, members);
                 writer.varint(checksum.comparison());
                 writer.nonNegative(checksum.index());
                 writer.fixed64(checksum.digest());
@@ -78,13 +78,13 @@ final class ReplicationReplyCodecV1 {
             case DEPOSED -> new Replication.Deposed(partition, term, from);
             case NO_REPLICA -> new Replication.NoReplica(partition, term, from);
             case LEASE_GRANTED -> new Replication.LeaseGranted(partition, term, from, reader.fixed64());
-            case SNAPSHOT_TAKEN ->
-                new Replication.SnapshotTaken(partition, term, from, reader.varint(), reader.zigzagInt());
+            case SNAPSHOT_ACK ->
+                new Replication.SnapshotAck(partition, term, from, reader.varint(), reader.zigzagInt());
             case TRACED ->
                 new Replication.Traced(
                         partition, term, from, reader.nonNegative(), reader.nonNegative(), reader.nonNegative());
-            case CHECKSUM_IS ->
-                new Replication.ChecksumIs(
+            case CHECKSUM_REPLY ->
+                new Replication.ChecksumReply(
                         partition, term, from, reader.varint(), reader.nonNegative(), reader.fixed64());
             default -> throw reader.unknown("kind of replication reply", kind);
         };

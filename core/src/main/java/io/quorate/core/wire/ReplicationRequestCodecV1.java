@@ -14,8 +14,8 @@ final class ReplicationRequestCodecV1 {
     private static final int APPEND = 1;
     private static final int LEASE_REQUEST = 2;
     private static final int SNAPSHOT_CHUNK = 3;
-    private static final int CHECKSUM_WANTED = 4;
-    private static final int REPAIR_WANTED = 5;
+    private static final int CHECKSUM_REQUEST = 4;
+    private static final int REPAIR_REQUEST = 5;
     private static final int TRACE = 6;
 
     /** From feature level 4 on: the leader's log time, then an append. */
@@ -53,12 +53,12 @@ final class ReplicationRequestCodecV1 {
                 head(writer, chunk.clockOffset().isNone() ? SNAPSHOT_CHUNK : OFFSET_SNAPSHOT_CHUNK, request, members);
                 writeChunk(writer, chunk);
             }
-            case Replication.ChecksumWanted wanted -> {
-                head(writer, CHECKSUM_WANTED, request, members);
+            case Replication.ChecksumRequest wanted -> {
+                head(writer, CHECKSUM_REQUEST, request, members);
                 writer.varint(wanted.comparison());
             }
-            case Replication.RepairWanted wanted -> {
-                head(writer, REPAIR_WANTED, request, members);
+            case Replication.RepairRequest wanted -> {
+                head(writer, REPAIR_REQUEST, request, members);
                 writer.nonNegative(wanted.atLeastIndex());
             }
             case Replication.Trace trace -> {
@@ -80,9 +80,9 @@ final class ReplicationRequestCodecV1 {
             case SNAPSHOT_CHUNK -> readChunk(reader, partition, term, leader, ClockOffset.NONE);
             case OFFSET_SNAPSHOT_CHUNK ->
                 readChunk(reader, partition, term, leader, ClusterCodecV1.readClockOffset(reader));
-            case CHECKSUM_WANTED -> new Replication.ChecksumWanted(partition, term, leader, reader.varint());
+            case CHECKSUM_REQUEST -> new Replication.ChecksumRequest(partition, term, leader, reader.varint());
             case TRACE -> new Replication.Trace(partition, term, leader, reader.nonNegative());
-            case REPAIR_WANTED -> new Replication.RepairWanted(partition, term, leader, reader.nonNegative());
+            case REPAIR_REQUEST -> new Replication.RepairRequest(partition, term, leader, reader.nonNegative());
             default -> throw reader.unknown("kind of replication request", kind);
         };
     }
@@ -108,7 +108,7 @@ final class ReplicationRequestCodecV1 {
         writer.varint(chunk.transfer());
         ClusterCodecV1.writePosition(writer, chunk.position());
         writer.zigzag(chunk.logTimeMillis());
-        writer.nonNegative(chunk.remembered());
+        writer.nonNegative(chunk.idempotencyRecords());
         writer.nonNegative(chunk.sequence());
         writer.flag(chunk.last());
         writer.flag(chunk.forced());

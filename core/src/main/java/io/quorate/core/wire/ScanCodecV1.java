@@ -84,7 +84,7 @@ final class ScanCodecV1 {
             case ScanOutcome.NotServed notServed -> {
                 writer.u8(NOT_SERVED);
                 OutcomeCodecV1.writeProblem(writer, notServed.problem());
-                writer.text(notServed.detail(), WireLimits.MAX_SENTENCE_BYTES);
+                writer.text(notServed.detail(), WireLimits.MAX_TEXT_BYTES);
             }
         }
     }
@@ -95,7 +95,7 @@ final class ScanCodecV1 {
             case PAGE -> readPage(reader);
             case NOT_SERVED -> {
                 var problem = OutcomeCodecV1.readProblem(reader);
-                yield new ScanOutcome.NotServed(problem, reader.text(WireLimits.MAX_SENTENCE_BYTES));
+                yield new ScanOutcome.NotServed(problem, reader.text(WireLimits.MAX_TEXT_BYTES));
             }
             default -> throw reader.unknown("kind of scan outcome", kind);
         };

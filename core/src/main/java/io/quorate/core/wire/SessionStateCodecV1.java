@@ -2,14 +2,14 @@ package io.quorate.core.wire;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.SessionSequence;
-import io.quorate.core.log.Remembered;
+import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.SessionState;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * Version 1 of the form of what is remembered of a session: version, lowest number, count, and for each write its
- * distance from the lowest number and its outcome as {@link RememberedCodecV1} has it.
+ * distance from the lowest number and its outcome as {@link IdempotencyRecordCodecV1} has it.
  */
 public final class SessionStateCodecV1 {
     static final int VERSION = 1;
@@ -23,10 +23,10 @@ public final class SessionStateCodecV1 {
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
         writer.nonNegative(state.lowest());
-        writer.count(state.decided().size(), SessionSequence.MAX_OPEN);
-        state.decided().forEach((sequence, outcome) -> {
+        writer.count(state.outcomes().size(), SessionSequence.MAX_OPEN);
+        state.outcomes().forEach((sequence, outcome) -> {
             writer.nonNegative(sequence - state.lowest());
-            writer.bytes(RememberedCodecV1.encode(outcome), WireLimits.MAX_VALUE_BYTES);
+            writer.bytes(IdempotencyRecordCodecV1.encode(outcome), WireLimits.MAX_VALUE_BYTES);
         });
         return writer.toBytes();
     }
@@ -37,15 +37,15 @@ public final class SessionStateCodecV1 {
         reader.version("the state of a session", VERSION);
         long lowest = reader.nonNegative();
         int count = reader.count(SessionSequence.MAX_OPEN, MIN_WRITE_BYTES);
-        SortedMap<Long, Remembered> decided = new TreeMap<>();
+        SortedMap<Long, IdempotencyRecord> outcomes = new TreeMap<>();
         for (int i = 0; i < count; i++) {
             long sequence = lowest + reader.nonNegative();
-            if (sequence < lowest || (!decided.isEmpty() && sequence <= decided.lastKey())) {
+            if (sequence < lowest || (!outcomes.isEmpty() && sequence <= outcomes.lastKey())) {
                 throw reader.malformed("the writes of a session are out of order");
             }
-            decided.put(sequence, RememberedCodecV1.decode(reader.bytes(WireLimits.MAX_VALUE_BYTES)));
+            outcomes.put(sequence, IdempotencyRecordCodecV1.decode(reader.bytes(WireLimits.MAX_VALUE_BYTES)));
         }
         reader.end();
-        return new SessionState(lowest, decided);
+        return new SessionState(lowest, outcomes);
     }
 }

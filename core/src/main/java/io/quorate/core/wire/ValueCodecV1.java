@@ -16,7 +16,7 @@ final class ValueCodecV1 {
 
     private static final int JSON = 0;
     private static final int RAW = 1;
-    private static final int SPELLED_OUT = 0;
+    private static final int LITERAL = 0;
 
     private ValueCodecV1() {}
 
@@ -39,7 +39,7 @@ final class ValueCodecV1 {
     }
 
     static void writeBody(ByteWriter writer, Value value, int head) {
-        if (head >> 1 == SPELLED_OUT) {
+        if (head >> 1 == LITERAL) {
             writer.text(value.contentType(), Limits.MAX_CONTENT_TYPE_BYTES);
         }
         writer.bytes(value.bytes(), WireLimits.MAX_VALUE_BYTES);
@@ -60,13 +60,13 @@ final class ValueCodecV1 {
             case "text/plain; charset=utf-8" -> 5;
             case "text/plain;charset=utf-8" -> 6;
             case "text/html" -> 7;
-            default -> SPELLED_OUT;
+            default -> LITERAL;
         };
     }
 
     private static String contentType(ByteReader reader, int code) {
         return switch (code) {
-            case SPELLED_OUT -> reader.text(Limits.MAX_CONTENT_TYPE_BYTES);
+            case LITERAL -> reader.text(Limits.MAX_CONTENT_TYPE_BYTES);
             case 1 -> "";
             case 2 -> "application/octet-stream";
             case 3 -> "application/json";

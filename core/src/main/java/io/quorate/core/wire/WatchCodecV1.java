@@ -62,7 +62,7 @@ final class WatchCodecV1 {
             case WatchOutcome.NotServed notServed -> {
                 writer.u8(NOT_SERVED);
                 OutcomeCodecV1.writeProblem(writer, notServed.problem());
-                writer.text(notServed.detail(), WireLimits.MAX_SENTENCE_BYTES);
+                writer.text(notServed.detail(), WireLimits.MAX_TEXT_BYTES);
             }
         }
     }
@@ -73,7 +73,7 @@ final class WatchCodecV1 {
             case CHANGES -> readChanges(reader);
             case NOT_SERVED -> {
                 Problem problem = OutcomeCodecV1.readProblem(reader);
-                yield new WatchOutcome.NotServed(problem, reader.text(WireLimits.MAX_SENTENCE_BYTES));
+                yield new WatchOutcome.NotServed(problem, reader.text(WireLimits.MAX_TEXT_BYTES));
             }
             default -> throw reader.unknown("kind of watch outcome", kind);
         };

@@ -15,7 +15,7 @@ public final class WireLimits {
     public static final int MAX_NAME_BYTES = 1_024;
 
     /** The length of the longest sentence for a person, in bytes of UTF-8. */
-    public static final int MAX_SENTENCE_BYTES = 65_535;
+    public static final int MAX_TEXT_BYTES = 65_535;
 
     /** The most changes in an entry. */
     public static final int MAX_CHANGES = 1 << 20;

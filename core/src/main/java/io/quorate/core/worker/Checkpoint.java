@@ -39,7 +39,7 @@ final class Checkpoint {
         return running;
     }
 
-    void begin() {
+    void start() {
         if (running || anyInstalling()) {
             return;
         }
@@ -48,7 +48,7 @@ final class Checkpoint {
         number++;
         installsBefore = context.installs();
         belowSequence = context.lastSequence() + 1;
-        rewrite.begin();
+        rewrite.run();
         lastCopy = context.lastSequence();
         for (ReplicaRoles roles : replicas.all()) {
             Replica replica = roles.replica();

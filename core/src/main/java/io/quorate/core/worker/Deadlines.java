@@ -12,51 +12,52 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deadlines {
     /** Up to this many empty places are always left where they are. */
-    private static final int SPARE = 1_024;
+    private static final int MIN_EMPTY_TO_PURGE = 1_024;
 
     /** A place in the order; empty once its request is answered. */
-    static final class Place {
+    static final class Slot {
         private final long nanos;
-        private final long ticket;
+        private final long requestId;
         private @Nullable GatewayRequest request;
 
-        private Place(GatewayRequest request) {
+        private Slot(GatewayRequest request) {
             this.nanos = request.deadlineNanos;
-            this.ticket = request.ticket;
+            this.requestId = request.requestId;
             this.request = request;
         }
     }
 
-    private final PriorityQueue<Place> places = new PriorityQueue<>(
-            Comparator.<Place>comparingLong(place -> place.nanos).thenComparingLong(place -> place.ticket));
+    private final PriorityQueue<Slot> slots = new PriorityQueue<>(
+            Comparator.<Slot>comparingLong(slot -> slot.nanos).thenComparingLong(slot -> slot.requestId));
     private int empty;
 
-    Place add(GatewayRequest request) {
-        Place place = new Place(request);
-        places.add(place);
-        return place;
+    Slot add(GatewayRequest request) {
+        Slot slot = new Slot(request);
+        slots.add(slot);
+        return slot;
     }
 
     /** Empties the place of a request that was answered. */
-    void leave(@Nullable Place place) {
-        if (place == null || place.request == null) {
+    void remove(@Nullable Slot slot) {
+        if (slot == null || slot.request == null) {
             return;
         }
-        place.request = null;
+        slot.request = null;
         empty++;
-        if (empty > places.size() / 2 + SPARE) {
-            places.removeIf(each -> each.request == null);
+        if (empty > slots.size() / 2 + MIN_EMPTY_TO_PURGE) {
+            slots.removeIf(each -> each.request == null);
             empty = 0;
         }
     }
 
     /** The request with the earliest deadline; null if there is none. */
-    @Nullable GatewayRequest first() {
-        Place first = places.peek();
+    @Nullable
+    GatewayRequest first() {
+        Slot first = slots.peek();
         while (first != null && first.request == null) {
-            places.remove();
+            slots.remove();
             empty--;
-            first = places.peek();
+            first = slots.peek();
         }
         return first == null ? null : first.request;
     }

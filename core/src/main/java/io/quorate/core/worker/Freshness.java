@@ -7,7 +7,7 @@ import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.state.Positions;
 import io.quorate.core.replica.state.WorkerContext;
@@ -41,7 +41,7 @@ final class Freshness {
     }
 
     /** Whether a replica that has got so far may answer the read. */
-    static boolean isEnough(ReadRequest request, Revision applied, OptionalLong stalenessNanos) {
+    static boolean satisfies(ReadRequest request, Revision applied, OptionalLong stalenessNanos) {
         return applied.compareTo(request.minRevision()) >= 0
                 && switch (request.consistency()) {
                     case LINEARIZABLE -> false;
@@ -57,21 +57,22 @@ final class Freshness {
     }
 
     /** Learns from what a leader answered to a request. A repeated write shows nothing. */
-    void shownBy(GatewayRequest request, int partition, ClientAnswer answer) {
+    void observe(GatewayRequest request, int partition, ClientReply answer) {
         switch (answer) {
-            case ClientAnswer.Read(ReadOutcome outcome) ->
+            case ClientReply.Read(ReadOutcome outcome) ->
                 outcome.answeredBy()
                         .filter(served -> served.consistency() == Consistency.LINEARIZABLE)
-                        .ifPresent(served -> shown(partition, request.takenNanos, Positions.of(served.applied())));
-            case ClientAnswer.Written(Outcome.Applied applied)
-            when !request.request.isRepeatable() ->
-                shown(partition, request.takenNanos, Positions.of(applied.revision()));
-            case ClientAnswer.Written _, ClientAnswer.Scanned _, ClientAnswer.Watched _ -> {}
+                        .ifPresent(
+                                served -> addProof(partition, request.receivedNanos, Positions.of(served.applied())));
+            case ClientReply.Written(Outcome.Applied applied)
+            when !request.request.isRetryable() ->
+                addProof(partition, request.receivedNanos, Positions.of(applied.revision()));
+            case ClientReply.Written _, ClientReply.Scanned _, ClientReply.Watched _ -> {}
         }
     }
 
     /** Notes that a state with this position has everything that was acknowledged before that time. */
-    private void shown(int partition, long sinceNanos, LogPosition position) {
+    private void addProof(int partition, long sinceNanos, LogPosition position) {
         forgetAfterClockStep();
         if (sinceNanos < steps.lastNanos()) {
             return;

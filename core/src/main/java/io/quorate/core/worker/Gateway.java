@@ -10,7 +10,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -20,7 +20,7 @@ import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.WorkerContext;
-import io.quorate.core.worker.GatewayRequest.Whereabouts;
+import io.quorate.core.worker.GatewayRequest.Location;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -39,22 +39,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class Gateway {
     /** How long a deposed leader has to say what became of a write. */
-    private static final long DEPOSED_ANSWER_NANOS = 150 * Now.NANOS_PER_MILLI;
+    private static final long DEPOSED_TIMEOUT_NANOS = 150 * Now.NANOS_PER_MILLI;
 
     private static final long RETRY_NANOS = 20 * Now.NANOS_PER_MILLI;
 
     /** The pause before a watch is tried again. Many clients watch all the time, and they wait for news anyway. */
-    private static final long PATIENT_RETRY_NANOS = 250 * Now.NANOS_PER_MILLI;
+    private static final long WATCH_RETRY_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     /** A write that a deposed leader has. It is given up at that time if the leader has not answered. */
-    private record Deposed(GatewayRequest request, long giveUpAtNanos) {}
+    private record Deposed(GatewayRequest request, long abandonAtNanos) {}
 
     private final WorkerContext context;
     private final Replicas replicas;
     private final Map<Long, GatewayRequest> requests = new LinkedHashMap<>();
 
     private final Deadlines deadlines = new Deadlines();
-    private final UnderWay underWay;
+    private final InFlightLimiter inFlight;
     private final TreeMap<Long, GatewayRequest> waiting = new TreeMap<>();
     private final Deque<Deposed> deposed = new ArrayDeque<>();
     private final TreeSet<String> linked = new TreeSet<>();
@@ -68,7 +68,7 @@ final class Gateway {
         this.context = context;
         this.replicas = replicas;
         this.freshness = new Freshness(context);
-        this.underWay = new UnderWay(context.settings.requestBytes());
+        this.inFlight = new InFlightLimiter(context.settings.requestBytes());
     }
 
     Freshness freshness() {
@@ -89,7 +89,7 @@ final class Gateway {
     }
 
     void map(ClusterMap newer) {
-        if (!newer.replaces(map)) {
+        if (!newer.supersedes(map)) {
             return;
         }
         map = newer;
@@ -97,20 +97,20 @@ final class Gateway {
             partitioning = new Partitioning(newer.partitions());
         }
         for (GatewayRequest request : List.copyOf(requests.values())) {
-            if (request.whereabouts instanceof Whereabouts.Forwarded forwarded) {
+            if (request.location instanceof Location.Forwarded forwarded) {
                 leaderChanged(request, forwarded);
             }
         }
         retry();
     }
 
-    private void leaderChanged(GatewayRequest request, Whereabouts.Forwarded forwarded) {
+    private void leaderChanged(GatewayRequest request, Location.Forwarded forwarded) {
         Optional<PartitionRoute> route = route(request);
         if (route.isEmpty() || route.get().term() <= forwarded.term()) {
             return;
         }
-        if (request.request.isRepeatable()) {
-            repeat(request, 0);
+        if (request.request.isRetryable()) {
+            retryOnNextLeader(request, 0);
         } else if (route.get().establishedTerm() > forwarded.term()) {
             awaitDeposed(request, forwarded);
         }
@@ -124,39 +124,39 @@ final class Gateway {
      * Waits for a deposed leader that can be reached, because it will soon say what became of the write. Otherwise
      * nobody can.
      */
-    private void awaitDeposed(GatewayRequest request, Whereabouts.Forwarded forwarded) {
+    private void awaitDeposed(GatewayRequest request, Location.Forwarded forwarded) {
         if (!linked.contains(forwarded.worker())) {
-            unknown(request);
-        } else if (request.giveUpAtNanos == Long.MAX_VALUE) {
-            request.giveUpAtNanos = context.nanos() + DEPOSED_ANSWER_NANOS;
-            deposed.add(new Deposed(request, request.giveUpAtNanos));
-            context.wakeBy(request.giveUpAtNanos);
+            finishUnknown(request);
+        } else if (request.abandonAtNanos == Long.MAX_VALUE) {
+            request.abandonAtNanos = context.nanos() + DEPOSED_TIMEOUT_NANOS;
+            deposed.add(new Deposed(request, request.abandonAtNanos));
+            context.wakeBy(request.abandonAtNanos);
         }
     }
 
-    private void giveUpDeposed() {
+    private void expireDeposed() {
         while (!deposed.isEmpty()) {
             Deposed first = deposed.getFirst();
-            boolean waits = first.giveUpAtNanos() == first.request().giveUpAtNanos
-                    && requests.containsKey(first.request().ticket);
-            if (waits && first.giveUpAtNanos() > context.nanos()) {
-                context.wakeBy(first.giveUpAtNanos());
+            boolean waits = first.abandonAtNanos() == first.request().abandonAtNanos
+                    && requests.containsKey(first.request().requestId);
+            if (waits && first.abandonAtNanos() > context.nanos()) {
+                context.wakeBy(first.abandonAtNanos());
                 return;
             }
             deposed.removeFirst();
             if (waits) {
-                unknown(first.request());
+                finishUnknown(first.request());
             }
         }
     }
 
     /** Hands the request to the next leader, because the last one is lost. */
-    private void repeat(GatewayRequest request, long atNanos) {
+    private void retryOnNextLeader(GatewayRequest request, long atNanos) {
         request.mayBeInLog |= request.isWrite();
-        keep(request, atNanos);
+        park(request, atNanos);
     }
 
-    private void unknown(GatewayRequest request) {
+    private void finishUnknown(GatewayRequest request) {
         finish(
                 request,
                 new Outcome.Unknown("the leader was lost after it was given the write; "
@@ -171,47 +171,47 @@ final class Gateway {
     void linkDown(String worker) {
         linked.remove(worker);
         for (GatewayRequest request : List.copyOf(requests.values())) {
-            boolean lost = request.whereabouts instanceof Whereabouts.Forwarded forwarded
+            boolean lost = request.location instanceof Location.Forwarded forwarded
                     && forwarded.worker().equals(worker);
-            if (lost && request.giveUpAtNanos != Long.MAX_VALUE) {
-                unknown(request);
-            } else if (lost && request.request.isRepeatable()) {
-                repeat(request, context.nanos() + RETRY_NANOS);
+            if (lost && request.abandonAtNanos != Long.MAX_VALUE) {
+                finishUnknown(request);
+            } else if (lost && request.request.isRetryable()) {
+                retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
             }
         }
     }
 
-    void take(long ticket, ClientRequest asked, long deadlineNanos) {
-        take(ticket, "", asked, deadlineNanos);
+    void submit(long requestId, ClientRequest clientRequest, long deadlineNanos) {
+        submit(requestId, "", clientRequest, deadlineNanos);
     }
 
-    void take(long ticket, String user, ClientRequest asked, long deadlineNanos) {
-        admit(ticket, asked, deadlineNanos).ifPresent(request -> {
+    void submit(long requestId, String user, ClientRequest clientRequest, long deadlineNanos) {
+        admit(requestId, clientRequest, deadlineNanos).ifPresent(request -> {
             request.user = user;
             dispatch(request);
         });
     }
 
     /** Asks a neighbour. The read waits here meanwhile, and goes to the leader unless a good answer comes first. */
-    void takeNear(long ticket, ReadRequest read, long deadlineNanos, String neighbour) {
-        admit(ticket, new ClientRequest.Read(read), deadlineNanos).ifPresent(request -> {
+    void submitToNeighbour(long requestId, ReadRequest read, long deadlineNanos, String neighbour) {
+        admit(requestId, new ClientRequest.Read(read), deadlineNanos).ifPresent(request -> {
             var local = new ClientRequest.Read(ReadRequest.local(read.key()));
             int partition = partitionOf(request).orElseThrow();
-            request.askedNeighbour = true;
-            keep(request, context.nanos() + NearReads.PATIENCE_NANOS);
-            context.emit(new Effect.SendForward(neighbour, new ForwardedRequest(ticket, partition, 0, 0, local)));
+            request.sentToNeighbour = true;
+            park(request, context.nanos() + RegionalReads.TIMEOUT_NANOS);
+            context.emit(new Effect.SendForward(neighbour, new ForwardedRequest(requestId, partition, 0, 0, local)));
         });
     }
 
-    private Optional<GatewayRequest> admit(long ticket, ClientRequest asked, long deadlineNanos) {
-        context.noteRequest();
-        GatewayRequest request = new GatewayRequest(ticket, asked, context.nanos(), deadlineNanos);
-        Optional<String> refusal = underWay.take(request);
-        if (refusal.isPresent()) {
-            context.emit(new Effect.Answer(ticket, asked.refused(Problem.OVERLOADED, refusal.get())));
+    private Optional<GatewayRequest> admit(long requestId, ClientRequest clientRequest, long deadlineNanos) {
+        context.countRequest();
+        GatewayRequest request = new GatewayRequest(requestId, clientRequest, context.nanos(), deadlineNanos);
+        Optional<String> rejection = inFlight.acquire(request);
+        if (rejection.isPresent()) {
+            context.emit(new Effect.Respond(requestId, clientRequest.rejected(Problem.OVERLOADED, rejection.get())));
             return Optional.empty();
         }
-        requests.put(ticket, request);
+        requests.put(requestId, request);
         request.deadline = deadlines.add(request);
         context.wakeBy(deadlineNanos);
         return Optional.of(request);
@@ -220,22 +220,22 @@ final class Gateway {
     private void dispatch(GatewayRequest request) {
         Optional<PartitionRoute> route = route(request);
         if (route.isEmpty() && tooFewWorkers() && !request.mayBeInLog) {
-            refuse(request, Problem.NOT_READY, tooFewWorkersDetail());
+            reject(request, Problem.NOT_READY, tooFewWorkersDetail());
             return;
         }
         if (partitioning != null && !request.isOfOnePartition(partitioning)) {
-            refuse(request, Problem.BAD_REQUEST, "all keys of an atomic write have to be in one partition");
+            reject(request, Problem.BAD_REQUEST, "all keys of an atomic write have to be in one partition");
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
         if (leader.isEmpty()) {
-            keep(request, Long.MAX_VALUE);
+            park(request, Long.MAX_VALUE);
         } else if (leader.get().equals(context.self)) {
-            handToOwnLeader(request);
+            dispatchLocally(request);
         } else if (linked.contains(leader.get().worker())) {
             forward(request, leader.get().worker(), route.get());
         } else {
-            keep(request, Long.MAX_VALUE);
+            park(request, Long.MAX_VALUE);
         }
     }
 
@@ -249,21 +249,23 @@ final class Gateway {
                 .formatted(registered, registered == 1 ? " is" : "s are", map.writeQuorum(), Math.max(1, registered));
     }
 
-    private void handToOwnLeader(GatewayRequest request) {
+    private void dispatchLocally(GatewayRequest request) {
         Optional<Leader> leader = partitionOf(request).flatMap(replicas::find).flatMap(ReplicaRoles::leader);
         if (leader.isEmpty()) {
-            keep(request, context.nanos() + RETRY_NANOS);
+            park(request, context.nanos() + RETRY_NANOS);
             return;
         }
-        waiting.remove(request.ticket);
-        request.whereabouts = new Whereabouts.Local();
-        leader.get().take(new Origin.Local(request.ticket, request.user), request.request, request.deadlineNanos);
+        waiting.remove(request.requestId);
+        request.location = new Location.Local();
+        leader.get()
+                .handleRequest(
+                        new Origin.Local(request.requestId, request.user), request.request, request.deadlineNanos);
     }
 
     private void forward(GatewayRequest request, String worker, PartitionRoute route) {
-        waiting.remove(request.ticket);
-        request.whereabouts = new Whereabouts.Forwarded(worker, route.term());
-        request.handedNanos = context.nanos();
+        waiting.remove(request.requestId);
+        request.location = new Location.Forwarded(worker, route.term());
+        request.forwardedNanos = context.nanos();
         long remaining = Math.max(0, (request.deadlineNanos - context.nanos()) / Now.NANOS_PER_MILLI);
         long margin = Math.min(50, remaining / 8);
         context.emit(new Effect.SendForward(
@@ -271,65 +273,66 @@ final class Gateway {
     }
 
     /** Takes back a request that is in no log: the other worker returned it, or it could not even be queued. */
-    void bounced(long ticket) {
-        GatewayRequest request = requests.get(ticket);
+    void requeue(long requestId) {
+        GatewayRequest request = requests.get(requestId);
         if (request != null) {
-            request.giveUpAtNanos = Long.MAX_VALUE;
-            keep(request, context.nanos() + (request.isPatient() ? PATIENT_RETRY_NANOS : RETRY_NANOS));
+            request.abandonAtNanos = Long.MAX_VALUE;
+            park(request, context.nanos() + (request.isWatch() ? WATCH_RETRY_NANOS : RETRY_NANOS));
         }
     }
 
-    private void keep(GatewayRequest request, long retryAtNanos) {
-        request.whereabouts = new Whereabouts.Waiting(retryAtNanos);
+    private void park(GatewayRequest request, long retryAtNanos) {
+        request.location = new Location.Waiting(retryAtNanos);
         nextRetryNanos = Math.min(nextRetryNanos, retryAtNanos);
-        waiting.put(request.ticket, request);
+        waiting.put(request.requestId, request);
         context.wakeBy(retryAtNanos);
     }
 
-    void answered(ForwardedReply reply) {
-        GatewayRequest request = requests.get(reply.ticket());
-        if (request == null || !(request.askedNeighbour || request.whereabouts instanceof Whereabouts.Forwarded)) {
+    void handleReply(ForwardedReply reply) {
+        GatewayRequest request = requests.get(reply.requestId());
+        if (request == null || !(request.sentToNeighbour || request.location instanceof Location.Forwarded)) {
             return;
         }
         switch (reply) {
-            case ForwardedReply.Answered(long _, ClientAnswer answer) -> {
-                held(request).ifPresent(partition -> freshness.shownBy(request, partition, answer));
-                answer(request, request.seenFromHere(answer, context.now(), context.self.worker()));
+            case ForwardedReply.Replied(long _, ClientReply answer) -> {
+                held(request).ifPresent(partition -> freshness.observe(request, partition, answer));
+                complete(request, request.withLocalTimings(answer, context.now(), context.self.worker()));
             }
-            case ForwardedReply.NotLeader _ -> bounced(reply.ticket());
+            case ForwardedReply.NotLeader _ -> requeue(reply.requestId());
         }
     }
 
     private Optional<Integer> held(GatewayRequest request) {
         return partitionOf(request)
                 .filter(partition ->
-                        request.askedNeighbour || replicas.find(partition).isPresent());
+                        request.sentToNeighbour || replicas.find(partition).isPresent());
     }
 
     /** Takes the answer of the leader on this worker. */
-    void answered(long ticket, ClientAnswer answer) {
-        GatewayRequest request = requests.get(ticket);
+    void handleReply(long requestId, ClientReply answer) {
+        GatewayRequest request = requests.get(requestId);
         if (request != null) {
-            answer(request, answer);
+            complete(request, answer);
         }
     }
 
-    private void answer(GatewayRequest request, ClientAnswer answer) {
+    private void complete(GatewayRequest request, ClientReply answer) {
         switch (answer) {
-            case ClientAnswer.Written(Outcome outcome) -> decided(request, outcome);
-            case ClientAnswer.Read(ReadOutcome outcome) -> read(request, outcome);
-            case ClientAnswer.Scanned _, ClientAnswer.Watched _ -> finish(request, answer);
+            case ClientReply.Written(Outcome outcome) -> completeWrite(request, outcome);
+            case ClientReply.Read(ReadOutcome outcome) -> completeRead(request, outcome);
+            case ClientReply.Scanned _, ClientReply.Watched _ -> finish(request, answer);
         }
     }
 
-    private void read(GatewayRequest request, ReadOutcome outcome) {
-        Optional<ReadOutcome> told = request.askedNeighbour && request.request instanceof ClientRequest.Read asked
-                ? NearReads.judged(
-                        asked.request(), outcome, partitionOf(request).orElseThrow(), freshness)
+    private void completeRead(GatewayRequest request, ReadOutcome outcome) {
+        Optional<ReadOutcome> usable = request.sentToNeighbour
+                        && request.request instanceof ClientRequest.Read clientRequest
+                ? RegionalReads.validate(
+                        clientRequest.request(), outcome, partitionOf(request).orElseThrow(), freshness)
                 : Optional.of(outcome);
-        if (told.isPresent()) {
-            finish(request, request.checked(told.get()));
-        } else if (request.whereabouts instanceof Whereabouts.Waiting) {
+        if (usable.isPresent()) {
+            finish(request, request.checked(usable.get()));
+        } else if (request.location instanceof Location.Waiting) {
             dispatch(request);
         }
     }
@@ -338,11 +341,11 @@ final class Gateway {
      * Takes a leader's answer to a write. If it leaves open what became of a repeatable write, the next leader is
      * asked.
      */
-    private void decided(GatewayRequest request, Outcome outcome) {
-        if (request.request.isRepeatable() && request.isLeftOpenBy(outcome)) {
-            repeat(request, context.nanos() + RETRY_NANOS);
+    private void completeWrite(GatewayRequest request, Outcome outcome) {
+        if (request.request.isRetryable() && request.isUnresolvedBy(outcome)) {
+            retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
         } else {
-            finish(request, request.known(outcome));
+            finish(request, request.finalOutcome(outcome));
         }
     }
 
@@ -353,7 +356,7 @@ final class Gateway {
 
     void tick() {
         long now = context.nanos();
-        giveUpDeposed();
+        expireDeposed();
         GatewayRequest first = deadlines.first();
         while (first != null && first.deadlineNanos <= now) {
             finish(first, first.expired());
@@ -371,7 +374,7 @@ final class Gateway {
     private void retryDue(long now) {
         nextRetryNanos = Long.MAX_VALUE;
         for (GatewayRequest request : List.copyOf(waiting.values())) {
-            if (request.whereabouts instanceof Whereabouts.Waiting(long retryAt)) {
+            if (request.location instanceof Location.Waiting(long retryAt)) {
                 if (retryAt <= now) {
                     dispatch(request);
                 } else {
@@ -381,24 +384,24 @@ final class Gateway {
         }
     }
 
-    private void refuse(GatewayRequest request, Problem problem, String detail) {
-        finish(request, request.request.refused(problem, detail));
+    private void reject(GatewayRequest request, Problem problem, String detail) {
+        finish(request, request.request.rejected(problem, detail));
     }
 
     private void finish(GatewayRequest request, Outcome outcome) {
-        finish(request, new ClientAnswer.Written(outcome));
+        finish(request, new ClientReply.Written(outcome));
     }
 
-    private void finish(GatewayRequest request, ClientAnswer answer) {
-        forget(request);
-        context.emit(new Effect.Answer(request.ticket, answer));
+    private void finish(GatewayRequest request, ClientReply answer) {
+        remove(request);
+        context.emit(new Effect.Respond(request.requestId, answer));
     }
 
-    private void forget(GatewayRequest request) {
-        if (requests.remove(request.ticket) != null) {
-            underWay.answered(request);
+    private void remove(GatewayRequest request) {
+        if (requests.remove(request.requestId) != null) {
+            inFlight.release(request);
         }
-        waiting.remove(request.ticket);
-        deadlines.leave(request.deadline);
+        waiting.remove(request.requestId);
+        deadlines.remove(request.deadline);
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.replica.ReplicaInspector;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class InitialCatchUp {
         if (complete || map.version() == 0) {
             return complete;
         }
-        for (Inspection replica : core.inspect()) {
+        for (ReplicaInspector replica : core.inspect()) {
             Optional<PartitionRoute> route = map.route(replica.partition());
             if (replica.isCaughtUp()
                     && route.isPresent()

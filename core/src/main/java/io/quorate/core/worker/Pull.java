@@ -10,37 +10,37 @@ import java.util.TreeSet;
 /** Compares every replica that follows on this worker with its leader's. */
 final class Pull {
     /** Replicas that were not compared within this time are reported as behind. */
-    private static final long LIMIT_NANOS = 20_000 * Now.NANOS_PER_MILLI;
+    private static final long TIMEOUT_NANOS = 20_000 * Now.NANOS_PER_MILLI;
 
     private final WorkerContext context;
     private final Replicas replicas;
-    private final long ticket;
+    private final long requestId;
     private final long startedNanos;
-    private final TreeSet<Integer> open = new TreeSet<>();
+    private final TreeSet<Integer> pending = new TreeSet<>();
     private int compared;
     private int repaired;
     private long bytes;
 
-    Pull(WorkerContext context, Replicas replicas, long ticket) {
+    Pull(WorkerContext context, Replicas replicas, long requestId) {
         this.context = context;
         this.replicas = replicas;
-        this.ticket = ticket;
+        this.requestId = requestId;
         this.startedNanos = context.nanos();
     }
 
     /** Asks all leaders at once. The ticket identifies the comparison. */
-    void begin() {
+    void start() {
         for (ReplicaRoles replica : replicas.all()) {
             if (!replica.leads()) {
-                open.add(replica.partition);
-                replica.comparison().begin(ticket);
+                pending.add(replica.partition);
+                replica.consistencyCheck().start(requestId);
             }
         }
-        context.wakeBy(startedNanos + LIMIT_NANOS);
+        context.wakeBy(startedNanos + TIMEOUT_NANOS);
     }
 
     void ended(WorkerContext.Compared comparison) {
-        if (open.remove(comparison.partition())) {
+        if (pending.remove(comparison.partition())) {
             compared++;
             bytes += comparison.bytes();
             repaired += comparison.repaired() ? 1 : 0;
@@ -49,15 +49,15 @@ final class Pull {
 
     /** Answers the pull if it is over; returns whether it is. */
     boolean poll() {
-        boolean late = context.nanos() - startedNanos >= LIMIT_NANOS;
-        if (!open.isEmpty() && !late) {
-            context.wakeBy(startedNanos + LIMIT_NANOS);
+        boolean late = context.nanos() - startedNanos >= TIMEOUT_NANOS;
+        if (!pending.isEmpty() && !late) {
+            context.wakeBy(startedNanos + TIMEOUT_NANOS);
             return false;
         }
         context.emit(new Effect.PullDone(
-                ticket,
-                compared + open.size(),
-                open.size(),
+                requestId,
+                compared + pending.size(),
+                pending.size(),
                 repaired,
                 bytes,
                 (context.nanos() - startedNanos) / Now.NANOS_PER_MILLI));

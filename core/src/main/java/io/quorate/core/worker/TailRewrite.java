@@ -39,7 +39,7 @@ final class TailRewrite {
      * Called when a checkpoint begins. Copies the tails that were already waiting at the previous one, oldest first. It
      * copies at most about as much as one partition may have uncommitted, to leave the disk time for its other work.
      */
-    void begin() {
+    void run() {
         long older = checkpointBefore;
         checkpointBefore = context.lastSequence() + 1;
         long affordable = context.logIsFull() ? Long.MAX_VALUE : context.writtenBytes() - writtenBefore;
@@ -53,7 +53,7 @@ final class TailRewrite {
             if (copied > Math.min(limit, affordable)) {
                 break;
             }
-            replica.writeUnappliedAgain();
+            replica.rewriteUnapplied();
             writtenBefore = context.writtenBytes();
             limit = context.settings.maxUncommittedBytes();
         }

@@ -11,7 +11,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.ReplicaMeta;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.lead.Leader;
@@ -32,7 +32,7 @@ import java.util.TreeMap;
 
 /**
  * A worker without its surroundings. Every method takes an input and the time, changes state and leaves effects, which
- * {@link #endTurn} hands out.
+ * {@link #endIteration} hands out.
  *
  * <p>Not thread-safe: one thread calls it. After any number of inputs it has to call {@code endTurn}, and then
  * {@link #tick} at {@link #wakeAtNanos} at the latest.
@@ -41,13 +41,13 @@ public final class WorkerCore {
     private final WorkerContext context;
     private final Replicas replicas = new Replicas();
     private final Gateway gateway;
-    private final RequestDesk requests;
-    private final OwnReads ownReads;
-    private final OrderDesk orders;
-    private final ReplicationDesk replication;
+    private final RequestRouter requests;
+    private final LocalReads localReads;
+    private final DirectiveHandler directives;
+    private final ReplicationHandler replication;
     private final Checkpoint checkpoint;
-    private final ReportDesk reports;
-    private final MemoryUse memory;
+    private final ReplicaReporter reports;
+    private final MemoryLimiter memory;
     private final Map<Long, Pull> pulls = new TreeMap<>();
 
     /**
@@ -66,24 +66,24 @@ public final class WorkerCore {
             Now now) {
         this.context = new WorkerContext(self, incarnation, settings, rules, lastSequence);
         context.at(now);
-        this.reports = new ReportDesk(context, replicas);
-        this.memory = new MemoryUse(context, replicas);
+        this.reports = new ReplicaReporter(context, replicas);
+        this.memory = new MemoryLimiter(context, replicas);
         this.gateway = new Gateway(context, replicas);
-        this.ownReads = new OwnReads(context, replicas, gateway);
-        this.requests = new RequestDesk(context, replicas, gateway, ownReads);
+        this.localReads = new LocalReads(context, replicas, gateway);
+        this.requests = new RequestRouter(context, replicas, gateway, localReads);
         this.checkpoint = new Checkpoint(context, replicas);
-        this.orders = new OrderDesk(context, replicas, requests, checkpoint);
-        this.replication = new ReplicationDesk(context, replicas);
+        this.directives = new DirectiveHandler(context, replicas, requests, checkpoint);
+        this.replication = new ReplicationHandler(context, replicas);
         for (RecoveredReplica recovered : recovery.held()) {
             ReplicaRoles roles = new ReplicaRoles(recovered, context, requests);
             replicas.add(roles);
             roles.fencing().assumePromise();
             FrozenTable first = roles.replica().flush();
             if (recovered.applied().equals(LogPosition.START)) {
-                roles.replica().table().startsOver(first);
+                roles.replica().table().ignoreStoreUntil(first);
             }
         }
-        recovery.dropped().forEach(orders::rememberDropped);
+        recovery.dropped().forEach(directives::rememberDropped);
     }
 
     /** Takes a newer map; an older one is ignored. */
@@ -113,15 +113,19 @@ public final class WorkerCore {
     public void received(String from, Message message, Now now) {
         context.at(now);
         switch (message) {
-            case Message.Orders batch -> batch.orders().forEach(order -> orders.carryOut(from, order));
+            case Message.Directives batch ->
+                batch.directives().forEach(directive -> directives.execute(from, directive));
             case Message.MapChanged changed -> gateway.map(changed.map());
             case Message.ReplicationRequests batch ->
                 batch.requests().forEach(request -> replication.request(from, request));
             case Message.ReplicationReplies batch -> batch.replies().forEach(replication::reply);
             case Message.Forward forward -> requests.forwarded(from, "", forward.request());
-            case Message.ForwardFor forward -> requests.forwarded(from, forward.user(), forward.request());
-            case Message.ForwardReply reply -> gateway.answered(reply.reply());
-            case Message.OrderAnswers _, Message.Resting _, Message.Heard _, Message.Controllers _ -> {}
+            case Message.ForwardAsUser forward -> requests.forwarded(from, forward.user(), forward.request());
+            case Message.ForwardReply reply -> gateway.handleReply(reply.reply());
+            case Message.DirectiveReplies _,
+                    Message.IdleHeartbeat _,
+                    Message.HeartbeatAck _,
+                    Message.Controllers _ -> {}
             case Message.Backup _ -> {}
         }
     }
@@ -154,39 +158,39 @@ public final class WorkerCore {
         return context.durableSequence();
     }
 
-    /** Takes an anonymous client's request; {@link Effect.Answer} answers it with the same ticket. */
-    public void request(long ticket, ClientRequest request, long deadlineNanos, Now now) {
-        request(ticket, "", request, deadlineNanos, now);
+    /** Takes an anonymous client's request; {@link Effect.Respond} answers it with the same ticket. */
+    public void request(long requestId, ClientRequest request, long deadlineNanos, Now now) {
+        request(requestId, "", request, deadlineNanos, now);
     }
 
     /** Takes the request of an authenticated user, who owns the sessions that it opens. */
-    public void request(long ticket, String user, ClientRequest request, long deadlineNanos, Now now) {
+    public void request(long requestId, String user, ClientRequest request, long deadlineNanos, Now now) {
         context.at(now);
         if (request instanceof ClientRequest.Read read) {
-            ownReads.read(ticket, read, deadlineNanos);
+            localReads.read(requestId, read, deadlineNanos);
         } else {
-            gateway.take(ticket, user, request, deadlineNanos);
+            gateway.submit(requestId, user, request, deadlineNanos);
         }
     }
 
     /** A forwarded request was not sent, because the link is down or full. */
-    public void forwardDropped(long ticket, Now now) {
+    public void forwardDropped(long requestId, Now now) {
         context.at(now);
-        gateway.bounced(ticket);
+        gateway.requeue(requestId);
     }
 
     /** Compares all replicas that follow with their leaders; {@link Effect.PullDone} answers. */
-    public void pull(long ticket, Now now) {
+    public void pull(long requestId, Now now) {
         context.at(now);
-        Pull pull = new Pull(context, replicas, ticket);
-        pulls.put(ticket, pull);
-        pull.begin();
+        Pull pull = new Pull(context, replicas, requestId);
+        pulls.put(requestId, pull);
+        pull.start();
     }
 
     /** The inputs of a backup or a restore, at this time. */
-    public BackupDesk backup(Now now) {
+    public ReplicaBackupService backup(Now now) {
         context.at(now);
-        return new BackupDesk(context, replicas);
+        return new ReplicaBackupService(context, replicas);
     }
 
     /** The store answered a load. */
@@ -202,15 +206,15 @@ public final class WorkerCore {
     }
 
     /** The data that a load or a scan was to read is damaged. */
-    public void unread(int partition, long load, Now now) {
+    public void loadFailed(int partition, long load, Now now) {
         damaged(partition, now);
-        replicas.find(partition).ifPresent(held -> held.replica().storeReads().unread(load));
+        replicas.find(partition).ifPresent(held -> held.replica().storeReads().failed(load));
     }
 
     /** Part of a replica's stored state does not read back. */
     public void damaged(int partition, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.damage().found());
+        replicas.find(partition).ifPresent(replica -> replica.corruptionRepair().found());
     }
 
     /** A memory table was flushed to the store. */
@@ -226,15 +230,15 @@ public final class WorkerCore {
     }
 
     /** A piece of a snapshot was read; {@code last} says whether it was the last one. */
-    public void pieceRead(int partition, long transfer, Bytes piece, boolean last, long estimatedBytes, Now now) {
+    public void chunkRead(int partition, long transfer, Bytes chunk, boolean last, long estimatedBytes, Now now) {
         context.at(now);
         replicas.find(partition)
                 .flatMap(ReplicaRoles::leader)
-                .ifPresent(leader -> leader.replicator().pieceRead(transfer, piece, last, estimatedBytes));
+                .ifPresent(leader -> leader.replicator().chunkRead(transfer, chunk, last, estimatedBytes));
     }
 
     /** A piece of a snapshot was staged. */
-    public void pieceStaged(int partition, long transfer, int sequence, Now now) {
+    public void chunkStaged(int partition, long transfer, int sequence, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> replica.receiver().staged(transfer, sequence));
     }
@@ -248,7 +252,7 @@ public final class WorkerCore {
     /** A digest of the stored state was computed. */
     public void digested(int partition, long comparison, long index, long digest, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.comparison().digested(comparison, index, digest));
+        replicas.find(partition).ifPresent(replica -> replica.consistencyCheck().digested(comparison, index, digest));
     }
 
     /** A search for records that had expired by {@code logTimeMillis} ended. */
@@ -262,11 +266,11 @@ public final class WorkerCore {
     /** Begins a checkpoint unless one is under way. */
     public void checkpoint(Now now) {
         context.at(now);
-        checkpoint.begin();
+        checkpoint.start();
     }
 
     /** Whether a checkpoint is under way. */
-    public boolean checkpointRuns() {
+    public boolean isCheckpointRunning() {
         return checkpoint.isRunning();
     }
 
@@ -294,11 +298,11 @@ public final class WorkerCore {
     /** Does everything that is due. */
     public void tick(Now now) {
         context.at(now);
-        context.forgetWake();
+        context.clearWakeUp();
         for (ReplicaRoles replica : replicas.all()) {
             replica.leader().ifPresent(Leader::tick);
             replica.fencing().poll();
-            replica.damage().poll();
+            replica.corruptionRepair().poll();
         }
         gateway.tick();
     }
@@ -312,7 +316,7 @@ public final class WorkerCore {
     }
 
     /** Sends what was gathered in this turn, and hands out the effects since the last call, in order. */
-    public List<Effect> endTurn(Now now) {
+    public List<Effect> endIteration(Now now) {
         context.at(now);
         for (WorkerContext.Compared compared : context.takeComparisons()) {
             Optional.ofNullable(pulls.get(compared.comparison())).ifPresent(pull -> pull.ended(compared));
@@ -356,8 +360,8 @@ public final class WorkerCore {
     }
 
     /** How many client requests came to this worker, from clients or from other workers. */
-    public long requestsTaken() {
-        return context.requestsTaken();
+    public long requestCount() {
+        return context.requestCount();
     }
 
     /** Takes reports of all replicas held. */
@@ -389,7 +393,7 @@ public final class WorkerCore {
      * Keeps the memory tables within {@code tableBytes}, if need be by refusing further work; returns what is held
      * then.
      */
-    public Holdings limitMemory(long tableBytes) {
+    public ReplicaTotals limitMemory(long tableBytes) {
         return memory.limit(tableBytes);
     }
 
@@ -409,14 +413,14 @@ public final class WorkerCore {
     }
 
     /** Inspects every replica held. */
-    public List<Inspection> inspect() {
-        List<Inspection> all = new ArrayList<>();
-        replicas.all().forEach(replica -> all.add(new Inspection(replica)));
+    public List<ReplicaInspector> inspect() {
+        List<ReplicaInspector> all = new ArrayList<>();
+        replicas.all().forEach(replica -> all.add(new ReplicaInspector(replica)));
         return all;
     }
 
     /** The deleted replicas, whose terms are kept. */
     public List<ReplicaMeta> dropped() {
-        return orders.dropped();
+        return directives.dropped();
     }
 }

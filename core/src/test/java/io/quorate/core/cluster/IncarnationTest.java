@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class IncarnationTest {
     @Test
     void everyStartIsLaterThanTheOneBeforeWhateverIsDrawn() {
-        long first = Incarnation.next(0, Incarnation.DRAWS - 1);
+        long first = Incarnation.next(0, Incarnation.NONCES - 1);
         long second = Incarnation.next(first, 0);
 
         assertThat(Incarnation.starts(first)).isEqualTo(1);
@@ -36,7 +36,7 @@ class IncarnationTest {
 
     @Test
     void onlySoManyNumbersAreDrawn() {
-        assertThatThrownBy(() -> Incarnation.next(0, Incarnation.DRAWS)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Incarnation.next(0, Incarnation.NONCES)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Incarnation.next(0, -1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.liveness.Admission;
 import io.quorate.core.controller.liveness.Admission.Verdict;
-import io.quorate.core.controller.liveness.OldCopies;
+import io.quorate.core.controller.liveness.StaleDisks;
 import io.quorate.core.controller.liveness.Watermarks;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ControllerRules;
@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
     private static final WorkerAddress ELSEWHERE = new WorkerAddress("http://10.0.0.7:8001", "10.0.0.7:9001");
 
-    private final Stage stage = Stage.of(3, 3, 2);
+    private final TestCluster stage = TestCluster.of(3, 3, 2);
     private final RegisteredWorker before = stage.state().worker("w1").orElseThrow();
 
     private Verdict judge(long stopped) {
         Heartbeat heartbeat = new Heartbeat(
                 before.id(),
-                Optional.of(Stage.CLUSTER),
+                Optional.of(TestCluster.CLUSTER),
                 before.disk(),
                 before.incarnation() + 1,
                 ELSEWHERE,
@@ -49,10 +49,10 @@ class AdmissionTest {
                 0,
                 Watermark.NONE);
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
-        OldCopies oldCopies =
-                new OldCopies(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);
-        return new Admission(stage.state(), workers, stage.settings, oldCopies, () -> false)
-                .judge(heartbeat, stage.now());
+        StaleDisks staleDisks =
+                new StaleDisks(stage.state(), workers, new Watermarks(stage.state()), ControllerRules.STANDARD);
+        return new Admission(stage.state(), workers, stage.settings, staleDisks, () -> false)
+                .evaluate(heartbeat, stage.now());
     }
 
     @Test

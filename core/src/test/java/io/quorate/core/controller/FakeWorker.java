@@ -2,15 +2,15 @@ package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
 import io.quorate.core.message.PartitionReport.Role;
@@ -31,7 +31,7 @@ final class FakeWorker {
         LogPosition last = LogPosition.START;
         boolean follows;
 
-        Order.@Nullable Lead leading;
+        Directive.@Nullable Lead leading;
 
         List<Member> learners = List.of();
         boolean established;
@@ -54,7 +54,7 @@ final class FakeWorker {
     Optional<UUID> cluster = Optional.empty();
     Optional<Integer> writeQuorum = Optional.empty();
     String zone = "";
-    Software software = new Software("test", Level.CURRENT);
+    Software software = new Software("test", FeatureLevel.CURRENT);
     boolean running;
 
     /** Whether the controller and this worker do not hear each other, although both run. */
@@ -82,7 +82,7 @@ final class FakeWorker {
         return new Member(id, disk);
     }
 
-    boolean heard() {
+    boolean isReachable() {
         return running && !cut;
     }
 
@@ -112,7 +112,7 @@ final class FakeWorker {
         replicas.clear();
     }
 
-    Heartbeat heartbeat(long wallMillis, Stage stage) {
+    Heartbeat heartbeat(long wallMillis, TestCluster stage) {
         sequence++;
         boolean full = fullWanted || fullReportDue;
         fullReportDue = false;
@@ -140,7 +140,7 @@ final class FakeWorker {
                 watermark);
     }
 
-    private List<PartitionReport> reports(Stage stage) {
+    private List<PartitionReport> reports(TestCluster stage) {
         List<PartitionReport> reports = new ArrayList<>();
         replicas.forEach((partition, replica) -> reports.add(new PartitionReport(
                 partition,
@@ -156,7 +156,7 @@ final class FakeWorker {
         return reports;
     }
 
-    private List<PeerProgress> peers(int partition, Replica leader, Order.Lead leading, Stage stage) {
+    private List<PeerProgress> peers(int partition, Replica leader, Directive.Lead leading, TestCluster stage) {
         List<PeerProgress> peers = new ArrayList<>();
         for (Member member : leading.configuration().members()) {
             if (!member.equals(member())) {
@@ -167,32 +167,33 @@ final class FakeWorker {
         return peers;
     }
 
-    private static PeerProgress progress(int partition, Replica leader, Member member, boolean learner, Stage stage) {
+    private static PeerProgress progress(
+            int partition, Replica leader, Member member, boolean learner, TestCluster stage) {
         Optional<Replica> peer = stage.replica(partition, member);
         boolean equal =
                 peer.filter(has -> has.follows && has.last.equals(leader.last)).isPresent();
         return new PeerProgress(member, equal ? leader.last.index() : -1, learner, -1, equal);
     }
 
-    List<OrderAnswer> obey(Order order) {
+    List<DirectiveReply> execute(Directive order) {
         Replica replica = replicas.get(order.partition());
         return switch (order) {
-            case Order.Create create -> {
+            case Directive.Create create -> {
                 if (replica == null && create.disk().equals(member())) {
                     replicas.put(create.partition(), new Replica(create.term()));
                 }
                 yield List.of();
             }
-            case Order.Drop drop -> {
+            case Directive.Drop drop -> {
                 if (replica != null && replica.term <= drop.term()) {
                     replicas.remove(drop.partition());
                     fullReportDue = true;
                 }
                 yield List.of();
             }
-            case Order.Fence fence -> replica == null ? notHeld(fence.partition()) : fence(replica, fence);
-            case Order.Lead lead -> replica == null ? notHeld(lead.partition()) : lead(replica, lead);
-            case Order.Feed feed -> {
+            case Directive.Fence fence -> replica == null ? notHeld(fence.partition()) : fence(replica, fence);
+            case Directive.Lead lead -> replica == null ? notHeld(lead.partition()) : lead(replica, lead);
+            case Directive.SetLearners feed -> {
                 if (replica != null && replica.leading != null && replica.term == feed.term()) {
                     replica.learners = feed.learners();
                 }
@@ -201,29 +202,29 @@ final class FakeWorker {
         };
     }
 
-    private List<OrderAnswer> notHeld(int partition) {
-        return List.of(new OrderAnswer.NotHeld(partition, member()));
+    private List<DirectiveReply> notHeld(int partition) {
+        return List.of(new DirectiveReply.NotHeld(partition, member()));
     }
 
-    private List<OrderAnswer> fence(Replica replica, Order.Fence fence) {
+    private List<DirectiveReply> fence(Replica replica, Directive.Fence fence) {
         if (fence.term() < replica.term) {
-            return List.of(new OrderAnswer.TermTooOld(fence.partition(), replica.term, member()));
+            return List.of(new DirectiveReply.TermTooOld(fence.partition(), replica.term, member()));
         }
-        List<OrderAnswer> answers = new ArrayList<>();
+        List<DirectiveReply> answers = new ArrayList<>();
         if (fence.term() > replica.term) {
             if (replica.leading != null) {
-                answers.add(new OrderAnswer.LeaseReleased(fence.partition(), replica.term, member()));
+                answers.add(new DirectiveReply.LeaseReleased(fence.partition(), replica.term, member()));
             }
             replica.term = fence.term();
             replica.leading = null;
             replica.established = false;
             replica.follows = false;
         }
-        answers.add(new OrderAnswer.Fenced(fence.partition(), fence.term(), member(), incarnation, replica.last));
+        answers.add(new DirectiveReply.Fenced(fence.partition(), fence.term(), member(), incarnation, replica.last));
         return answers;
     }
 
-    private List<OrderAnswer> lead(Replica replica, Order.Lead lead) {
+    private List<DirectiveReply> lead(Replica replica, Directive.Lead lead) {
         boolean accepted = lead.incarnation() == incarnation && lead.term() == replica.term && replica.leading == null;
         if (accepted) {
             replica.leading = lead;
@@ -234,7 +235,7 @@ final class FakeWorker {
     }
 
     /** What a leader and those that hear it come to in an instant. */
-    void replicate(int partition, Stage stage) {
+    void replicate(int partition, TestCluster stage) {
         Replica leader = replicas.get(partition);
         if (!running || leader == null || leader.leading == null) {
             return;
@@ -248,7 +249,7 @@ final class FakeWorker {
         leader.established |= acknowledged >= configuration.writeQuorum();
     }
 
-    private static boolean copy(int partition, Replica leader, Member to, Stage stage) {
+    private static boolean copy(int partition, Replica leader, Member to, TestCluster stage) {
         Optional<Replica> follower = stage.replica(partition, to).filter(has -> has.term <= leader.term);
         follower.ifPresent(replica -> {
             replica.term = leader.term;

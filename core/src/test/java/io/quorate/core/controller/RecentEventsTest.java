@@ -21,7 +21,7 @@ class RecentEventsTest {
 
     @Test
     void aLostWorkerIsToldInAFewEventsThatCountEveryPartition() {
-        Stage stage = Stage.of(64, 4, 3, 2).run(10_000);
+        TestCluster stage = TestCluster.of(64, 4, 3, 2).run(10_000);
         ControllerService.WorkerView lost =
                 stage.controller.workers(stage.now()).getFirst();
         int before = stage.controller.events().size();
@@ -46,7 +46,7 @@ class RecentEventsTest {
 
     @Test
     void aDecisionIsNoEventUntilItIsCommitted() {
-        Stage stage = Stage.of(4, 3, 2).run(10_000);
+        TestCluster stage = TestCluster.of(4, 3, 2).run(10_000);
         stage.logHangs = true;
         stage.worker("w1").running = false;
 
@@ -57,12 +57,12 @@ class RecentEventsTest {
     void theOldestEventsMakeRoom() {
         Now now = new Now(0, 0);
         RecentEvents events = new RecentEvents("c1", new ClusterState(), now);
-        for (int worker = 0; worker <= ClusterEvent.MOST_KEPT; worker++) {
-            events.of("w" + worker, Kind.REGISTERED, "", now);
+        for (int worker = 0; worker <= ClusterEvent.MAX_RETAINED; worker++) {
+            events.workerEvent("w" + worker, Kind.REGISTERED, "", now);
         }
 
         assertThat(events.all())
-                .hasSize(ClusterEvent.MOST_KEPT)
+                .hasSize(ClusterEvent.MAX_RETAINED)
                 .extracting(ClusterEvent::who)
                 .startsWith("w1", "w2");
     }

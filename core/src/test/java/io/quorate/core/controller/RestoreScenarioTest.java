@@ -2,11 +2,11 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.backup.Mark;
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.controller.backup.RestoreRounds;
+import io.quorate.core.controller.backup.RestoreScheduler;
 import io.quorate.core.message.BackupMessage;
 import java.util.List;
 import java.util.Optional;
@@ -17,71 +17,73 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nobody leads while a restore replaces the states. */
 class RestoreScenarioTest {
-    private static final Mark MARK = new Mark(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));
+    private static final RestorePoint MARK =
+            new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));
 
-    private final Stage stage = Stage.of(2, 4, 3, 2).upgraded();
+    private final TestCluster cluster = TestCluster.of(2, 4, 3, 2).upgraded();
     private final Restore checking =
-            Restore.of("/b", new Mark.Place("", 0), MARK, 1, Optional.empty(), 1_800_000_000_000L);
+            Restore.of("/b", new RestorePoint.Location("", 0), MARK, 1, Optional.empty(), 1_800_000_000_000L);
 
     private void decide(Restore next) {
-        stage.input(
-                new ControllerInput.BackupRequested(0, stage.state().backup().withRestore(next)));
-        stage.run(1_000);
+        cluster.input(
+                new ControllerInput.BackupRequested(0, cluster.state().backup().withRestore(next)));
+        cluster.run(1_000);
     }
 
-    private void answer(RestoreRounds rounds, Member member, String problem) {
-        rounds.heard(
+    private void answer(RestoreScheduler rounds, Member member, String problem) {
+        rounds.received(
                 member.worker(),
                 new BackupMessage.RestoreProgress(
                         rounds.restore(), member.disk(), problem.isEmpty() ? List.of(0, 1) : List.of(), problem),
-                stage.now());
+                cluster.now());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void partitionsWaitUnderAnyControllerAndThenServeInATermAboveTheOldOnes(boolean refused) {
         decide(checking);
-        assertThat(stage.allWritable()).isTrue();
+        assertThat(cluster.allWritable()).isTrue();
         decide(checking.advanced());
-        stage.failOver();
-        stage.run(20_000);
-        assertThat(stage.writable(0) || stage.writable(1)).isFalse();
+        cluster.failOver();
+        cluster.run(20_000);
+        assertThat(cluster.writable(0) || cluster.writable(1)).isFalse();
         decide(
                 refused
-                        ? checking.refused("in use")
+                        ? checking.rejected("in use")
                         : checking.advanced().advanced().advanced());
-        stage.until(10_000, Stage::allHealthy);
-        assertThat(stage.controller.upkeep().rollbacks())
+        cluster.until(10_000, TestCluster::allHealthy);
+        assertThat(cluster.controller.maintenance().rollbacks())
                 .isEqualTo(refused ? List.of() : List.of("restored from a backup in term 1800000000000000"));
-        assertThat(stage.partition(0).term()).isGreaterThan(1_800_000_000_090L);
+        assertThat(cluster.partition(0).term()).isGreaterThan(1_800_000_000_090L);
     }
 
     @Test
     void aStageWaitsForEveryReplicaOnItsOwnDisk() {
-        RestoreRounds rounds = new RestoreRounds(checking, stage.state(), stage.now());
-        List<Member> members = List.copyOf(rounds.ask().keySet());
+        RestoreScheduler rounds = new RestoreScheduler(checking, cluster.state(), cluster.now());
+        List<Member> members = List.copyOf(rounds.nextRound().keySet());
         members.stream().skip(1).forEach(member -> answer(rounds, member, ""));
         answer(rounds, new Member(members.getFirst().worker(), new UUID(9, 9)), "");
-        assertThat(rounds.next(stage.now())).isEmpty();
+        assertThat(rounds.next(cluster.now())).isEmpty();
         answer(rounds, members.getFirst(), "");
-        assertThat(rounds.next(stage.now())).contains(checking.advanced());
+        assertThat(rounds.next(cluster.now())).contains(checking.advanced());
     }
 
     @Test
     void aProblemOrSilenceEndsItOnlyWhileNothingIsReplaced() {
         for (Restore restore : List.of(checking.advanced(), checking.advanced().advanced())) {
-            RestoreRounds troubled = new RestoreRounds(restore, stage.state(), stage.now());
-            RestoreRounds silent = new RestoreRounds(restore, stage.state(), stage.now());
-            answer(troubled, troubled.ask().keySet().iterator().next(), "no key");
+            RestoreScheduler troubled = new RestoreScheduler(restore, cluster.state(), cluster.now());
+            RestoreScheduler silent = new RestoreScheduler(restore, cluster.state(), cluster.now());
+            answer(troubled, troubled.nextRound().keySet().iterator().next(), "no key");
             var expected = Optional.of(Restore.Stage.REFUSED).filter(_ -> restore.stage() == Restore.Stage.FENCING);
-            assertThat(troubled.next(stage.now()).map(Restore::stage)).isEqualTo(expected);
-            assertThat(silent.next(stage.run(20_000).now()).map(Restore::stage)).isEqualTo(expected);
+            assertThat(troubled.next(cluster.now()).map(Restore::stage)).isEqualTo(expected);
+            assertThat(silent.next(cluster.run(20_000).now()).map(Restore::stage))
+                    .isEqualTo(expected);
         }
     }
 
     private static long restored(long termOfBackup, long wallMillis) {
-        Mark mark = new Mark(0, 0, List.of(new LogPosition(termOfBackup, 5)));
-        return Restore.of("/b", new Mark.Place("", 0), mark, 1, Optional.empty(), wallMillis)
+        RestorePoint mark = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)));
+        return Restore.of("/b", new RestorePoint.Location("", 0), mark, 1, Optional.empty(), wallMillis)
                 .position()
                 .term();
     }

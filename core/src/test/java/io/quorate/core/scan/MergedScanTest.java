@@ -38,7 +38,7 @@ final class MergedScanTest {
         }
     }
 
-    private ScanOutcome answer(ScanRequest request) {
+    private ScanOutcome reply(ScanRequest request) {
         List<Bytes> wanted = partitions.get(request.partition()).tailSet(request.start(), true).stream()
                 .filter(key -> key.startsWith(request.prefix()))
                 .toList();
@@ -57,16 +57,16 @@ final class MergedScanTest {
 
     /** Answers requests in a random order until the scan ends. */
     private void run(PartitionScans scan, Random random) {
-        List<ScanRequest> open = new ArrayList<>(scan.ask());
-        while (!scan.isEnded()) {
+        List<ScanRequest> open = new ArrayList<>(scan.nextRequests());
+        while (!scan.isFinished()) {
             assertThat(open).as("what is asked for").isNotEmpty();
-            assertThat(open.size()).isLessThanOrEqualTo(MergedScan.MAX_ASKED);
+            assertThat(open.size()).isLessThanOrEqualTo(MergedScan.MAX_IN_FLIGHT);
             ScanRequest request = open.remove(random.nextInt(open.size()));
-            scan.answered(request.partition(), answer(request));
+            scan.onReply(request.partition(), reply(request));
             if (scan instanceof MergedScan merged) {
                 assertThat(merged.bufferedBytes()).isLessThan(18L << 20);
             }
-            open.addAll(scan.ask());
+            open.addAll(scan.nextRequests());
         }
     }
 
@@ -135,15 +135,15 @@ final class MergedScanTest {
         MergedScan scan = new MergedScan(2, Bytes.EMPTY, Bytes.EMPTY, 100, ScanDetail.KEYS);
         ScanOutcome.NotServed lost = new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads");
 
-        List<ScanRequest> first = scan.ask();
-        scan.answered(0, answer(first.get(0)));
-        scan.answered(
+        List<ScanRequest> first = scan.nextRequests();
+        scan.onReply(0, reply(first.get(0)));
+        scan.onReply(
                 1,
                 new ScanOutcome.Page(List.of(record(Bytes.utf8("k00000"))), 1, Optional.of(Bytes.utf8("k")), SERVED));
-        ScanRequest more = scan.ask().getFirst();
-        scan.answered(more.partition(), lost);
+        ScanRequest more = scan.nextRequests().getFirst();
+        scan.onReply(more.partition(), lost);
 
-        assertThat(scan.isEnded()).isTrue();
+        assertThat(scan.isFinished()).isTrue();
         assertThat(scan.failure()).contains(lost);
         assertThat(scan.records()).isNotEmpty();
         assertThat(scan.next()).contains(scan.records().getLast().key().successor());
@@ -153,10 +153,10 @@ final class MergedScanTest {
     void afterAFailureNothingIsAskedFor() {
         spread(40, 10, new Random(1));
         CountScan scan = new CountScan(40, Bytes.EMPTY);
-        scan.ask();
-        scan.answered(3, new ScanOutcome.NotServed(Problem.NO_QUORUM, "no quorum"));
+        scan.nextRequests();
+        scan.onReply(3, new ScanOutcome.NotServed(Problem.NO_QUORUM, "no quorum"));
 
-        assertThat(scan.isEnded()).isTrue();
-        assertThat(scan.ask()).isEmpty();
+        assertThat(scan.isFinished()).isTrue();
+        assertThat(scan.nextRequests()).isEmpty();
     }
 }

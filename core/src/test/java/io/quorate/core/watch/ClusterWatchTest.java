@@ -47,7 +47,7 @@ class ClusterWatchTest {
     }
 
     /** Answers with the entry after the position, or that there is none. */
-    private WatchOutcome answer(WatchRequest request) {
+    private WatchOutcome reply(WatchRequest request) {
         List<List<KeyChange>> log = logs.get(request.partition());
         long seen = request.after()
                 .map(after -> request.items() > 0 ? after.index() - 1 : after.index())
@@ -63,25 +63,25 @@ class ClusterWatchTest {
         return new ClusterWatch(SCOPE, Bytes.EMPTY, from, WAIT_MILLIS);
     }
 
-    private void answerAll(ClusterWatch watch) {
-        watch.ask().forEach(request -> watch.answered(request.partition(), answer(request), true));
+    private void replyToAll(ClusterWatch watch) {
+        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), true));
     }
 
     @Test
     void beginsOnceEveryPartitionHasSaidWhereItIs() {
         append(2, 1);
         ClusterWatch watch = watch(Optional.empty());
-        List<WatchRequest> requests = watch.ask();
+        List<WatchRequest> requests = watch.nextRequests();
         assertThat(requests)
                 .hasSize(PARTITIONS)
                 .allMatch(request -> request.after().isEmpty() && request.waitMillis() == 0);
         for (WatchRequest request : requests) {
-            assertThat(watch.hasBegun()).isFalse();
-            watch.answered(request.partition(), answer(request), true);
+            assertThat(watch.hasStarted()).isFalse();
+            watch.onReply(request.partition(), reply(request), true);
         }
-        assertThat(watch.hasBegun()).isTrue();
+        assertThat(watch.hasStarted()).isTrue();
         assertThat(watch.position().after(2)).contains(new Revision(1, 1));
-        assertThat(watch.ask()).hasSize(PARTITIONS).allMatch(request -> request.waitMillis() == WAIT_MILLIS);
+        assertThat(watch.nextRequests()).hasSize(PARTITIONS).allMatch(request -> request.waitMillis() == WAIT_MILLIS);
     }
 
     @ParameterizedTest
@@ -89,17 +89,17 @@ class ClusterWatchTest {
     void whoeverGoesOnWithThePositionOfAnyChangeMissesNothingAndGetsNothingTwice(long seed) {
         Random random = new Random(seed);
         ClusterWatch watch = watch(Optional.empty());
-        answerAll(watch);
+        replyToAll(watch);
         List<KeyChange> shown = new ArrayList<>();
-        List<WatchRequest> open = new ArrayList<>(watch.ask());
+        List<WatchRequest> open = new ArrayList<>(watch.nextRequests());
         for (int step = 0; step < 500; step++) {
             switch (random.nextInt(4)) {
                 case 0 -> append(random.nextInt(PARTITIONS), random.nextInt(4));
                 case 1 -> {
-                    open.addAll(watch.ask());
+                    open.addAll(watch.nextRequests());
                     if (!open.isEmpty()) {
                         WatchRequest request = open.remove(random.nextInt(open.size()));
-                        watch.answered(request.partition(), answer(request), true);
+                        watch.onReply(request.partition(), reply(request), true);
                     }
                 }
                 case 2 -> watch.next().ifPresent(given -> shown.add(given.change()));
@@ -121,97 +121,97 @@ class ClusterWatchTest {
 
     private void drain(ClusterWatch watch, List<KeyChange> shown, List<WatchRequest> open) {
         for (int round = 0; round < 2_000; round++) {
-            open.forEach(request -> watch.answered(request.partition(), answer(request), true));
+            open.forEach(request -> watch.onReply(request.partition(), reply(request), true));
             open.clear();
             for (var next = watch.next(); next.isPresent(); next = watch.next()) {
                 shown.add(next.get().change());
             }
-            open.addAll(watch.ask());
+            open.addAll(watch.nextRequests());
         }
     }
 
     @Test
     void aPartitionThatIsNotServedIsAskedAgain() {
-        ClusterWatch watch = watch(Optional.of(begun().position()));
-        WatchRequest first = watch.ask().getFirst();
-        watch.answered(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
-        assertThat(watch.ask()).isEmpty();
+        ClusterWatch watch = watch(Optional.of(started().position()));
+        WatchRequest first = watch.nextRequests().getFirst();
+        watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
+        assertThat(watch.nextRequests()).isEmpty();
         assertThat(watch.failure()).isEmpty();
         watch.retry();
-        assertThat(watch.ask()).extracting(WatchRequest::partition).containsExactly(first.partition());
+        assertThat(watch.nextRequests()).extracting(WatchRequest::partition).containsExactly(first.partition());
     }
 
     @Test
     void aWatchThatKnowsNoPlaceYetFailsWithItsPartition() {
         ClusterWatch watch = watch(Optional.empty());
-        WatchRequest first = watch.ask().getFirst();
-        watch.answered(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
+        WatchRequest first = watch.nextRequests().getFirst();
+        watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
         assertThat(watch.failure()).isPresent();
-        assertThat(watch.ask()).isEmpty();
+        assertThat(watch.nextRequests()).isEmpty();
     }
 
     @Test
     void aPlaceThatIsGoneEndsIt() {
-        ClusterWatch watch = begun();
-        watch.ask();
-        watch.answered(3, new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"), true);
+        ClusterWatch watch = started();
+        watch.nextRequests();
+        watch.onReply(3, new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"), true);
         assertThat(watch.failure()).get().returns(Problem.POSITION_GONE, WatchOutcome.NotServed::problem);
     }
 
-    private ClusterWatch begun() {
+    private ClusterWatch started() {
         ClusterWatch watch = watch(Optional.empty());
-        answerAll(watch);
+        replyToAll(watch);
         return watch;
     }
 
     @Test
     void anEmptyAnswerAtThePlaceWhereItIsKeepsThePlaceWithinTheNextEntry() {
         append(1, 3);
-        ClusterWatch watch = watch(Optional.of(begun().position().with(1, new Revision(1, 1), 2)));
-        watch.ask();
-        watch.answered(1, new WatchOutcome.Changes(List.of(), Revision.NONE, "w1"), true);
+        ClusterWatch watch = watch(Optional.of(started().position().with(1, new Revision(1, 1), 2)));
+        watch.nextRequests();
+        watch.onReply(1, new WatchOutcome.Changes(List.of(), Revision.NONE, "w1"), true);
         assertThat(watch.position().items(1)).isEqualTo(2);
     }
 
     @Test
     void whatNobodyTakesIsBoundedAndComesLater() {
         valueBytes = 300_000;
-        ClusterWatch watch = begun();
+        ClusterWatch watch = started();
         for (int i = 0; i < 20; i++) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 append(partition, 1);
             }
         }
-        watch.ask().forEach(request -> watch.answered(request.partition(), answer(request), true));
-        assertThat(watch.keptBytes())
-                .isGreaterThan(ClusterWatch.MAX_KEPT_BYTES)
-                .isLessThan(ClusterWatch.MAX_KEPT_BYTES + 400_000);
-        assertThat(watch.ask()).isEmpty();
+        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), true));
+        assertThat(watch.bufferedBytes())
+                .isGreaterThan(ClusterWatch.MAX_BUFFERED_BYTES)
+                .isLessThan(ClusterWatch.MAX_BUFFERED_BYTES + 400_000);
+        assertThat(watch.nextRequests()).isEmpty();
         List<KeyChange> shown = new ArrayList<>();
         drain(watch, shown, new ArrayList<>());
         assertThat(shown).hasSize(20 * PARTITIONS).doesNotHaveDuplicates();
-        assertThat(watch.keptBytes()).isZero();
+        assertThat(watch.bufferedBytes()).isZero();
     }
 
     @Test
     void whatThereIsNoRoomForIsAskedForAgainLater() {
         append(1, 1);
-        ClusterWatch watch = watch(Optional.of(begun().position().with(1, Revision.NONE, 0)));
-        watch.ask().forEach(request -> watch.answered(request.partition(), answer(request), false));
+        ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
+        watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), false));
         assertThat(watch.next()).isEmpty();
-        assertThat(watch.hasBegun()).isTrue();
+        assertThat(watch.hasStarted()).isTrue();
         watch.retry();
-        assertThat(watch.ask()).extracting(WatchRequest::partition).contains(1);
+        assertThat(watch.nextRequests()).extracting(WatchRequest::partition).contains(1);
     }
 
     @Test
     void whatComesAfterTheEndIsNotKept() {
         append(1, 1);
-        ClusterWatch watch = watch(Optional.of(begun().position().with(1, Revision.NONE, 0)));
-        List<WatchRequest> open = watch.ask();
-        watch.end();
-        open.forEach(request -> watch.answered(request.partition(), answer(request), true));
-        assertThat(watch.keptBytes()).isZero();
-        assertThat(watch.ask()).isEmpty();
+        ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
+        List<WatchRequest> open = watch.nextRequests();
+        watch.close();
+        open.forEach(request -> watch.onReply(request.partition(), reply(request), true));
+        assertThat(watch.bufferedBytes()).isZero();
+        assertThat(watch.nextRequests()).isEmpty();
     }
 }

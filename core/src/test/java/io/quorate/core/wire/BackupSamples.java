@@ -4,8 +4,8 @@ import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.EntryRange;
-import io.quorate.core.backup.Mark;
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.message.BackupMessage;
 import java.util.List;
@@ -18,13 +18,13 @@ public final class BackupSamples {
     private static final BackupPlan PLAN = new BackupPlan("s3://b/p", 60_000, 1 << 20, 1_750_000_000_123L);
     private static final LogPosition END = new LogPosition(3, 700);
     private static final Restore RESTORE =
-            new Restore("/b", new Mark.Place("catalog/0-1", 4), END, Restore.Stage.REFUSED, "in use");
+            new Restore("/b", new RestorePoint.Location("catalog/0-1", 4), END, Restore.Stage.REFUSED, "in use");
 
     public static final BackupState STATE = new BackupState(1, Optional.of(PLAN), Optional.of(RESTORE), List.of(-5L));
 
     static final List<BackupMessage> MESSAGES = List.of(
             new BackupMessage.Round(PLAN, -5, 99, Map.of(2, END), List.of(2), List.of("increments/1-2"), true),
-            new BackupMessage.Ends(-5, 99, Map.of(2, END)),
+            new BackupMessage.CommitPositions(-5, 99, Map.of(2, END)),
             new BackupMessage.Stored(
                     -5,
                     List.of(
@@ -35,7 +35,7 @@ public final class BackupSamples {
                     true,
                     "away"),
             new BackupMessage.Stopped(),
-            new BackupMessage.RestoreWanted(RESTORE, List.of(0, 2)),
+            new BackupMessage.RestoreRequest(RESTORE, List.of(0, 2)),
             new BackupMessage.RestoreProgress(RESTORE, new UUID(1, 2), List.of(2), "away"));
 
     private BackupSamples() {}

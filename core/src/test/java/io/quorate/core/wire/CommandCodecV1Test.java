@@ -19,7 +19,7 @@ class CommandCodecV1Test {
 
     @Test
     void aWriteIsReadAsItWasWritten() {
-        RandomCommands commands = new RandomCommands(new RandomWords(11));
+        RandomCommands commands = new RandomCommands(new RandomValues(11));
         for (int i = 0; i < 3_000; i++) {
             WriteRequest request = commands.request();
             ByteWriter writer = new ByteWriter();
@@ -33,7 +33,7 @@ class CommandCodecV1Test {
     @Test
     void equalCommandsHaveEqualEncodingsAndOthersHaveOthers() {
         Map<Bytes, Command> byEncoding = new HashMap<>();
-        RandomCommands commands = new RandomCommands(new RandomWords(12));
+        RandomCommands commands = new RandomCommands(new RandomValues(12));
         CommandSamples.commands()
                 .values()
                 .forEach(command -> assertThat(byEncoding.put(CommandCodecV1.encode(command), command))

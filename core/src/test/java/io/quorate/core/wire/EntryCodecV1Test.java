@@ -49,7 +49,7 @@ class EntryCodecV1Test {
 
     @Test
     void anEntryNeverHasMoreBytesThanItsUpperBound() {
-        RandomLog log = new RandomLog(new RandomWords(5));
+        RandomLog log = new RandomLog(new RandomValues(5));
         for (int i = 0; i < 2_000; i++) {
             Entry entry = log.entry();
             ByteWriter writer = new ByteWriter();

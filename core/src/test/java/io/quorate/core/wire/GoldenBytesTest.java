@@ -16,29 +16,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The bytes that version 1 of each family writes and reads for ever. */
 class GoldenBytesTest {
-    static List<Family<?>> families() {
-        return Family.all();
+    static List<Format<?>> formats() {
+        return Format.all();
     }
 
     @ParameterizedTest
     @MethodSource("families")
-    <T> void version1WritesTheGoldenBytes(Family<T> family) throws IOException {
+    <T> void version1WritesTheGoldenBytes(Format<T> format) throws IOException {
         Map<String, String> written = new LinkedHashMap<>();
-        family.samples()
+        format.samples()
                 .forEach((name, sample) -> written.put(
                         name,
-                        HexFormat.of().formatHex(family.encode().apply(sample).toArray())));
-        assertThat(lines(written)).isEqualTo(lines(golden(family)));
+                        HexFormat.of().formatHex(format.encode().apply(sample).toArray())));
+        assertThat(lines(written)).isEqualTo(lines(golden(format)));
     }
 
     @ParameterizedTest
     @MethodSource("families")
-    <T> void version1ReadsTheGoldenBytes(Family<T> family) throws IOException {
+    <T> void version1ReadsTheGoldenBytes(Format<T> format) throws IOException {
         Map<String, Object> read = new LinkedHashMap<>();
-        golden(family)
+        golden(format)
                 .forEach((name, hex) -> read.put(
-                        name, family.decode().apply(Bytes.wrap(HexFormat.of().parseHex(hex)))));
-        assertThat(read).isEqualTo(family.samples());
+                        name, format.decode().apply(Bytes.wrap(HexFormat.of().parseHex(hex)))));
+        assertThat(read).isEqualTo(format.samples());
     }
 
     private static String lines(Map<String, String> samples) {
@@ -48,8 +48,8 @@ class GoldenBytesTest {
         return lines.toString();
     }
 
-    private static Map<String, String> golden(Family<?> family) throws IOException {
-        String file = "/wire/v1/" + family.name() + ".txt";
+    private static Map<String, String> golden(Format<?> format) throws IOException {
+        String file = "/wire/v1/" + format.name() + ".txt";
         Map<String, String> samples = new LinkedHashMap<>();
         try (InputStream stream = requireNonNull(GoldenBytesTest.class.getResourceAsStream(file), file)) {
             for (String line : new String(stream.readAllBytes(), StandardCharsets.UTF_8)

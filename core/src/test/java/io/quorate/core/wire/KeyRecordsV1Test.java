@@ -20,17 +20,17 @@ class KeyRecordsV1Test {
     @Test
     void aSnapshotInPiecesGivesAllPairsInTheirOrder() {
         List<KeyRecord> pairs = pairs(1_000);
-        List<Bytes> pieces = pieces(pairs, 2_000);
+        List<Bytes> chunks = chunks(pairs, 2_000);
         List<KeyRecord> read = new ArrayList<>();
-        pieces.forEach(piece -> KeyRecordsV1.read(piece).forEachRemaining(read::add));
+        chunks.forEach(chunk -> KeyRecordsV1.read(chunk).forEachRemaining(read::add));
         assertThat(read).isEqualTo(pairs);
-        assertThat(pieces).hasSizeGreaterThan(10).allMatch(piece -> piece.length() <= 2_000);
+        assertThat(chunks).hasSizeGreaterThan(10).allMatch(chunk -> chunk.length() <= 2_000);
     }
 
     @Test
     void aPairLargerThanAPieceHasAPieceOfItsOwn() {
         List<KeyRecord> pairs = List.of(pair("small", 10), pair("large", 5_000), pair("other", 10));
-        assertThat(pieces(pairs, 1_000)).hasSize(3);
+        assertThat(chunks(pairs, 1_000)).hasSize(3);
     }
 
     @Test
@@ -40,23 +40,23 @@ class KeyRecordsV1Test {
         assertThat(packer.add(first.space(), first.key(), first.record(), 61)).isTrue();
         KeyRecord close = pair("close", 10);
         assertThat(packer.add(close.space(), close.key(), close.record(), 54)).isFalse();
-        assertThat(KeyRecordsV1.read(packer.take())).toIterable().containsExactly(first);
+        assertThat(KeyRecordsV1.read(packer.finishChunk())).toIterable().containsExactly(first);
     }
 
     @Test
     void theSameKeyInTwoSpacesIsTwoPairs() {
         KeyRecord ofClient = pair("key", 10);
-        KeyRecord remembered = new KeyRecord(Space.REMEMBERED, ofClient.key(), ofClient.record());
-        Bytes piece = pieces(List.of(ofClient, remembered), 1_000).getFirst();
-        assertThat(KeyRecordsV1.read(piece)).toIterable().containsExactly(ofClient, remembered);
+        KeyRecord remembered = new KeyRecord(Space.IDEMPOTENCY, ofClient.key(), ofClient.record());
+        Bytes chunk = chunks(List.of(ofClient, remembered), 1_000).getFirst();
+        assertThat(KeyRecordsV1.read(chunk)).toIterable().containsExactly(ofClient, remembered);
     }
 
     @Test
     void anUnknownSpaceIsMalformed() {
-        byte[] piece = pieces(List.of(pair("key", 10)), 1_000).getFirst().toArray();
-        assertThat(piece[FIRST_SPACE_AT]).isEqualTo((byte) Space.KEYS.code());
-        piece[FIRST_SPACE_AT] = 3;
-        Iterator<KeyRecord> pairs = KeyRecordsV1.read(Bytes.wrap(piece));
+        byte[] chunk = chunks(List.of(pair("key", 10)), 1_000).getFirst().toArray();
+        assertThat(chunk[FIRST_SPACE_AT]).isEqualTo((byte) Space.KEYS.code());
+        chunk[FIRST_SPACE_AT] = 3;
+        Iterator<KeyRecord> pairs = KeyRecordsV1.read(Bytes.wrap(chunk));
         assertThatThrownBy(pairs::next).isInstanceOf(MalformedException.class);
     }
 
@@ -64,27 +64,27 @@ class KeyRecordsV1Test {
     void anEmptyPieceHasNoPairs() {
         KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
         assertThat(packer.isEmpty()).isTrue();
-        assertThat(KeyRecordsV1.read(packer.take())).isExhausted();
+        assertThat(KeyRecordsV1.read(packer.finishChunk())).isExhausted();
     }
 
     @Test
     void aCountBeyondTheBytesIsMalformed() {
-        Bytes piece = Bytes.copyOf(new byte[] {1, 0x7F, -1, -1, -1, 0, 0});
-        assertThatThrownBy(() -> KeyRecordsV1.read(piece)).isInstanceOf(MalformedException.class);
+        Bytes chunk = Bytes.copyOf(new byte[] {1, 0x7F, -1, -1, -1, 0, 0});
+        assertThatThrownBy(() -> KeyRecordsV1.read(chunk)).isInstanceOf(MalformedException.class);
     }
 
-    private static List<Bytes> pieces(List<KeyRecord> pairs, int maxBytes) {
+    private static List<Bytes> chunks(List<KeyRecord> pairs, int maxBytes) {
         KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
-        List<Bytes> pieces = new ArrayList<>();
+        List<Bytes> chunks = new ArrayList<>();
         for (KeyRecord pair : pairs) {
             if (!packer.add(pair.space(), pair.key(), pair.record(), maxBytes)) {
-                pieces.add(packer.take());
+                chunks.add(packer.finishChunk());
                 assertThat(packer.add(pair.space(), pair.key(), pair.record(), maxBytes))
                         .isTrue();
             }
         }
-        pieces.add(packer.take());
-        return pieces;
+        chunks.add(packer.finishChunk());
+        return chunks;
     }
 
     private static List<KeyRecord> pairs(int count) {

@@ -33,13 +33,13 @@ import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.Replication;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,11 +61,11 @@ final class MessageSamples {
 
     static Map<String, Message> all() {
         Map<String, Message> samples = new LinkedHashMap<>();
-        samples.put("orders", orders());
-        samples.put("order-answers", answers());
+        samples.put("orders", directives());
+        samples.put("order-answers", directiveReplies());
         addRouting(samples);
-        samples.put("resting", new Message.Resting(19, 1_750_000_000_123L, 12, 1_800));
-        samples.put("heard", new Message.Heard(19, true));
+        samples.put("resting", new Message.IdleHeartbeat(19, 1_750_000_000_123L, 12, 1_800));
+        samples.put("heard", new Message.HeartbeatAck(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));
         BackupSamples.MESSAGES.forEach(
@@ -93,7 +93,7 @@ final class MessageSamples {
                         -1, 3, -1, 12, new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8("key"))))));
         samples.put(
                 "forward-for",
-                new Message.ForwardFor(
+                new Message.ForwardAsUser(
                         "ann",
                         new ForwardedRequest(
                                 77, 3, 2_500, 12, new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8("k"))))));
@@ -114,33 +114,33 @@ final class MessageSamples {
         for (Problem problem : Problem.values()) {
             samples.put(
                     "problem-" + problem.type(),
-                    new Message.ForwardReply(new ForwardedReply.Answered(
-                            1, new ClientAnswer.Written(new Outcome.NotApplied(problem, "")))));
+                    new Message.ForwardReply(new ForwardedReply.Replied(
+                            1, new ClientReply.Written(new Outcome.NotApplied(problem, "")))));
         }
         return samples;
     }
 
-    private static Message orders() {
-        return new Message.Orders(List.of(
-                new Order.Create(3, 7, W1),
-                new Order.Drop(4, 8),
-                new Order.Fence(5, 9, 8),
-                new Order.Lead(6, 10, CONFIGURATION, List.of(W2), 4),
-                new Order.Feed(7, 11, List.of())));
+    private static Message directives() {
+        return new Message.Directives(List.of(
+                new Directive.Create(3, 7, W1),
+                new Directive.Drop(4, 8),
+                new Directive.Fence(5, 9, 8),
+                new Directive.Lead(6, 10, CONFIGURATION, List.of(W2), 4),
+                new Directive.SetLearners(7, 11, List.of())));
     }
 
-    private static Message answers() {
-        return new Message.OrderAnswers(List.of(
-                new OrderAnswer.Fenced(3, 7, W1, 4, POSITION),
-                new OrderAnswer.LeaseReleased(4, 8, W1),
-                new OrderAnswer.TermTooOld(5, 9, W2),
-                new OrderAnswer.NotHeld(6, W1)));
+    private static Message directiveReplies() {
+        return new Message.DirectiveReplies(List.of(
+                new DirectiveReply.Fenced(3, 7, W1, 4, POSITION),
+                new DirectiveReply.LeaseReleased(4, 8, W1),
+                new DirectiveReply.TermTooOld(5, 9, W2),
+                new DirectiveReply.NotHeld(6, W1)));
     }
 
     private static void addRouting(Map<String, Message> samples) {
         samples.put("map-empty", new Message.MapChanged(ClusterMap.EMPTY));
         samples.put("map", new Message.MapChanged(map()));
-        samples.put("map-with-regions", new Message.MapChanged(map().in(Map.of("w1", "eu"))));
+        samples.put("map-with-regions", new Message.MapChanged(map().withRegions(Map.of("w1", "eu"))));
         samples.put(
                 "forward-local-read",
                 new Message.Forward(new ForwardedRequest(
@@ -181,8 +181,8 @@ final class MessageSamples {
                 new Replication.SnapshotChunk(
                         3, 7, W1, 9, POSITION, TIME, ClockOffset.NONE, 5, 2, true, false, Bytes.copyOf(new byte[] {1, 2
                         })),
-                new Replication.ChecksumWanted(3, 7, W2, 17),
-                new Replication.RepairWanted(3, 7, W2, 18)));
+                new Replication.ChecksumRequest(3, 7, W2, 17),
+                new Replication.RepairRequest(3, 7, W2, 18)));
     }
 
     private static Message replies() {
@@ -192,9 +192,9 @@ final class MessageSamples {
                 new Replication.Deposed(3, 8, W2),
                 new Replication.NoReplica(3, 7, W3),
                 new Replication.LeaseGranted(3, 7, W2, -5),
-                new Replication.SnapshotTaken(3, 7, W2, 9, 2),
-                new Replication.SnapshotTaken(3, 7, W2, 9, -1),
-                new Replication.ChecksumIs(3, 7, W2, 17, 301, 0x0123456789ABCDEFL)));
+                new Replication.SnapshotAck(3, 7, W2, 9, 2),
+                new Replication.SnapshotAck(3, 7, W2, 9, -1),
+                new Replication.ChecksumReply(3, 7, W2, 17, 301, 0x0123456789ABCDEFL)));
     }
 
     private static Explanation explanation() {
@@ -224,46 +224,45 @@ final class MessageSamples {
         return new Message.Forward(new ForwardedRequest(77, 3, 2_500, 12, request));
     }
 
-    private static ForwardedReply answered(ClientAnswer answer) {
-        return new ForwardedReply.Answered(77, answer);
+    private static ForwardedReply replied(ClientReply answer) {
+        return new ForwardedReply.Replied(77, answer);
     }
 
     private static Map<String, ForwardedReply> replyBodies() {
         Map<String, ForwardedReply> replies = new LinkedHashMap<>();
-        replies.put("applied", answered(new ClientAnswer.Written(new Outcome.Applied(REVISION, true, 2, 3, 2))));
+        replies.put("applied", replied(new ClientReply.Written(new Outcome.Applied(REVISION, true, 2, 3, 2))));
         replies.put(
                 "applied-result",
-                answered(new ClientAnswer.Written(
+                replied(new ClientReply.Written(
                         new Outcome.Applied(REVISION, true, 2, 3, 2, Optional.of(Bytes.utf8("-42"))))));
         replies.put(
                 "applied-explained",
-                answered(new ClientAnswer.Written(new Outcome.Applied(REVISION, true, 2, 3, 2).with(explanation()))));
-        replies.put("condition-failed", answered(new ClientAnswer.Written(new Outcome.ConditionFailed(REVISION))));
-        replies.put("item-failed", answered(new ClientAnswer.Written(new Outcome.ConditionFailed(REVISION, 2))));
-        replies.put("unknown", answered(new ClientAnswer.Written(new Outcome.Unknown("the leader was lost"))));
-        replies.put(
-                "forgotten", answered(new ClientAnswer.Written(new Outcome.Unknown("number 3 is forgotten", true))));
-        replies.put("found", answered(new ClientAnswer.Read(new ReadOutcome.Found(JSON, LEADER))));
-        replies.put("missing", answered(new ClientAnswer.Read(new ReadOutcome.Missing(FOLLOWER))));
+                replied(new ClientReply.Written(new Outcome.Applied(REVISION, true, 2, 3, 2).with(explanation()))));
+        replies.put("condition-failed", replied(new ClientReply.Written(new Outcome.ConditionFailed(REVISION))));
+        replies.put("item-failed", replied(new ClientReply.Written(new Outcome.ConditionFailed(REVISION, 2))));
+        replies.put("unknown", replied(new ClientReply.Written(new Outcome.Unknown("the leader was lost"))));
+        replies.put("forgotten", replied(new ClientReply.Written(new Outcome.Unknown("number 3 is forgotten", true))));
+        replies.put("found", replied(new ClientReply.Read(new ReadOutcome.Found(JSON, LEADER))));
+        replies.put("missing", replied(new ClientReply.Read(new ReadOutcome.Missing(FOLLOWER))));
         replies.put(
                 "not-served",
-                answered(new ClientAnswer.Read(new ReadOutcome.NotServed(Problem.NO_LEADER, "nobody leads"))));
+                replied(new ClientReply.Read(new ReadOutcome.NotServed(Problem.NO_LEADER, "nobody leads"))));
         replies.put(
                 "page",
-                answered(new ClientAnswer.Scanned(new ScanOutcome.Page(
+                replied(new ClientReply.Scanned(new ScanOutcome.Page(
                         List.of(new KeyedRecord(Bytes.utf8("key"), JSON)),
                         1,
                         Optional.of(Bytes.utf8("key2")),
                         LEADER))));
         replies.put(
                 "last-page",
-                answered(new ClientAnswer.Scanned(new ScanOutcome.Page(List.of(), 9, Optional.empty(), LEADER))));
+                replied(new ClientReply.Scanned(new ScanOutcome.Page(List.of(), 9, Optional.empty(), LEADER))));
         replies.put(
                 "scan-not-served",
-                answered(new ClientAnswer.Scanned(new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads"))));
+                replied(new ClientReply.Scanned(new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads"))));
         replies.put(
                 "changes",
-                answered(new ClientAnswer.Watched(new WatchOutcome.Changes(
+                replied(new ClientReply.Watched(new WatchOutcome.Changes(
                         List.of(
                                 new KeyChange.Put(Bytes.utf8("key"), JSON, 0, 1_700_000_000_000L),
                                 new KeyChange.Deleted(Bytes.utf8("key2"), REVISION, 1, 1_700_000_000_000L),
@@ -272,7 +271,7 @@ final class MessageSamples {
                         "w1"))));
         replies.put(
                 "position-gone",
-                answered(new ClientAnswer.Watched(new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"))));
+                replied(new ClientReply.Watched(new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"))));
         replies.put("not-leader", new ForwardedReply.NotLeader(77, 8));
         return replies;
     }

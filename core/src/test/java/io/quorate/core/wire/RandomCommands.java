@@ -15,55 +15,55 @@ import java.util.Optional;
 
 /** Random writes of every kind, with random conditions and lifetimes. */
 final class RandomCommands {
-    private final RandomWords words;
+    private final RandomValues values;
 
-    RandomCommands(RandomWords words) {
-        this.words = words;
+    RandomCommands(RandomValues values) {
+        this.values = values;
     }
 
     WriteRequest request() {
-        return switch (words.below(8)) {
-            case 0 -> WriteRequest.of(new Command.OpenSession(words.key()));
-            case 1 -> WriteRequest.of(new Command.Clear(words.key()));
-            default -> new WriteRequest(words.several(1 + words.below(3), this::command), name());
+        return switch (values.below(8)) {
+            case 0 -> WriteRequest.of(new Command.OpenSession(values.key()));
+            case 1 -> WriteRequest.of(new Command.Clear(values.key()));
+            default -> new WriteRequest(values.several(1 + values.below(3), this::command), name());
         };
     }
 
     private Optional<WriteName> name() {
-        return switch (words.below(4)) {
-            case 0 -> Optional.of(new IdempotencyKey(words.id(), words.anyLong()));
+        return switch (values.below(4)) {
+            case 0 -> Optional.of(new IdempotencyKey(values.id(), values.anyLong()));
             case 1 -> Optional.of(numbered());
             default -> Optional.empty();
         };
     }
 
     private SessionSequence numbered() {
-        long lowest = 1 + words.number() / 2;
+        long lowest = 1 + values.number() / 2;
         return new SessionSequence(
-                new Session(words.partition(), words.revision()),
-                lowest + words.below(SessionSequence.MAX_OPEN),
+                new Session(values.partition(), values.revision()),
+                lowest + values.below(SessionSequence.MAX_OPEN),
                 lowest,
-                words.anyLong());
+                values.anyLong());
     }
 
     Command command() {
-        return switch (words.below(6)) {
-            case 0 -> new Command.Put(words.key(), words.value(), condition(), lifetime());
-            case 1 -> new Command.Delete(words.key(), condition());
-            case 2 -> new Command.Add(words.key(), words.anyLong(), condition());
-            case 3 -> new Command.Retime(words.key(), lifetime(), condition());
-            case 4 -> new Command.Get(words.key(), condition());
+        return switch (values.below(6)) {
+            case 0 -> new Command.Put(values.key(), values.value(), condition(), lifetime());
+            case 1 -> new Command.Delete(values.key(), condition());
+            case 2 -> new Command.Add(values.key(), values.anyLong(), condition());
+            case 3 -> new Command.Retime(values.key(), lifetime(), condition());
+            case 4 -> new Command.Get(values.key(), condition());
             default ->
                 new Command.Replicate(
-                        words.key(),
-                        words.value(),
-                        words.coin() ? Command.Replicate.ONLY_IF_ABSENT : words.anyLong(),
-                        words.text());
+                        values.key(),
+                        values.value(),
+                        values.anyBoolean() ? Command.Replicate.ONLY_IF_ABSENT : values.anyLong(),
+                        values.text());
         };
     }
 
     private Condition condition() {
-        return switch (words.below(5)) {
+        return switch (values.below(5)) {
             case 0 -> Condition.ALWAYS;
             case 1 -> new Condition.Exists();
             case 2 -> new Condition.Absent();
@@ -73,15 +73,15 @@ final class RandomCommands {
     }
 
     private List<Revision> revisions() {
-        return words.several(words.below(words.coin() ? 3 : Condition.MAX_REVISIONS + 1), words::revision);
+        return values.several(values.below(values.anyBoolean() ? 3 : Condition.MAX_REVISIONS + 1), values::revision);
     }
 
     private Lifetime lifetime() {
-        return switch (words.below(4)) {
+        return switch (values.below(4)) {
             case 0 -> Lifetime.FOREVER;
             case 1 -> new Lifetime.Keep();
-            case 2 -> new Lifetime.For(1 + words.number() % Lifetime.MAX_MILLIS);
-            default -> new Lifetime.Until(words.number() % Record.NEVER);
+            case 2 -> new Lifetime.For(1 + values.number() % Lifetime.MAX_MILLIS);
+            default -> new Lifetime.Until(values.number() % Record.NEVER);
         };
     }
 }

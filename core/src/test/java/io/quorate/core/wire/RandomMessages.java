@@ -19,13 +19,13 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,220 +35,231 @@ import java.util.OptionalLong;
 
 /** Random messages of every kind. */
 final class RandomMessages {
-    private static final int MOST = 12;
+    private static final int MAX_ELEMENTS = 12;
 
-    private final RandomWords words;
+    private final RandomValues values;
     private final RandomReplication replication;
     private final RandomCommands commands;
 
-    RandomMessages(RandomWords words) {
-        this.words = words;
-        this.replication = new RandomReplication(words);
-        this.commands = new RandomCommands(words);
+    RandomMessages(RandomValues values) {
+        this.values = values;
+        this.replication = new RandomReplication(values);
+        this.commands = new RandomCommands(values);
     }
 
     Message message() {
-        int count = words.below(MOST);
-        return switch (words.below(11)) {
-            case 0 -> new Message.Orders(words.several(count, this::order));
-            case 1 -> new Message.OrderAnswers(words.several(count, this::answer));
+        int count = values.below(MAX_ELEMENTS);
+        return switch (values.below(11)) {
+            case 0 -> new Message.Directives(values.several(count, this::directive));
+            case 1 -> new Message.DirectiveReplies(values.several(count, this::directiveReply));
             case 2 -> new Message.MapChanged(map(count));
-            case 3 -> new Message.ReplicationRequests(words.several(count, replication::request));
-            case 4 -> new Message.ReplicationReplies(words.several(count, replication::reply));
-            case 5 -> words.coin() ? new Message.Forward(forwarded()) : new Message.ForwardFor("ann", forwarded());
-            case 6 -> new Message.Resting(words.number(), words.number(), words.number(), words.number());
-            case 7 -> new Message.Heard(words.number(), words.coin());
-            case 8 -> new Message.Controllers(words.several(count, words::text));
-            case 9 -> new Message.Backup(BackupSamples.MESSAGES.get(words.below(BackupSamples.MESSAGES.size())));
+            case 3 -> new Message.ReplicationRequests(values.several(count, replication::request));
+            case 4 -> new Message.ReplicationReplies(values.several(count, replication::reply));
+            case 5 ->
+                values.anyBoolean() ? new Message.Forward(forwarded()) : new Message.ForwardAsUser("ann", forwarded());
+            case 6 -> new Message.IdleHeartbeat(values.number(), values.number(), values.number(), values.number());
+            case 7 -> new Message.HeartbeatAck(values.number(), values.anyBoolean());
+            case 8 -> new Message.Controllers(values.several(count, values::text));
+            case 9 -> new Message.Backup(BackupSamples.MESSAGES.get(values.below(BackupSamples.MESSAGES.size())));
             default -> new Message.ForwardReply(forwardedReply());
         };
     }
 
-    private Order order() {
-        int partition = words.partition();
-        long term = words.number();
-        return switch (words.below(5)) {
-            case 0 -> new Order.Create(partition, term, words.member());
-            case 1 -> new Order.Drop(partition, term);
-            case 2 -> new Order.Fence(partition, term, words.number());
-            case 3 -> new Order.Lead(partition, term, words.configuration(), words.members(3), words.number());
-            default -> new Order.Feed(partition, term, words.members(3));
+    private Directive directive() {
+        int partition = values.partition();
+        long term = values.number();
+        return switch (values.below(5)) {
+            case 0 -> new Directive.Create(partition, term, values.member());
+            case 1 -> new Directive.Drop(partition, term);
+            case 2 -> new Directive.Fence(partition, term, values.number());
+            case 3 -> new Directive.Lead(partition, term, values.configuration(), values.members(3), values.number());
+            default -> new Directive.SetLearners(partition, term, values.members(3));
         };
     }
 
-    private OrderAnswer answer() {
-        int partition = words.partition();
-        return switch (words.below(4)) {
+    private DirectiveReply directiveReply() {
+        int partition = values.partition();
+        return switch (values.below(4)) {
             case 0 ->
-                new OrderAnswer.Fenced(partition, words.number(), words.member(), words.number(), words.position());
-            case 1 -> new OrderAnswer.LeaseReleased(partition, words.number(), words.member());
-            case 2 -> new OrderAnswer.TermTooOld(partition, words.number(), words.member());
-            default -> new OrderAnswer.NotHeld(partition, words.member());
+                new DirectiveReply.Fenced(
+                        partition, values.number(), values.member(), values.number(), values.position());
+            case 1 -> new DirectiveReply.LeaseReleased(partition, values.number(), values.member());
+            case 2 -> new DirectiveReply.TermTooOld(partition, values.number(), values.member());
+            default -> new DirectiveReply.NotHeld(partition, values.member());
         };
     }
 
     private ClusterMap map(int count) {
         Map<Integer, PartitionRoute> routes = new HashMap<>();
-        words.several(count, this::route).forEach(route -> routes.put(route.partition(), route));
+        values.several(count, this::route).forEach(route -> routes.put(route.partition(), route));
         Map<String, WorkerAddress> workers = new HashMap<>();
-        words.several(count, words::text).forEach(id -> workers.put(id, new WorkerAddress(words.text(), words.text())));
+        values.several(count, values::text)
+                .forEach(id -> workers.put(id, new WorkerAddress(values.text(), values.text())));
         return new ClusterMap(
-                words.number(),
-                words.coin() ? Optional.of(words.uuid()) : Optional.empty(),
-                words.intNumber(),
-                words.intNumber(),
-                words.intNumber(),
+                values.number(),
+                values.anyBoolean() ? Optional.of(values.uuid()) : Optional.empty(),
+                values.intNumber(),
+                values.intNumber(),
+                values.intNumber(),
                 routes,
                 workers);
     }
 
     private PartitionRoute route() {
         return new PartitionRoute(
-                words.partition(),
-                words.number(),
-                words.coin() ? Optional.of(words.member()) : Optional.empty(),
-                words.number(),
-                words.configuration(),
-                words.members(3));
+                values.partition(),
+                values.number(),
+                values.anyBoolean() ? Optional.of(values.member()) : Optional.empty(),
+                values.number(),
+                values.configuration(),
+                values.members(3));
     }
 
     private ForwardedRequest forwarded() {
-        long ticket = words.anyLong();
-        int partition = words.partition();
-        return switch (words.below(4)) {
+        long ticket = values.anyLong();
+        int partition = values.partition();
+        return switch (values.below(4)) {
             case 0 ->
                 new ForwardedRequest(
                         ticket,
                         partition,
-                        words.anyLong(),
-                        words.number(),
-                        new ClientRequest.Read(ReadRequest.linearizable(words.key())));
+                        values.anyLong(),
+                        values.number(),
+                        new ClientRequest.Read(ReadRequest.linearizable(values.key())));
             case 1 ->
                 new ForwardedRequest(
-                        ticket, partition, words.anyLong(), words.number(), new ClientRequest.Scan(scan(partition)));
+                        ticket, partition, values.anyLong(), values.number(), new ClientRequest.Scan(scan(partition)));
             case 2 ->
                 new ForwardedRequest(
-                        ticket, partition, words.anyLong(), words.number(), new ClientRequest.Watch(watch(partition)));
+                        ticket,
+                        partition,
+                        values.anyLong(),
+                        values.number(),
+                        new ClientRequest.Watch(watch(partition)));
             default ->
                 new ForwardedRequest(
                         ticket,
                         partition,
-                        words.anyLong(),
-                        words.number(),
+                        values.anyLong(),
+                        values.number(),
                         new ClientRequest.Write(
-                                commands.request().withAcks(words.below(4)).explained(words.coin())));
+                                commands.request().withAcks(values.below(4)).explained(values.anyBoolean())));
         };
     }
 
     private ScanRequest scan(int partition) {
         return new ScanRequest(
                 partition,
-                words.bytes(30),
-                words.bytes(30),
-                1 + words.below(ScanRequest.MAX_LIMIT),
-                1 + words.below(ScanRequest.MAX_BYTES),
-                words.oneOf(ScanDetail.values()));
+                values.bytes(30),
+                values.bytes(30),
+                1 + values.below(ScanRequest.MAX_LIMIT),
+                1 + values.below(ScanRequest.MAX_BYTES),
+                values.oneOf(ScanDetail.values()));
     }
 
     private WatchRequest watch(int partition) {
-        boolean fromNow = words.coin();
+        boolean fromNow = values.anyBoolean();
         return new WatchRequest(
                 partition,
-                words.bytes(30),
-                fromNow ? Optional.empty() : Optional.of(new Revision(words.number(), 1 + words.below(1_000))),
-                fromNow ? 0 : words.intNumber(),
-                1 + words.below(WatchRequest.MAX_BYTES),
-                words.below(WatchRequest.MAX_WAIT_MILLIS + 1));
+                values.bytes(30),
+                fromNow ? Optional.empty() : Optional.of(new Revision(values.number(), 1 + values.below(1_000))),
+                fromNow ? 0 : values.intNumber(),
+                1 + values.below(WatchRequest.MAX_BYTES),
+                values.below(WatchRequest.MAX_WAIT_MILLIS + 1));
     }
 
     private WatchOutcome watchOutcome() {
-        if (words.coin()) {
-            return new WatchOutcome.NotServed(words.oneOf(Problem.values()), words.text());
+        if (values.anyBoolean()) {
+            return new WatchOutcome.NotServed(values.oneOf(Problem.values()), values.text());
         }
         List<KeyChange> changes = new ArrayList<>();
-        for (int left = words.below(4); left > 0; left--) {
+        for (int left = values.below(4); left > 0; left--) {
             changes.add(
-                    switch (words.below(3)) {
-                        case 0 -> new KeyChange.Put(words.key(), words.record(), words.intNumber(), words.anyLong());
+                    switch (values.below(3)) {
+                        case 0 ->
+                            new KeyChange.Put(values.key(), values.record(), values.intNumber(), values.anyLong());
                         case 1 ->
-                            new KeyChange.Deleted(words.key(), words.revision(), words.intNumber(), words.anyLong());
+                            new KeyChange.Deleted(
+                                    values.key(), values.revision(), values.intNumber(), values.anyLong());
                         default ->
-                            new KeyChange.Expired(words.key(), words.revision(), words.intNumber(), words.anyLong());
+                            new KeyChange.Expired(
+                                    values.key(), values.revision(), values.intNumber(), values.anyLong());
                     });
         }
-        return new WatchOutcome.Changes(changes, words.revision(), words.text());
+        return new WatchOutcome.Changes(changes, values.revision(), values.text());
     }
 
     private ForwardedReply forwardedReply() {
-        long ticket = words.anyLong();
-        return switch (words.below(7)) {
-            case 0 -> new ForwardedReply.NotLeader(ticket, words.number());
-            case 6 -> new ForwardedReply.Answered(ticket, new ClientAnswer.Watched(watchOutcome()));
-            case 5 -> new ForwardedReply.Answered(ticket, new ClientAnswer.Scanned(scanOutcome()));
-            case 1, 2 -> new ForwardedReply.Answered(ticket, new ClientAnswer.Written(outcome()));
-            default -> new ForwardedReply.Answered(ticket, new ClientAnswer.Read(readOutcome()));
+        long ticket = values.anyLong();
+        return switch (values.below(7)) {
+            case 0 -> new ForwardedReply.NotLeader(ticket, values.number());
+            case 6 -> new ForwardedReply.Replied(ticket, new ClientReply.Watched(watchOutcome()));
+            case 5 -> new ForwardedReply.Replied(ticket, new ClientReply.Scanned(scanOutcome()));
+            case 1, 2 -> new ForwardedReply.Replied(ticket, new ClientReply.Written(outcome()));
+            default -> new ForwardedReply.Replied(ticket, new ClientReply.Read(readOutcome()));
         };
     }
 
     private ScanOutcome scanOutcome() {
-        if (words.coin()) {
-            return new ScanOutcome.NotServed(words.oneOf(Problem.values()), words.text());
+        if (values.anyBoolean()) {
+            return new ScanOutcome.NotServed(values.oneOf(Problem.values()), values.text());
         }
         List<KeyedRecord> records = new ArrayList<>();
-        for (int left = words.below(4); left > 0; left--) {
-            records.add(new KeyedRecord(words.key(), words.record()));
+        for (int left = values.below(4); left > 0; left--) {
+            records.add(new KeyedRecord(values.key(), values.record()));
         }
-        Optional<Bytes> next = words.coin() ? Optional.empty() : Optional.of(words.bytes(30));
-        return new ScanOutcome.Page(records, words.intNumber(), next, served());
+        Optional<Bytes> next = values.anyBoolean() ? Optional.empty() : Optional.of(values.bytes(30));
+        return new ScanOutcome.Page(records, values.intNumber(), next, served());
     }
 
     private Explanation explanation() {
         return new Explanation(
-                words.text(),
-                words.text(),
-                words.partition(),
-                words.revision(),
-                words.intNumber(),
-                words.anyLong(),
-                words.anyLong(),
-                words.anyLong(),
-                words.anyLong(),
-                words.anyLong(),
-                words.several(
-                        words.below(4),
-                        () -> new Explanation.ReplicaTimes(words.text(), time(), time(), time(), time())));
+                values.text(),
+                values.text(),
+                values.partition(),
+                values.revision(),
+                values.intNumber(),
+                values.anyLong(),
+                values.anyLong(),
+                values.anyLong(),
+                values.anyLong(),
+                values.anyLong(),
+                values.several(
+                        values.below(4),
+                        () -> new Explanation.ReplicaTimes(values.text(), time(), time(), time(), time())));
     }
 
     private OptionalLong time() {
-        return words.coin() ? OptionalLong.empty() : OptionalLong.of(words.anyLong());
+        return values.anyBoolean() ? OptionalLong.empty() : OptionalLong.of(values.anyLong());
     }
 
     private Outcome outcome() {
-        return switch (words.below(5)) {
+        return switch (values.below(5)) {
             case 0 ->
                 new Outcome.Applied(
-                        words.revision(),
-                        words.coin(),
-                        words.intNumber(),
-                        words.intNumber(),
-                        words.intNumber(),
-                        words.coin() ? Optional.empty() : Optional.of(words.bytes(30)));
-            case 3 -> new Outcome.Applied(words.revision(), words.coin(), 2, 3, 2).with(explanation());
-            case 1 -> new Outcome.ConditionFailed(words.revision(), words.below(WriteRequest.MAX_COMMANDS));
-            case 2 -> new Outcome.NotApplied(words.oneOf(Problem.values()), words.text());
-            default -> new Outcome.Unknown(words.text(), words.coin());
+                        values.revision(),
+                        values.anyBoolean(),
+                        values.intNumber(),
+                        values.intNumber(),
+                        values.intNumber(),
+                        values.anyBoolean() ? Optional.empty() : Optional.of(values.bytes(30)));
+            case 3 -> new Outcome.Applied(values.revision(), values.anyBoolean(), 2, 3, 2).with(explanation());
+            case 1 -> new Outcome.ConditionFailed(values.revision(), values.below(WriteRequest.MAX_COMMANDS));
+            case 2 -> new Outcome.NotApplied(values.oneOf(Problem.values()), values.text());
+            default -> new Outcome.Unknown(values.text(), values.anyBoolean());
         };
     }
 
     private ReadOutcome readOutcome() {
-        return switch (words.below(3)) {
-            case 0 -> new ReadOutcome.Found(words.record(), served());
+        return switch (values.below(3)) {
+            case 0 -> new ReadOutcome.Found(values.record(), served());
             case 1 -> new ReadOutcome.Missing(served());
-            default -> new ReadOutcome.NotServed(words.oneOf(Problem.values()), words.text());
+            default -> new ReadOutcome.NotServed(values.oneOf(Problem.values()), values.text());
         };
     }
 
     private ReadOutcome.Served served() {
-        return new ReadOutcome.Served(words.text(), words.text(), words.oneOf(Consistency.values()), words.revision());
+        return new ReadOutcome.Served(
+                values.text(), values.text(), values.oneOf(Consistency.values()), values.revision());
     }
 }

@@ -7,50 +7,51 @@ import java.util.OptionalLong;
 
 /** Random requests and replies of replication. */
 final class RandomReplication {
-    private final RandomWords words;
+    private final RandomValues values;
     private final RandomLog log;
 
-    RandomReplication(RandomWords words) {
-        this.words = words;
-        this.log = new RandomLog(words);
+    RandomReplication(RandomValues values) {
+        this.values = values;
+        this.log = new RandomLog(values);
     }
 
     Replication.Request request() {
-        int partition = words.partition();
-        long term = words.number();
-        Member leader = words.member();
-        return switch (words.below(7)) {
-            case 0 -> new Replication.LeaseRequest(partition, term, leader, words.anyLong());
+        int partition = values.partition();
+        long term = values.number();
+        Member leader = values.member();
+        return switch (values.below(7)) {
+            case 0 -> new Replication.LeaseRequest(partition, term, leader, values.anyLong());
             case 1 -> chunk(partition, term, leader);
-            case 2 -> new Replication.ChecksumWanted(partition, term, leader, words.anyLong());
-            case 3 -> new Replication.RepairWanted(partition, term, leader, words.number());
-            case 4 -> new Replication.Trace(partition, term, leader, words.number());
+            case 2 -> new Replication.ChecksumRequest(partition, term, leader, values.anyLong());
+            case 3 -> new Replication.RepairRequest(partition, term, leader, values.number());
+            case 4 -> new Replication.Trace(partition, term, leader, values.number());
             default ->
                 new Replication.Append(
                         partition,
                         term,
                         leader,
-                        words.position(),
-                        words.number(),
-                        words.several(words.below(4), log::entry),
-                        words.coin() ? OptionalLong.empty() : OptionalLong.of(words.anyLong()));
+                        values.position(),
+                        values.number(),
+                        values.several(values.below(4), log::entry),
+                        values.anyBoolean() ? OptionalLong.empty() : OptionalLong.of(values.anyLong()));
         };
     }
 
     Replication.Reply reply() {
-        int partition = words.partition();
-        long term = words.number();
-        Member from = words.member();
-        return switch (words.below(8)) {
-            case 0 -> new Replication.Mismatch(partition, term, from, words.number());
+        int partition = values.partition();
+        long term = values.number();
+        Member from = values.member();
+        return switch (values.below(8)) {
+            case 0 -> new Replication.Mismatch(partition, term, from, values.number());
             case 1 -> new Replication.Deposed(partition, term, from);
             case 2 -> new Replication.NoReplica(partition, term, from);
-            case 3 -> new Replication.LeaseGranted(partition, term, from, words.anyLong());
-            case 4 -> new Replication.SnapshotTaken(partition, term, from, words.anyLong(), words.intNumber() - 1);
+            case 3 -> new Replication.LeaseGranted(partition, term, from, values.anyLong());
+            case 4 -> new Replication.SnapshotAck(partition, term, from, values.anyLong(), values.intNumber() - 1);
             case 5 ->
-                new Replication.ChecksumIs(partition, term, from, words.anyLong(), words.number(), words.anyLong());
-            case 6 -> new Replication.Traced(partition, term, from, words.number(), words.number(), words.number());
-            default -> new Replication.Appended(partition, term, from, words.number(), words.number());
+                new Replication.ChecksumReply(
+                        partition, term, from, values.anyLong(), values.number(), values.anyLong());
+            case 6 -> new Replication.Traced(partition, term, from, values.number(), values.number(), values.number());
+            default -> new Replication.Appended(partition, term, from, values.number(), values.number());
         };
     }
 
@@ -59,14 +60,14 @@ final class RandomReplication {
                 partition,
                 term,
                 leader,
-                words.anyLong(),
-                words.position(),
-                words.anyLong(),
-                words.coin() ? ClockOffset.NONE : new ClockOffset(words.anyLong()),
-                words.intNumber(),
-                words.intNumber(),
-                words.coin(),
-                words.coin(),
-                words.bytes(100));
+                values.anyLong(),
+                values.position(),
+                values.anyLong(),
+                values.anyBoolean() ? ClockOffset.NONE : new ClockOffset(values.anyLong()),
+                values.intNumber(),
+                values.intNumber(),
+                values.anyBoolean(),
+                values.anyBoolean(),
+                values.bytes(100));
     }
 }

@@ -16,12 +16,12 @@ import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.message.BackupMessage;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.Replication;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -43,12 +43,12 @@ class SampleCoverageTest {
                 Message.class,
                 BackupMessage.class,
                 BackupFile.class,
-                Order.class,
-                OrderAnswer.class,
+                Directive.class,
+                DirectiveReply.class,
                 Replication.Request.class,
                 Replication.Reply.class,
                 ClientRequest.class,
-                ClientAnswer.class,
+                ClientReply.class,
                 ForwardedReply.class,
                 Command.class,
                 WriteName.class,
@@ -81,16 +81,16 @@ class SampleCoverageTest {
 
     private static Set<Class<?>> sampled() {
         Set<Class<?>> seen = new HashSet<>();
-        Family.all().forEach(family -> collect(family.samples().values(), seen));
+        Format.all().forEach(format -> collect(format.samples().values(), seen));
         return seen;
     }
 
     private static Set<Class<?>> random() {
         Set<Class<?>> seen = new HashSet<>();
-        RandomWords words = new RandomWords(1);
-        for (Family<?> family : Family.all()) {
+        RandomValues values = new RandomValues(1);
+        for (Format<?> format : Format.all()) {
             for (int i = 0; i < 2_000; i++) {
-                collect(family.next(words), seen);
+                collect(format.next(values), seen);
             }
         }
         return seen;

@@ -10,10 +10,10 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.IdempotencyRecord;
+import io.quorate.core.log.IdempotencyRecord.Status;
 import io.quorate.core.log.LogRecord;
-import io.quorate.core.log.Remembered;
-import io.quorate.core.log.Remembered.End;
-import io.quorate.core.log.RememberedIds;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
@@ -36,13 +36,13 @@ final class Samples {
 
     static final Bytes ID = Bytes.wrap(HexFormat.of().parseHex("00112233445566778899aabbccddeeff"));
     static final Bytes OTHER_ID = Bytes.wrap(HexFormat.of().parseHex("ffeeddccbbaa99887766554433221100"));
-    private static final Remembered APPLIED =
-            new Remembered(0x0123456789ABCDEFL, End.APPLIED, REVISION, false, Optional.empty());
+    private static final IdempotencyRecord APPLIED =
+            new IdempotencyRecord(0x0123456789ABCDEFL, Status.APPLIED, REVISION, false, Optional.empty());
 
     private static final SessionState TWO_WRITES = SessionState.NEW
             .from(7)
             .with(7, APPLIED)
-            .with(262, new Remembered(7, End.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
+            .with(262, new IdempotencyRecord(7, Status.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
 
     private Samples() {}
 
@@ -70,7 +70,7 @@ final class Samples {
         return samples;
     }
 
-    static Map<String, List<KeyRecord>> pieces() {
+    static Map<String, List<KeyRecord>> chunks() {
         Map<String, List<KeyRecord>> samples = new LinkedHashMap<>();
         samples.put("empty", List.of());
         samples.put(
@@ -82,7 +82,7 @@ final class Samples {
                 "spaces",
                 List.of(
                         new KeyRecord(Space.KEYS, Bytes.utf8("a"), JSON),
-                        new KeyRecord(Space.REMEMBERED, ID, remembering())));
+                        new KeyRecord(Space.IDEMPOTENCY, ID, outcomeRecord())));
         return samples;
     }
 
@@ -104,18 +104,25 @@ final class Samples {
         return samples;
     }
 
-    static Map<String, Remembered> remembered() {
-        Map<String, Remembered> samples = new LinkedHashMap<>();
+    static Map<String, IdempotencyRecord> idempotencyRecords() {
+        Map<String, IdempotencyRecord> samples = new LinkedHashMap<>();
         samples.put("applied", APPLIED);
-        samples.put("replaced", new Remembered(-1, End.APPLIED, REVISION, true, Optional.empty()));
-        samples.put("condition-failed", new Remembered(0, End.CONDITION_FAILED, REVISION, true, Optional.empty()));
+        samples.put("replaced", new IdempotencyRecord(-1, Status.APPLIED, REVISION, true, Optional.empty()));
+        samples.put(
+                "condition-failed",
+                new IdempotencyRecord(0, Status.CONDITION_FAILED, REVISION, true, Optional.empty()));
         samples.put(
                 "condition-failed-missing",
-                new Remembered(7, End.CONDITION_FAILED, Revision.NONE, true, Optional.empty()));
-        samples.put("item-failed", new Remembered(7, End.CONDITION_FAILED, REVISION, 127, true, Optional.empty()));
-        samples.put("not-an-integer", new Remembered(7, End.NOT_AN_INTEGER, Revision.NONE, true, Optional.empty()));
-        samples.put("result", new Remembered(7, End.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
-        samples.put("result-empty", new Remembered(7, End.APPLIED, REVISION, false, Optional.of(Bytes.EMPTY)));
+                new IdempotencyRecord(7, Status.CONDITION_FAILED, Revision.NONE, true, Optional.empty()));
+        samples.put(
+                "item-failed",
+                new IdempotencyRecord(7, Status.CONDITION_FAILED, REVISION, 127, true, Optional.empty()));
+        samples.put(
+                "not-an-integer",
+                new IdempotencyRecord(7, Status.NOT_AN_INTEGER, Revision.NONE, true, Optional.empty()));
+        samples.put("result", new IdempotencyRecord(7, Status.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
+        samples.put(
+                "result-empty", new IdempotencyRecord(7, Status.APPLIED, REVISION, false, Optional.of(Bytes.EMPTY)));
         return samples;
     }
 
@@ -128,8 +135,8 @@ final class Samples {
     }
 
     /** The record that remembers the outcome of an idempotency key. */
-    private static Record remembering() {
-        return new Record(Value.raw(RememberedCodecV1.encode(APPLIED), ""), REVISION, TIME, TIME + 600_000, "");
+    private static Record outcomeRecord() {
+        return new Record(Value.raw(IdempotencyRecordCodecV1.encode(APPLIED), ""), REVISION, TIME, TIME + 600_000, "");
     }
 
     /** An entry with every kind of change. */
@@ -148,8 +155,8 @@ final class Samples {
                         new Change.Delete(Bytes.copyOf(new byte[] {0, -1})),
                         new Change.Checksum(-2),
                         new Change.Expire(Space.KEYS, Bytes.utf8("old")),
-                        new Change.Expire(Space.REMEMBERED, ID),
-                        new Change.Remember(OTHER_ID, remembering()),
+                        new Change.Expire(Space.IDEMPOTENCY, ID),
+                        new Change.RecordOutcome(OTHER_ID, outcomeRecord()),
                         new Change.Time()));
     }
 
@@ -164,8 +171,8 @@ final class Samples {
                 TIME,
                 299,
                 List.of(
-                        new Change.Remember(RememberedIds.ofSession(REVISION), state),
-                        new Change.Renew(RememberedIds.ofSession(new Revision(1, 2)), state)));
+                        new Change.RecordOutcome(IdempotencyIds.ofSession(REVISION), state),
+                        new Change.RenewSession(IdempotencyIds.ofSession(new Revision(1, 2)), state)));
     }
 
     static Value raw(String contentType) {

@@ -12,9 +12,9 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +28,9 @@ final class ClockStepTest {
     private static final long TIMEOUT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
     private static final List<String> ALL = List.of("w1", "w2", "w3");
 
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
-    private int level = Level.V0_3;
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
+    private int level = FeatureLevel.V0_3;
 
     private void run(String... lines) {
         for (String line : lines) {
@@ -51,12 +51,12 @@ final class ClockStepTest {
     }
 
     private void setClocks(long errorMillis) {
-        world.all().forEach(worker -> setClock(worker.id(), errorMillis));
+        cluster.all().forEach(worker -> setClock(worker.id(), errorMillis));
     }
 
     private void setClock(String id, long errorMillis) {
-        world.worker(id).clockAhead(errorMillis);
-        world.worker(id).act(core -> core.level(level));
+        cluster.worker(id).clockAhead(errorMillis);
+        cluster.worker(id).act(core -> core.level(level));
         run("wait 0ms", "settle", "wait 5ms", "settle");
     }
 
@@ -65,19 +65,19 @@ final class ClockStepTest {
     }
 
     private void outage(String duration) {
-        ALL.forEach(world::crash);
+        ALL.forEach(cluster::crash);
         run("wait " + duration);
-        ALL.forEach(world::start);
-        world.all().forEach(worker -> worker.act(core -> core.level(level)));
+        ALL.forEach(cluster::start);
+        cluster.all().forEach(worker -> worker.act(core -> core.level(level)));
     }
 
     private long now() {
-        return world.now().wallMillis();
+        return cluster.now().wallMillis();
     }
 
     private Record read(String words) {
         run("read " + words, "settle");
-        return ((ReadOutcome.Found) ((ClientAnswer.Read) world.answer("read")).outcome()).record();
+        return ((ReadOutcome.Found) ((ClientReply.Read) cluster.answer("read")).outcome()).record();
     }
 
     /** The key's absolute expiry is the given time, and it lives exactly until then. */
@@ -125,14 +125,14 @@ final class ClockStepTest {
         run("scan at w1", "wait 5ms", "settle");
         var atomic = new WriteRequest(
                 List.of(new Command.Get(Bytes.utf8("a")), new Command.Get(Bytes.utf8("b"))), Optional.empty());
-        world.write("atomic", "w1", atomic, TIMEOUT_NANOS);
+        cluster.write("atomic", "w1", atomic, TIMEOUT_NANOS);
         run("settle");
 
-        var page = (ScanOutcome.Page) ((ClientAnswer.Scanned) world.answer("scan")).outcome();
-        var changes = (WatchOutcome.Changes) ((ClientAnswer.Watched) world.answer("watch")).outcome();
+        var page = (ScanOutcome.Page) ((ClientReply.Scanned) cluster.answer("scan")).outcome();
+        var changes = (WatchOutcome.Changes) ((ClientReply.Watched) cluster.answer("watch")).outcome();
         var watched = (KeyChange.Put) changes.changes().getFirst();
         var items = ItemResultsV1.of(
-                atomic, (Outcome.Applied) world.outcome("atomic").orElseThrow());
+                atomic, (Outcome.Applied) cluster.outcome("atomic").orElseThrow());
         assertThat(watched.logTimeMillis()).isEqualTo(written);
         assertThat(List.of(
                         read("a at w2"),
@@ -159,7 +159,7 @@ final class ClockStepTest {
         startWith(HOUR);
         long origin = now();
         var replicate = new Command.Replicate(Bytes.utf8("a"), Value.json("1"), origin, "east");
-        world.write("a", "w1", WriteRequest.of(replicate), TIMEOUT_NANOS);
+        cluster.write("a", "w1", WriteRequest.of(replicate), TIMEOUT_NANOS);
         run("settle");
         setClocks(0);
         assertThat(read("a at w1").modifiedMillis()).isEqualTo(origin);
@@ -228,7 +228,7 @@ final class ClockStepTest {
     void ttlsCountDownAfterARestartWithAClockThatWasSetBack() {
         startWith(HOUR);
         run("put b=1 at w1", "settle");
-        ALL.forEach(world::crash);
+        ALL.forEach(cluster::crash);
         setClocks(0);
         outage("1s");
         elect("w2", 2);
@@ -249,10 +249,10 @@ final class ClockStepTest {
 
     @Test
     void theOffsetIsLoggedOnlyWhenEveryNodeCanReadIt() {
-        level = Level.V0_3 - 1;
+        level = FeatureLevel.V0_3 - 1;
         startAndCorrect(HOUR);
         run("expect w1 last 1-1");
-        level = Level.V0_3;
+        level = FeatureLevel.V0_3;
         setClocks(0);
         run("expect w1 last 1-2 entry 2 time");
     }

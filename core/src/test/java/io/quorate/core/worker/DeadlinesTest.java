@@ -14,24 +14,24 @@ import org.junit.jupiter.api.Test;
 class DeadlinesTest {
     private final Deadlines deadlines = new Deadlines();
 
-    private static GatewayRequest request(long ticket, long deadlineNanos) {
+    private static GatewayRequest request(long requestId, long deadlineNanos) {
         return new GatewayRequest(
-                ticket, new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8("k"))), 0, deadlineNanos);
+                requestId, new ClientRequest.Read(ReadRequest.linearizable(Bytes.utf8("k"))), 0, deadlineNanos);
     }
 
     @Test
     void theFirstIsTheOneWhoseTimeIsUpFirstWhoeverHasLeft() {
         Random random = new Random(3);
-        TreeMap<Long, Deadlines.Place> there = new TreeMap<>();
-        for (long ticket = 0; ticket < 20_000; ticket++) {
+        TreeMap<Long, Deadlines.Slot> there = new TreeMap<>();
+        for (long requestId = 0; requestId < 20_000; requestId++) {
             // Unique times, out of order by up to a few hundred.
-            long nanos = 1_000 * (ticket + random.nextInt(300)) + ticket % 1_000;
+            long nanos = 1_000 * (requestId + random.nextInt(300)) + requestId % 1_000;
             if (!there.containsKey(nanos)) {
-                there.put(nanos, deadlines.add(request(ticket, nanos)));
+                there.put(nanos, deadlines.add(request(requestId, nanos)));
             }
             while (there.size() > random.nextInt(5_000)) {
                 List<Long> times = new ArrayList<>(there.keySet());
-                deadlines.leave(there.remove(times.get(random.nextInt(times.size()))));
+                deadlines.remove(there.remove(times.get(random.nextInt(times.size()))));
                 if (random.nextInt(3) == 0) {
                     break;
                 }
@@ -44,10 +44,10 @@ class DeadlinesTest {
     @Test
     void ofTwoWithTheSameTimeTheOlderIsFirst() {
         deadlines.add(request(2, 5));
-        Deadlines.Place older = deadlines.add(request(1, 5));
-        assertThat(deadlines.first()).extracting(first -> first.ticket).isEqualTo(1L);
-        deadlines.leave(older);
-        deadlines.leave(older);
-        assertThat(deadlines.first()).extracting(first -> first.ticket).isEqualTo(2L);
+        Deadlines.Slot older = deadlines.add(request(1, 5));
+        assertThat(deadlines.first()).extracting(first -> first.requestId).isEqualTo(1L);
+        deadlines.remove(older);
+        deadlines.remove(older);
+        assertThat(deadlines.first()).extracting(first -> first.requestId).isEqualTo(2L);
     }
 }

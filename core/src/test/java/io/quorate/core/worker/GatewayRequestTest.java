@@ -24,7 +24,7 @@ final class GatewayRequestTest {
         GatewayRequest mayBeInLog = request();
         mayBeInLog.mayBeInLog = true;
         assertThat(EnumSet.allOf(Problem.class).stream()
-                        .filter(problem -> !mayBeInLog.isLeftOpenBy(new Outcome.NotApplied(problem, "-")))
+                        .filter(problem -> !mayBeInLog.isUnresolvedBy(new Outcome.NotApplied(problem, "-")))
                         .collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(Problem.IDEMPOTENCY_REUSED, Problem.NOT_AN_INTEGER, Problem.SESSION_ENDED);
     }
@@ -32,6 +32,6 @@ final class GatewayRequestTest {
     @Test
     void everyRefusalIsFinalForAWriteThatNobodyElseHas() {
         assertThat(EnumSet.allOf(Problem.class))
-                .noneMatch(problem -> request().isLeftOpenBy(new Outcome.NotApplied(problem, "-")));
+                .noneMatch(problem -> request().isUnresolvedBy(new Outcome.NotApplied(problem, "-")));
     }
 }

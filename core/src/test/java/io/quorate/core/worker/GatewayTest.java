@@ -12,7 +12,7 @@ import io.quorate.api.ValueForm;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.replica.Entries;
 import io.quorate.core.replica.Replicas;
@@ -34,10 +34,10 @@ class GatewayTest {
 
     @Test
     void anAnsweredRequestIsNotKeptUntilItsDeadline() {
-        gateway.take(1, read("a"), 10 * SECOND);
-        gateway.take(2, read("b"), 20 * SECOND);
+        gateway.submit(1, read("a"), 10 * SECOND);
+        gateway.submit(2, read("b"), 20 * SECOND);
 
-        gateway.answered(1, read("a").refused(Problem.OVERLOADED, "it is answered"));
+        gateway.handleReply(1, read("a").rejected(Problem.OVERLOADED, "it is answered"));
 
         tickAt(SECOND);
         assertThat(context.wakeAtNanos())
@@ -47,41 +47,41 @@ class GatewayTest {
 
     @Test
     void requestsThatAreDueTogetherAreAnsweredInTheOrderInWhichTheyCame() {
-        List<Long> tickets = LongStream.rangeClosed(1, 20).boxed().toList();
-        tickets.forEach(ticket -> gateway.take(ticket, read("k" + ticket), SECOND));
+        List<Long> requestIds = LongStream.rangeClosed(1, 20).boxed().toList();
+        requestIds.forEach(requestId -> gateway.submit(requestId, read("k" + requestId), SECOND));
 
         tickAt(SECOND);
 
         assertThat(context.drain())
-                .map(effect -> ((Effect.Answer) effect).ticket())
-                .isEqualTo(tickets);
+                .map(effect -> ((Effect.Respond) effect).requestId())
+                .isEqualTo(requestIds);
     }
 
     @Test
     void watchesThatWaitForNewsTakeNoPlaceFromOtherRequests() {
-        long watches = 2 * UnderWay.MAX_REQUESTS;
-        for (long ticket = 1; ticket <= watches; ticket++) {
-            gateway.take(ticket, WATCH, 10 * SECOND);
+        long watches = 2 * InFlightLimiter.MAX_REQUESTS;
+        for (long requestId = 1; requestId <= watches; requestId++) {
+            gateway.submit(requestId, WATCH, 10 * SECOND);
         }
-        long last = watches + UnderWay.MAX_REQUESTS;
-        for (long ticket = watches + 1; ticket <= last; ticket++) {
-            gateway.take(ticket, read("k"), 10 * SECOND);
+        long last = watches + InFlightLimiter.MAX_REQUESTS;
+        for (long requestId = watches + 1; requestId <= last; requestId++) {
+            gateway.submit(requestId, read("k"), 10 * SECOND);
         }
         assertThat(context.drain()).as("refused so far").isEmpty();
 
-        gateway.take(last + 1, read("k"), 10 * SECOND);
+        gateway.submit(last + 1, read("k"), 10 * SECOND);
         assertThat(context.drain())
                 .singleElement()
-                .isEqualTo(new Effect.Answer(
+                .isEqualTo(new Effect.Respond(
                         last + 1,
                         read("k")
-                                .refused(
+                                .rejected(
                                         Problem.OVERLOADED,
-                                        "this worker has " + UnderWay.MAX_REQUESTS + " requests under way")));
+                                        "this worker has " + InFlightLimiter.MAX_REQUESTS + " requests under way")));
 
-        gateway.answered(1, WATCH.refused(Problem.NO_LEADER, "it is answered"));
+        gateway.handleReply(1, WATCH.rejected(Problem.NO_LEADER, "it is answered"));
         context.drain();
-        gateway.take(last + 2, read("k"), 10 * SECOND);
+        gateway.submit(last + 2, read("k"), 10 * SECOND);
         assertThat(context.drain()).as("a watch that ended makes no room").hasSize(1);
     }
 
@@ -90,14 +90,14 @@ class GatewayTest {
         long limit = context.settings.requestBytes();
         byte[] half = new byte[(int) (limit / 2)];
 
-        gateway.take(1, put("a", new byte[(int) limit]), 10 * SECOND);
+        gateway.submit(1, put("a", new byte[(int) limit]), 10 * SECOND);
         assertThat(context.drain()).as("alone").isEmpty();
-        gateway.take(2, put("b", half), 10 * SECOND);
+        gateway.submit(2, put("b", half), 10 * SECOND);
         assertThat(context.drain()).as("beside it").hasSize(1);
-        gateway.take(3, read("a"), 10 * SECOND);
-        gateway.answered(1, new ClientAnswer.Written(new Outcome.Unknown("it is answered")));
+        gateway.submit(3, read("a"), 10 * SECOND);
+        gateway.handleReply(1, new ClientReply.Written(new Outcome.Unknown("it is answered")));
         context.drain();
-        gateway.take(4, put("b", half), 10 * SECOND);
+        gateway.submit(4, put("b", half), 10 * SECOND);
         assertThat(context.drain()).as("after it").isEmpty();
     }
 
@@ -112,7 +112,7 @@ class GatewayTest {
 
     private void tickAt(long nanos) {
         context.at(new Now(nanos, 0));
-        context.forgetWake();
+        context.clearWakeUp();
         gateway.tick();
     }
 }

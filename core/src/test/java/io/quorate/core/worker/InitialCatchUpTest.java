@@ -21,8 +21,8 @@ class InitialCatchUpTest {
     private static final String ONE_ENTRY_AT_A_TIME = "append 1 flight 1";
     private static final long LONG_NANOS = 2 * InitialCatchUp.LEADERLESS_WAIT_NANOS;
 
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
     private final InitialCatchUp catchUp = new InitialCatchUp();
 
     private void w3MissesWritesAndRestarts(String settings, long pauseNanos) {
@@ -30,10 +30,10 @@ class InitialCatchUpTest {
         run("crash w3");
         for (int i = 0; i < 5; i++) {
             Command put = new Command.Put(Bytes.utf8("k"), Value.json(Integer.toString(i)));
-            world.write("k=" + i, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
-            world.settle();
-            world.pass(pauseNanos);
-            world.settle();
+            cluster.write("k=" + i, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
+            cluster.settle();
+            cluster.pass(pauseNanos);
+            cluster.settle();
         }
         run("restart w3");
     }
@@ -54,7 +54,7 @@ class InitialCatchUpTest {
         w3MissesWritesAndRestarts("retain 0", LONG_NANOS);
         assertThat(isComplete()).isFalse();
 
-        world.settle();
+        cluster.settle();
 
         assertThat(lastIndex("w3")).isEqualTo(lastIndex("w1"));
         assertThat(isComplete()).isTrue();
@@ -66,7 +66,7 @@ class InitialCatchUpTest {
         run("cut w1 w3");
         assertThat(isComplete()).isFalse();
 
-        world.pass(LONG_NANOS);
+        cluster.pass(LONG_NANOS);
 
         assertThat(isComplete()).isFalse();
     }
@@ -74,11 +74,11 @@ class InitialCatchUpTest {
     @Test
     void anOutageDoesNotUndoIt() {
         w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
-        world.settle();
+        cluster.settle();
         assertThat(isComplete()).isTrue();
 
         run("crash w1", "crash w2", "fence w3 term 2");
-        world.route(2, Optional.empty(), 1, configuration());
+        cluster.route(2, Optional.empty(), 1, configuration());
 
         assertThat(isComplete()).isTrue();
     }
@@ -86,11 +86,11 @@ class InitialCatchUpTest {
     @Test
     void aPartitionWithoutALeaderIsWaitedForOnlyForAWhile() {
         w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
-        world.route(2, Optional.empty(), 1, configuration());
-        world.settle();
+        cluster.route(2, Optional.empty(), 1, configuration());
+        cluster.settle();
         assertThat(isComplete()).as("it follows the leader of an older term").isFalse();
 
-        world.pass(InitialCatchUp.LEADERLESS_WAIT_NANOS);
+        cluster.pass(InitialCatchUp.LEADERLESS_WAIT_NANOS);
 
         assertThat(isComplete()).isTrue();
     }
@@ -98,14 +98,14 @@ class InitialCatchUpTest {
     @Test
     void aWorkerOnANewDiskWaitsUntilTheOldOneIsReplaced() {
         w3MissesWritesAndRestarts(ONE_ENTRY_AT_A_TIME, 0);
-        Member leader = world.worker("w1").member;
-        Member second = world.worker("w2").member;
+        Member leader = cluster.worker("w1").member;
+        Member second = cluster.worker("w2").member;
         Member oldDisk = new Member("w3", new UUID(9, 9));
-        world.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second, oldDisk), 2));
-        world.settle();
+        cluster.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second, oldDisk), 2));
+        cluster.settle();
         assertThat(isComplete()).isFalse();
 
-        world.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second), 2));
+        cluster.route(1, Optional.of(leader), 1, new Configuration(List.of(leader, second), 2));
 
         assertThat(isComplete()).isTrue();
     }
@@ -115,15 +115,15 @@ class InitialCatchUpTest {
     }
 
     private Configuration configuration() {
-        return world.route().orElseThrow().configuration();
+        return cluster.route().orElseThrow().configuration();
     }
 
     private long lastIndex(String worker) {
-        return world.worker(worker).report().orElseThrow().last().index();
+        return cluster.worker(worker).report().orElseThrow().last().index();
     }
 
     private boolean isComplete() {
-        ScenarioWorker worker = world.worker("w3");
+        ScenarioWorker worker = cluster.worker("w3");
         List<Boolean> answer = new ArrayList<>();
         worker.act(core -> answer.add(catchUp.isComplete(worker.member, core, worker.now())));
         return answer.getFirst();

@@ -24,9 +24,9 @@ import java.util.TreeMap;
  * Applies the entries of a log to its keys one after the other, and checks the answers to writes against the result.
  */
 final class LogReplay {
-    private record Changed(ScenarioPlace place, long index) {}
+    private record Changed(ScenarioKey place, long index) {}
 
-    private final Map<ScenarioPlace, Record> state = new TreeMap<>();
+    private final Map<ScenarioKey, Record> state = new TreeMap<>();
     /** What a key had before an entry changed it. */
     private final Map<Changed, Optional<Record>> before = new HashMap<>();
 
@@ -40,23 +40,23 @@ final class LogReplay {
         entries.put(entry.index(), entry);
         for (Change change : entry.changes()) {
             switch (change) {
-                case Change.Put put -> set(entry, new ScenarioPlace(Space.KEYS, put.key()), Optional.of(put.record()));
-                case Change.Delete delete -> set(entry, new ScenarioPlace(Space.KEYS, delete.key()), Optional.empty());
+                case Change.Put put -> set(entry, new ScenarioKey(Space.KEYS, put.key()), Optional.of(put.record()));
+                case Change.Delete delete -> set(entry, new ScenarioKey(Space.KEYS, delete.key()), Optional.empty());
                 case Change.Expire expire -> {
-                    ScenarioPlace place = new ScenarioPlace(expire.space(), expire.key());
+                    ScenarioKey place = new ScenarioKey(expire.space(), expire.key());
                     assertThat(Optional.ofNullable(state.get(place)))
                             .as("removed as expired")
                             .hasValueSatisfying(record -> assertThat(record.expiredAt(entry.logTimeMillis()))
                                     .isTrue());
                     set(entry, place, Optional.empty());
                 }
-                case Change.Remember remember -> {
-                    ScenarioPlace place = new ScenarioPlace(Space.REMEMBERED, remember.id());
+                case Change.RecordOutcome remember -> {
+                    ScenarioKey place = new ScenarioKey(Space.IDEMPOTENCY, remember.id());
                     assertThat(state).as("remembered before").doesNotContainKey(place);
                     set(entry, place, Optional.of(remember.record()));
                 }
-                case Change.Renew renew -> {
-                    ScenarioPlace place = new ScenarioPlace(Space.REMEMBERED, renew.id());
+                case Change.RenewSession renew -> {
+                    ScenarioKey place = new ScenarioKey(Space.IDEMPOTENCY, renew.id());
                     assertThat(Optional.ofNullable(state.get(place)))
                             .as("a session that has not ended")
                             .hasValueSatisfying(record -> assertThat(record.expiredAt(entry.logTimeMillis()))
@@ -74,7 +74,7 @@ final class LogReplay {
         }
     }
 
-    private void set(Entry entry, ScenarioPlace place, Optional<Record> record) {
+    private void set(Entry entry, ScenarioKey place, Optional<Record> record) {
         Optional<Record> there = Optional.ofNullable(state.get(place));
         assertThat(before.put(new Changed(place, entry.index()), there))
                 .as("changed before in one entry")
@@ -83,9 +83,9 @@ final class LogReplay {
     }
 
     /** How many idempotency keys and sessions there are after the whole log. */
-    long remembered() {
+    long idempotencyRecords() {
         return state.keySet().stream()
-                .filter(place -> place.space() == Space.REMEMBERED)
+                .filter(place -> place.space() == Space.IDEMPOTENCY)
                 .count();
     }
 
@@ -102,7 +102,7 @@ final class LogReplay {
     private void applied(Command command, Outcome.Applied applied) {
         long index = applied.revision().index();
         Entry entry = Objects.requireNonNull(entries.get(index));
-        Changed changed = new Changed(new ScenarioPlace(Space.KEYS, command.key()), index);
+        Changed changed = new Changed(new ScenarioKey(Space.KEYS, command.key()), index);
         Optional<Record> current = Objects.requireNonNull(before.get(changed), "the entry does not change the key")
                 .filter(record -> !record.expiredAt(entry.logTimeMillis()));
         var verdict =
@@ -127,6 +127,6 @@ final class LogReplay {
                         .findFirst());
         assertThat(there.map(Record::revision).orElse(Revision.NONE)).isEqualTo(current);
         assertThat(new Evaluation(new Revision(9, 9), 0, ClockOffset.NONE).of(command, there))
-                .isInstanceOf(Evaluation.Verdict.Refuse.class);
+                .isInstanceOf(Evaluation.Verdict.Reject.class);
     }
 }

@@ -15,7 +15,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.wire.CommandCodecV1;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,8 +36,8 @@ final class RandomWritesTest {
     private static final int STEPS = 300;
     private static final int REMEMBERED = 8;
 
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
     private final List<String> opened = new ArrayList<>();
     private final Map<String, WriteRequest> asked = new LinkedHashMap<>();
 
@@ -54,22 +54,23 @@ final class RandomWritesTest {
 
         for (int i = 0; i < STEPS; i++) {
             step(random, i);
-            assertThat(world.worker("w1").remembered()).isBetween(0, REMEMBERED);
+            assertThat(cluster.worker("w1").idempotencyRecords()).isBetween(0, REMEMBERED);
         }
         run("release w1", "settle", "wait 250ms", "settle", "wait 5ms", "settle");
 
         LogReplay replay = replay(Long.MAX_VALUE);
         asked.forEach(
-                (name, request) -> replay.check(request, world.outcome(name).orElseThrow()));
-        for (ScenarioWorker worker : world.all()) {
+                (name, request) -> replay.check(request, cluster.outcome(name).orElseThrow()));
+        for (ScenarioWorker worker : cluster.all()) {
             long applied = worker.report().orElseThrow().appliedIndex();
-            assertThat((long) worker.remembered()).isEqualTo(replay(applied).remembered());
+            assertThat((long) worker.idempotencyRecords())
+                    .isEqualTo(replay(applied).idempotencyRecords());
         }
         onlyRepeatsShareAnOutcome();
     }
 
     private LogReplay replay(long upTo) {
-        return new LogReplay(world.worker("w1").disk.entries().values().stream()
+        return new LogReplay(cluster.worker("w1").disk.entries().values().stream()
                 .filter(entry -> entry.index() <= upTo)
                 .toList());
     }
@@ -86,7 +87,7 @@ final class RandomWritesTest {
             case 1 -> run("hold w1 store");
             case 2 -> run("release w1");
             case 3 -> run("release w1 store");
-            case 4 -> world.worker("w1").releaseLoads(1);
+            case 4 -> cluster.worker("w1").releaseLoads(1);
             case 5 -> run("checkpoint w1");
             case 6 -> run("evict w1");
             case 7 -> run("settle");
@@ -104,16 +105,16 @@ final class RandomWritesTest {
         Command command = command(random, key);
         WriteRequest request = new WriteRequest(command, name(random, key, command));
         asked.put(name, request);
-        world.write(name, random.nextBoolean() ? "w1" : "w2", request, 60_000 * Now.NANOS_PER_MILLI);
+        cluster.write(name, random.nextBoolean() ? "w1" : "w2", request, 60_000 * Now.NANOS_PER_MILLI);
     }
 
     private void open(String name) {
         opened.add(name);
-        world.write(name, "w1", WriteRequest.of(new Command.OpenSession(key(0))), 60_000 * Now.NANOS_PER_MILLI);
+        cluster.write(name, "w1", WriteRequest.of(new Command.OpenSession(key(0))), 60_000 * Now.NANOS_PER_MILLI);
     }
 
     private void clear(String name) {
-        world.write(name, "w1", WriteRequest.of(new Command.Clear(key(0))), 60_000 * Now.NANOS_PER_MILLI);
+        cluster.write(name, "w1", WriteRequest.of(new Command.Clear(key(0))), 60_000 * Now.NANOS_PER_MILLI);
     }
 
     private static Bytes key(int number) {
@@ -135,9 +136,9 @@ final class RandomWritesTest {
 
     private Optional<Session> lastOpened() {
         return opened.reversed().stream()
-                .flatMap(name -> world.outcome(name).stream())
+                .flatMap(name -> cluster.outcome(name).stream())
                 .filter(Outcome.Applied.class::isInstance)
-                .map(outcome -> new Session(ScenarioWorld.PARTITION, ((Outcome.Applied) outcome).revision()))
+                .map(outcome -> new Session(ScenarioCluster.PARTITION, ((Outcome.Applied) outcome).revision()))
                 .findFirst();
     }
 
@@ -162,7 +163,7 @@ final class RandomWritesTest {
             case 1 -> new Condition.Absent();
             case 2 ->
                 new Condition.AnyOf(List.of(
-                        new Revision(1, world.worker("w1").disk.entries().lastKey())));
+                        new Revision(1, cluster.worker("w1").disk.entries().lastKey())));
             default -> Condition.ALWAYS;
         };
     }
@@ -171,7 +172,7 @@ final class RandomWritesTest {
         record Effect(Bytes key, Revision revision) {}
         Map<Effect, WriteRequest> first = new HashMap<>();
         asked.forEach((name, request) -> {
-            if (world.outcome(name).orElseThrow() instanceof Outcome.Applied applied) {
+            if (cluster.outcome(name).orElseThrow() instanceof Outcome.Applied applied) {
                 WriteRequest other = first.putIfAbsent(new Effect(request.key(), applied.revision()), request);
                 assertThat(other == null || (request.isRepeatable() && sameName(request, other)))
                         .as("%s and %s share %s", request, other, applied)
@@ -183,7 +184,7 @@ final class RandomWritesTest {
     private static boolean sameName(WriteRequest one, WriteRequest other) {
         return one.commands().equals(other.commands())
                 && number(one) == number(other)
-                && one.name().map(RememberedIds::of).equals(other.name().map(RememberedIds::of));
+                && one.name().map(IdempotencyIds::of).equals(other.name().map(IdempotencyIds::of));
     }
 
     private static long number(WriteRequest request) {

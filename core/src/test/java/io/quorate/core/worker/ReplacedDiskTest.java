@@ -11,9 +11,9 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.Directive;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -39,12 +39,12 @@ class ReplacedDiskTest {
             new WorkerCore(self, 1, WorkerSettings.STANDARD, Rules.STANDARD, 0, new Recovery(), at(0));
 
     @BeforeEach
-    void theLeaderFeedsTheNewDisk() {
+    void addTheNewDiskAsALearner() {
         core.registered(at(0));
-        order(new Order.Create(PARTITION, TERM, self));
-        order(new Order.Lead(PARTITION, TERM, new Configuration(List.of(self, lost), 1), List.of(), 1));
+        order(new Directive.Create(PARTITION, TERM, self));
+        order(new Directive.Lead(PARTITION, TERM, new Configuration(List.of(self, lost), 1), List.of(), 1));
         reply(new Replication.NoReplica(PARTITION, TERM, learner), 1);
-        order(new Order.Feed(PARTITION, TERM, List.of(learner)));
+        order(new Directive.SetLearners(PARTITION, TERM, List.of(learner)));
     }
 
     @Test
@@ -62,7 +62,7 @@ class ReplacedDiskTest {
         Command put = new Command.Put(Bytes.utf8("k"), Value.json("v"));
         IdempotencyKey name = IdempotencyKey.of(Bytes.utf8("k"), "once", Bytes.utf8("put"));
         WriteRequest onAll = new WriteRequest(put, Optional.of(name)).withAcks(WriteRequest.ALL);
-        turn(running -> running.linkUp("w2", at(10)), 10);
+        iterate(running -> running.linkUp("w2", at(10)), 10);
         assertThat(forwarded(onAll, 20)).noneMatch(Effect.SendForwardReply.class::isInstance);
         assertThat(reply(new Replication.Appended(PARTITION, TERM, lost, 2, 1), 30))
                 .anyMatch(Effect.SendForwardReply.class::isInstance);
@@ -75,20 +75,20 @@ class ReplacedDiskTest {
     private List<Effect> forwarded(WriteRequest write, long millis) {
         Message asked =
                 new Message.Forward(new ForwardedRequest(millis, PARTITION, 1_000, 1, new ClientRequest.Write(write)));
-        return turn(running -> running.received("w3", asked, at(millis)), millis);
+        return iterate(running -> running.received("w3", asked, at(millis)), millis);
     }
 
-    private void order(Order order) {
-        turn(running -> running.received("c1", new Message.Orders(List.of(order)), at(0)), 0);
+    private void order(Directive order) {
+        iterate(running -> running.received("c1", new Message.Directives(List.of(order)), at(0)), 0);
     }
 
     private List<Effect> reply(Replication.Reply reply, long millis) {
-        return turn(
+        return iterate(
                 running -> running.received("w2", new Message.ReplicationReplies(List.of(reply)), at(millis)), millis);
     }
 
     private List<Replication.Request> requestsOf(Consumer<WorkerCore> input, long millis) {
-        return turn(input, millis).stream()
+        return iterate(input, millis).stream()
                 .filter(Effect.SendRequest.class::isInstance)
                 .map(Effect.SendRequest.class::cast)
                 .map(Effect.SendRequest::request)
@@ -96,17 +96,17 @@ class ReplacedDiskTest {
     }
 
     /** Runs a turn, after which everything written is on disk at once. */
-    private List<Effect> turn(Consumer<WorkerCore> input, long millis) {
+    private List<Effect> iterate(Consumer<WorkerCore> input, long millis) {
         input.accept(core);
         List<Effect> all = new ArrayList<>();
-        List<Effect> effects = core.endTurn(at(millis));
+        List<Effect> effects = core.endIteration(at(millis));
         while (!effects.isEmpty()) {
             all.addAll(effects);
             effects.stream()
                     .filter(Effect.Persist.class::isInstance)
                     .map(Effect.Persist.class::cast)
                     .forEach(persist -> core.durable(persist.sequence(), at(millis)));
-            effects = core.endTurn(at(millis));
+            effects = core.endIteration(at(millis));
         }
         return all;
     }

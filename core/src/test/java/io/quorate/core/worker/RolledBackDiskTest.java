@@ -7,8 +7,8 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.LogRecord;
+import io.quorate.core.message.Directive;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
 import io.quorate.core.message.Replication;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -40,8 +40,8 @@ class RolledBackDiskTest {
 
     private void lead() {
         core.registered(NOW);
-        order(new Order.Create(0, 1, self));
-        order(new Order.Lead(0, 1, new Configuration(List.of(self, second, third), 3), List.of(), 1));
+        order(new Directive.Create(0, 1, self));
+        order(new Directive.Lead(0, 1, new Configuration(List.of(self, second, third), 3), List.of(), 1));
     }
 
     @Test
@@ -50,13 +50,13 @@ class RolledBackDiskTest {
         int recovered = log.size();
         core = start();
 
-        assertThat(order(new Order.Fence(0, 2, 0))).noneMatch(Effect.AnswerOrder.class::isInstance);
-        order(new Order.Create(1, 1, self));
+        assertThat(order(new Directive.Fence(0, 2, 0))).noneMatch(Effect.ReplyToController.class::isInstance);
+        order(new Directive.Create(1, 1, self));
         core.disk(false, true);
         for (int number = 1; number <= 3; number++) {
             long checkpoint = number;
-            turn(running -> running.checkpoint(NOW));
-            turn(running -> running.storeSynced(checkpoint, NOW));
+            iterate(running -> running.checkpoint(NOW));
+            iterate(running -> running.storeSynced(checkpoint, NOW));
         }
 
         assertThat(log).hasSize(recovered);
@@ -67,9 +67,9 @@ class RolledBackDiskTest {
         core.registered(NOW);
         core.fullReport();
 
-        assertThat(order(new Order.Create(0, 1, self))).containsOnlyOnce(new Effect.ReportNow());
+        assertThat(order(new Directive.Create(0, 1, self))).containsOnlyOnce(new Effect.ReportNow());
         core.takeReports(10);
-        assertThat(order(new Order.Create(1, 1, self))).doesNotContain(new Effect.ReportNow());
+        assertThat(order(new Directive.Create(1, 1, self))).doesNotContain(new Effect.ReportNow());
     }
 
     @Test
@@ -102,19 +102,19 @@ class RolledBackDiskTest {
         assertThat(core.fullReport().getFirst().commitIndex()).isEqualTo(1);
     }
 
-    private List<Effect> order(Order order) {
-        return turn(running -> running.received("c1", new Message.Orders(List.of(order)), NOW));
+    private List<Effect> order(Directive order) {
+        return iterate(running -> running.received("c1", new Message.Directives(List.of(order)), NOW));
     }
 
     private List<Effect> reply(Replication.Reply reply) {
-        return turn(running -> running.received("w2", new Message.ReplicationReplies(List.of(reply)), NOW));
+        return iterate(running -> running.received("w2", new Message.ReplicationReplies(List.of(reply)), NOW));
     }
 
     /** Runs a turn, in which every write reaches the disk at once. */
-    private List<Effect> turn(Consumer<WorkerCore> input) {
+    private List<Effect> iterate(Consumer<WorkerCore> input) {
         input.accept(core);
         List<Effect> all = new ArrayList<>();
-        for (List<Effect> effects = core.endTurn(NOW); !effects.isEmpty(); effects = core.endTurn(NOW)) {
+        for (List<Effect> effects = core.endIteration(NOW); !effects.isEmpty(); effects = core.endIteration(NOW)) {
             all.addAll(effects);
             for (Effect effect : effects) {
                 if (effect instanceof Effect.Persist persist) {

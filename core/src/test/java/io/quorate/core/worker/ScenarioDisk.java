@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 final class ScenarioDisk {
     private record Logged(long sequence, LogRecord record) {}
 
-    private record Stored(ReplicaMeta meta, Map<ScenarioPlace, Record> records) {
+    private record Stored(ReplicaMeta meta, Map<ScenarioKey, Record> records) {
         Stored copy() {
             return new Stored(meta, new TreeMap<>(records));
         }
@@ -40,7 +40,7 @@ final class ScenarioDisk {
     private long syncedSequence;
     private Map<Integer, Stored> stored = new TreeMap<>();
     private Map<Integer, Stored> synced = new TreeMap<>();
-    private final Set<ScenarioPlace> unreadable = new TreeSet<>();
+    private final Set<ScenarioKey> unreadable = new TreeSet<>();
 
     void append(long sequence, LogRecord record) {
         Invariants.check(sequence == lastSequence + 1, "log record " + sequence + " after " + lastSequence);
@@ -94,7 +94,7 @@ final class ScenarioDisk {
         if (current != null && meta.generation() < current.meta().generation()) {
             return;
         }
-        Map<ScenarioPlace, Record> records =
+        Map<ScenarioKey, Record> records =
                 continues && meta.present() && current != null ? current.records() : new TreeMap<>();
         if (clears) {
             records.keySet().removeIf(place -> place.space() == Space.KEYS);
@@ -106,47 +106,47 @@ final class ScenarioDisk {
         stored.put(meta.partition(), new Stored(meta, records));
     }
 
-    private static ScenarioPlace place(StoredChange change) {
-        return new ScenarioPlace(change.space(), change.key());
+    private static ScenarioKey place(StoredChange change) {
+        return new ScenarioKey(change.space(), change.key());
     }
 
     /** Changes a stored record although nobody wrote it. */
     void damage(int partition, Bytes key, Record record) {
         for (Map<Integer, Stored> state : List.of(stored, synced)) {
             Optional.ofNullable(state.get(partition))
-                    .ifPresent(replica -> replica.records().put(new ScenarioPlace(Space.KEYS, key), record));
+                    .ifPresent(replica -> replica.records().put(new ScenarioKey(Space.KEYS, key), record));
         }
     }
 
     /** Makes a stored record unreadable. */
     void damage(Bytes key) {
-        unreadable.add(new ScenarioPlace(Space.KEYS, key));
+        unreadable.add(new ScenarioKey(Space.KEYS, key));
     }
 
     void syncStore() {
         synced = copy(stored);
     }
 
-    void install(ReplicaMeta meta, Map<ScenarioPlace, Record> records) {
+    void install(ReplicaMeta meta, Map<ScenarioKey, Record> records) {
         unreadable.clear();
         stored.put(meta.partition(), new Stored(meta, new TreeMap<>(records)));
         synced.put(meta.partition(), new Stored(meta, new TreeMap<>(records)));
     }
 
-    Map<ScenarioPlace, Record> content(int partition) {
+    Map<ScenarioKey, Record> content(int partition) {
         if (!unreadable.isEmpty()) {
             throw new DamagedException(partition, unreadable + " does not read back", new IllegalStateException());
         }
         return records(partition);
     }
 
-    private Map<ScenarioPlace, Record> records(int partition) {
+    private Map<ScenarioKey, Record> records(int partition) {
         Stored replica = stored.get(partition);
         return replica == null ? new TreeMap<>() : replica.records();
     }
 
     Optional<Record> read(int partition, Space space, Bytes key) {
-        ScenarioPlace place = new ScenarioPlace(space, key);
+        ScenarioKey place = new ScenarioKey(space, key);
         return Optional.ofNullable((unreadable.contains(place) ? content(partition) : records(partition)).get(place));
     }
 

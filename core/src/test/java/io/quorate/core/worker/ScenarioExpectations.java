@@ -8,16 +8,16 @@ import java.util.Locale;
 
 /** Carries out a scenario's {@code expect} lines. */
 final class ScenarioExpectations {
-    private final ScenarioWorld world;
+    private final ScenarioCluster cluster;
 
-    ScenarioExpectations(ScenarioWorld world) {
-        this.world = world;
+    ScenarioExpectations(ScenarioCluster cluster) {
+        this.cluster = cluster;
     }
 
     void check(ScenarioLine words) {
         String subject = words.next();
-        if (world.hasWorker(subject)) {
-            worker(world.worker(subject), words);
+        if (cluster.hasWorker(subject)) {
+            worker(cluster.worker(subject), words);
         } else {
             outcome(subject, words.rest());
         }
@@ -25,7 +25,7 @@ final class ScenarioExpectations {
 
     /** Compares outcomes; the script may leave out the end of one. */
     private void outcome(String name, String wanted) {
-        String found = world.result(name);
+        String found = cluster.result(name);
         boolean agrees = found.equals(wanted) || found.startsWith(wanted + " ");
         assertThat(agrees)
                 .as("%s: wanted \"%s\", found \"%s\"", name, wanted, found)
@@ -44,10 +44,11 @@ final class ScenarioExpectations {
                     same(
                             aspect,
                             words.next(),
-                            Integer.toString(
-                                    worker.disk.content(ScenarioWorld.PARTITION).size()));
+                            Integer.toString(worker.disk
+                                    .content(ScenarioCluster.PARTITION)
+                                    .size()));
                 case "searches" -> same(aspect, words.next(), Integer.toString(worker.searches()));
-                case "remembered" -> same(aspect, words.next(), Integer.toString(worker.remembered()));
+                case "remembered" -> same(aspect, words.next(), Integer.toString(worker.idempotencyRecords()));
                 case "has" -> has(worker, words.next());
                 case "holds" -> holds(worker, words.next());
                 default -> same(aspect, words.next(), aspect(worker, aspect));
@@ -66,7 +67,7 @@ final class ScenarioExpectations {
     /** Reads the replica as it is: {@code a=1}, {@code a=} for a missing key, {@code a=not-served}. */
     private void has(ScenarioWorker worker, String assignment) {
         String[] sides = assignment.split("=", 2);
-        String found = world.peek(worker.id(), Bytes.utf8(sides[0]));
+        String found = cluster.peek(worker.id(), Bytes.utf8(sides[0]));
         String value = found.replaceFirst(" local by .*", "");
         String shown = found.startsWith("not-served ") ? "not-served" : value;
         same("value of " + sides[0], sides[1], shown.equals("missing") ? "" : shown);

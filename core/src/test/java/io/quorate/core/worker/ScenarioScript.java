@@ -12,7 +12,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
-import io.quorate.core.message.Order;
+import io.quorate.core.message.Directive;
 import io.quorate.core.replica.rules.WorkerSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class ScenarioScript {
 
     private static final long WITHIN_MILLIS = 10_000;
 
-    private final ScenarioWorld world;
+    private final ScenarioCluster cluster;
     private final ScenarioExpectations expectations;
     private final ScenarioWrites writes;
     private Configuration configuration = new Configuration(List.of(new Member("none", new UUID(0, 0))), 1);
@@ -35,20 +35,20 @@ public final class ScenarioScript {
     private final Map<String, Integer> pulls = new HashMap<>();
 
     public ScenarioScript() {
-        this(new ScenarioWorld());
+        this(new ScenarioCluster());
     }
 
-    ScenarioScript(ScenarioWorld world) {
-        this.world = world;
-        this.writes = new ScenarioWrites(world);
-        this.expectations = new ScenarioExpectations(world);
+    ScenarioScript(ScenarioCluster cluster) {
+        this.cluster = cluster;
+        this.writes = new ScenarioWrites(cluster);
+        this.expectations = new ScenarioExpectations(cluster);
     }
 
     public void run(String line) {
         ScenarioLine words = new ScenarioLine(line);
         switch (words.next()) {
             case "workers" -> workers(words);
-            case "spare" -> world.add(words.next(), settings);
+            case "spare" -> cluster.add(words.next(), settings);
             case "members" -> members(words);
             case "create" -> create(words);
             case "drop" -> drop(words);
@@ -68,25 +68,25 @@ public final class ScenarioScript {
             case "scan" -> scan(words);
             case "watch" -> watch(words);
             case "deliver" -> deliver(words);
-            case "sync" -> ids(words).forEach(id -> world.worker(id).syncLog());
-            case "settle" -> world.settle();
-            case "wait" -> world.pass(ScenarioLine.nanos(words.next()));
-            case "cut" -> world.cut(words.next(), words.next());
-            case "join" -> world.join(words.next(), words.next());
-            case "crash" -> world.crash(words.next());
+            case "sync" -> ids(words).forEach(id -> cluster.worker(id).syncLog());
+            case "settle" -> cluster.settle();
+            case "wait" -> cluster.pass(ScenarioLine.nanos(words.next()));
+            case "cut" -> cluster.cut(words.next(), words.next());
+            case "join" -> cluster.join(words.next(), words.next());
+            case "crash" -> cluster.crash(words.next());
             case "restart" -> restart(words);
-            case "register" -> world.register(words.next());
-            case "hold" -> world.worker(words.next()).hold(words.next());
+            case "register" -> cluster.register(words.next());
+            case "hold" -> cluster.worker(words.next()).hold(words.next());
             case "release" -> release(words);
             case "turn" -> turn(words);
             case "limit" -> {
                 String id = words.next();
                 long bytes = Long.parseLong(words.next());
-                world.worker(id).act(core -> core.limitMemory(bytes));
+                cluster.worker(id).act(core -> core.limitMemory(bytes));
             }
-            case "evict" -> world.worker(words.next()).act(core -> core.evict(Long.MAX_VALUE));
+            case "evict" -> cluster.worker(words.next()).act(core -> core.evict(Long.MAX_VALUE));
             case "clock" -> clock(words);
-            case "checkpoint" -> world.worker(words.next()).act(core -> core.checkpoint(world.now()));
+            case "checkpoint" -> cluster.worker(words.next()).act(core -> core.checkpoint(cluster.now()));
             case "repeat" -> repeat(words);
             case "damage" -> damage(words);
             case "pull" -> pull(words.next());
@@ -100,9 +100,9 @@ public final class ScenarioScript {
         List<String> ids = words.until("quorum");
         int quorum = words.number("quorum").orElse(2L).intValue();
         settings = settings(words);
-        ids.forEach(id -> world.add(id, settings));
+        ids.forEach(id -> cluster.add(id, settings));
         configuration = configuration(ids, quorum);
-        world.route(0, Optional.empty(), 0, configuration);
+        cluster.route(0, Optional.empty(), 0, configuration);
     }
 
     private void members(ScenarioLine words) {
@@ -111,12 +111,13 @@ public final class ScenarioScript {
     }
 
     private Configuration configuration(List<String> ids, int quorum) {
-        return new Configuration(ids.stream().map(id -> world.worker(id).member).toList(), quorum);
+        return new Configuration(
+                ids.stream().map(id -> cluster.worker(id).member).toList(), quorum);
     }
 
     private static WorkerSettings settings(ScenarioLine words) {
         WorkerSettings standard = WorkerSettings.STANDARD;
-        long maxRemembered = words.number("remember").orElse((long) standard.maxRemembered());
+        long maxRemembered = words.number("remember").orElse((long) standard.maxIdempotencyRecords());
         long idempotencyMillis = words.option("forget")
                 .map(duration -> ScenarioLine.nanos(duration) / Now.NANOS_PER_MILLI)
                 .orElse(standard.idempotencyMillis());
@@ -143,7 +144,7 @@ public final class ScenarioScript {
     }
 
     private List<String> ids(ScenarioLine words) {
-        List<String> named = words.leading(world::hasWorker);
+        List<String> named = words.leading(cluster::hasWorker);
         return named.isEmpty()
                 ? configuration.members().stream().map(Member::worker).toList()
                 : named;
@@ -152,53 +153,56 @@ public final class ScenarioScript {
     private void create(ScenarioLine words) {
         List<String> ids = ids(words);
         long term = words.number("term").orElse(0L);
-        ids.forEach(id -> world.order(id, new Order.Create(ScenarioWorld.PARTITION, term, world.worker(id).member)));
+        ids.forEach(id ->
+                cluster.order(id, new Directive.Create(ScenarioCluster.PARTITION, term, cluster.worker(id).member)));
     }
 
     private void drop(ScenarioLine words) {
         List<String> ids = ids(words);
         long term = words.number("term").orElse(0L);
-        ids.forEach(id -> world.order(id, new Order.Drop(ScenarioWorld.PARTITION, term)));
+        ids.forEach(id -> cluster.order(id, new Directive.Drop(ScenarioCluster.PARTITION, term)));
     }
 
     private void fence(ScenarioLine words) {
         List<String> ids = ids(words);
         long term = words.number("term").orElse(0L);
         long released = words.number("released").orElse(0L);
-        ids.forEach(id -> world.order(id, new Order.Fence(ScenarioWorld.PARTITION, term, released)));
+        ids.forEach(id -> cluster.order(id, new Directive.Fence(ScenarioCluster.PARTITION, term, released)));
     }
 
     private void lead(ScenarioLine words) {
-        ScenarioWorker leader = world.worker(words.next());
+        ScenarioWorker leader = cluster.worker(words.next());
         long term = words.number("term").orElse(0L);
         long incarnation = words.number("incarnation").orElse(leader.incarnation());
-        world.order(leader.id(), new Order.Lead(ScenarioWorld.PARTITION, term, configuration, List.of(), incarnation));
-        PartitionRoute known = world.route().orElseThrow();
+        cluster.order(
+                leader.id(),
+                new Directive.Lead(ScenarioCluster.PARTITION, term, configuration, List.of(), incarnation));
+        PartitionRoute known = cluster.route().orElseThrow();
         if (term > known.term()) {
-            world.route(term, Optional.of(leader.member), known.establishedTerm(), configuration);
+            cluster.route(term, Optional.of(leader.member), known.establishedTerm(), configuration);
         }
     }
 
     private void established(long term) {
-        PartitionRoute known = world.route().orElseThrow();
-        world.route(known.term(), known.leader(), term, configuration);
+        PartitionRoute known = cluster.route().orElseThrow();
+        cluster.route(known.term(), known.leader(), term, configuration);
     }
 
     private void turn(ScenarioLine words) {
-        ScenarioWorker worker = world.worker(words.next());
+        ScenarioWorker worker = cluster.worker(words.next());
         switch (words.next()) {
-            case "begins" -> worker.beginTurn();
-            case "ends" -> worker.endTurn();
+            case "begins" -> worker.beginIteration();
+            case "ends" -> worker.endIteration();
             default -> throw new IllegalArgumentException("a turn begins or ends");
         }
     }
 
     private void feed(ScenarioLine words) {
-        Member learner = world.worker(words.next()).member;
+        Member learner = cluster.worker(words.next()).member;
         words.word("from");
         String leader = words.next();
         long term = words.number("term").orElse(0L);
-        world.order(leader, new Order.Feed(ScenarioWorld.PARTITION, term, List.of(learner)));
+        cluster.order(leader, new Directive.SetLearners(ScenarioCluster.PARTITION, term, List.of(learner)));
     }
 
     private void read(ScenarioLine words) {
@@ -212,16 +216,16 @@ public final class ScenarioScript {
                         ? ReadRequest.local(Bytes.utf8(key))
                         : ReadRequest.linearizable(Bytes.utf8(key)));
         Revision minimum = words.option("seeing").flatMap(Revision::parse).orElse(Revision.NONE);
-        world.read(at, request.atLeast(minimum), within(words));
+        cluster.read(at, request.atLeast(minimum), within(words));
     }
 
     private void restart(ScenarioLine words) {
         String id = words.next();
         if (words.hasNext()) {
             words.word("unregistered");
-            world.startUnregistered(id);
+            cluster.startUnregistered(id);
         } else {
-            world.start(id);
+            cluster.start(id);
         }
     }
 
@@ -231,9 +235,9 @@ public final class ScenarioScript {
         Bytes prefix = Bytes.utf8(words.option("prefix").orElse(""));
         Bytes from = Bytes.utf8(words.option("from").orElse(""));
         int limit = words.number("limit").orElse(100L).intValue();
-        var request =
-                new ScanRequest(ScenarioWorld.PARTITION, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.VALUES);
-        world.scan(at, request, within(words));
+        var request = new ScanRequest(
+                ScenarioCluster.PARTITION, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.VALUES);
+        cluster.scan(at, request, within(words));
     }
 
     private void watch(ScenarioLine words) {
@@ -244,8 +248,8 @@ public final class ScenarioScript {
         int items = words.number("items").orElse(0L).intValue();
         int bytes = words.number("bytes").orElse((long) WatchRequest.MAX_BYTES).intValue();
         int waitMillis = (int) (words.option("wait").map(ScenarioLine::nanos).orElse(0L) / Now.NANOS_PER_MILLI);
-        var request = new WatchRequest(ScenarioWorld.PARTITION, prefix, after, items, bytes, waitMillis);
-        world.watch(at, request, within(words));
+        var request = new WatchRequest(ScenarioCluster.PARTITION, prefix, after, items, bytes, waitMillis);
+        cluster.watch(at, request, within(words));
     }
 
     private static long within(ScenarioLine words) {
@@ -253,7 +257,7 @@ public final class ScenarioScript {
     }
 
     private void release(ScenarioLine words) {
-        ScenarioWorker worker = world.worker(words.next());
+        ScenarioWorker worker = cluster.worker(words.next());
         if (!words.hasNext()) {
             worker.release(_ -> true);
             return;
@@ -267,15 +271,15 @@ public final class ScenarioScript {
     }
 
     private void clock(ScenarioLine words) {
-        ScenarioWorker worker = world.worker(words.next());
+        ScenarioWorker worker = cluster.worker(words.next());
         worker.clockAhead(ScenarioLine.nanos(words.next()) / Now.NANOS_PER_MILLI);
     }
 
     private void deliver(ScenarioLine words) {
         if (words.hasNext()) {
-            world.deliver(words.next(), words.next());
+            cluster.deliver(words.next(), words.next());
         } else {
-            world.deliver();
+            cluster.deliver();
         }
     }
 
@@ -286,22 +290,22 @@ public final class ScenarioScript {
         if (snapshotsOnly) {
             words.word("snapshots");
         }
-        world.repeat(from, to, snapshotsOnly);
+        cluster.repeat(from, to, snapshotsOnly);
     }
 
     private void damage(ScenarioLine words) {
-        ScenarioDisk disk = world.worker(words.next()).disk;
+        ScenarioDisk disk = cluster.worker(words.next()).disk;
         String[] sides = words.next().split("=", 2);
         if (sides.length == 1) {
             disk.damage(Bytes.utf8(sides[0]));
             return;
         }
         Record wrong = new Record(Value.json(sides[1]), new Revision(1, 1), 0, Record.NEVER, "");
-        disk.damage(ScenarioWorld.PARTITION, Bytes.utf8(sides[0]), wrong);
+        disk.damage(ScenarioCluster.PARTITION, Bytes.utf8(sides[0]), wrong);
     }
 
     private void pull(String id) {
         int number = pulls.merge(id, 1, Integer::sum);
-        world.worker(id).act(core -> core.pull(number, world.now()));
+        cluster.worker(id).act(core -> core.pull(number, cluster.now()));
     }
 }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.TestFactory;
 final class ScenarioTest {
     @TestFactory
     Stream<DynamicTest> everyScenarioHappensAsItIsWritten() throws Exception {
-        URI folder = Objects.requireNonNull(ScenarioTest.class.getResource("/scenarios"))
+        URI directory = Objects.requireNonNull(ScenarioTest.class.getResource("/scenarios"))
                 .toURI();
-        try (Stream<Path> files = Files.list(Path.of(folder))) {
+        try (Stream<Path> files = Files.list(Path.of(directory))) {
             List<Path> scripts = files.filter(file -> file.toString().endsWith(".txt"))
                     .sorted()
                     .toList();

@@ -9,7 +9,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.wire.ItemResultsV1;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -22,12 +22,12 @@ final class ScenarioText {
 
     private ScenarioText() {}
 
-    static String of(ClientAnswer answer) {
+    static String of(ClientReply answer) {
         return switch (answer) {
-            case ClientAnswer.Written(Outcome outcome) -> of(outcome);
-            case ClientAnswer.Read(ReadOutcome outcome) -> of(outcome);
-            case ClientAnswer.Scanned(ScanOutcome outcome) -> of(outcome);
-            case ClientAnswer.Watched(WatchOutcome outcome) -> of(outcome);
+            case ClientReply.Written(Outcome outcome) -> of(outcome);
+            case ClientReply.Read(ReadOutcome outcome) -> of(outcome);
+            case ClientReply.Scanned(ScanOutcome outcome) -> of(outcome);
+            case ClientReply.Watched(WatchOutcome outcome) -> of(outcome);
         };
     }
 

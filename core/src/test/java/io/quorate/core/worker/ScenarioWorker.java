@@ -5,12 +5,12 @@ import io.quorate.api.Record;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Space;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.rules.Invariants;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -41,25 +41,25 @@ final class ScenarioWorker {
     /** What it has passed on to a backup. */
     final List<String> backedUp = new ArrayList<>();
 
-    private final ScenarioWorld world;
+    private final ScenarioCluster cluster;
     private final WorkerSettings settings;
     private final Deque<Consumer<WorkerCore>> inputs = new ArrayDeque<>();
-    private final Map<Long, Deque<Map<ScenarioPlace, Record>>> open = new HashMap<>();
-    private final Map<ScenarioPlace, Record> staged = new TreeMap<>();
+    private final Map<Long, Deque<Map<ScenarioKey, Record>>> open = new HashMap<>();
+    private final Map<ScenarioKey, Record> staged = new TreeMap<>();
     private @Nullable WorkerCore core;
     private final Set<String> holding = new HashSet<>();
     private final Deque<Effect> heldBack = new ArrayDeque<>();
     private boolean acting;
-    private boolean turnIsOpen;
+    private boolean iterationIsOpen;
     private long incarnation;
     private long clockAheadMillis;
     private int searches;
     private String pulled = "pending";
 
-    ScenarioWorker(Member member, WorkerSettings settings, ScenarioWorld world) {
+    ScenarioWorker(Member member, WorkerSettings settings, ScenarioCluster cluster) {
         this.member = member;
         this.settings = settings;
-        this.world = world;
+        this.cluster = cluster;
     }
 
     String id() {
@@ -71,7 +71,7 @@ final class ScenarioWorker {
     }
 
     Now now() {
-        Now at = world.now();
+        Now at = cluster.now();
         return new Now(at.monotonicNanos(), at.wallMillis() + clockAheadMillis);
     }
 
@@ -85,16 +85,18 @@ final class ScenarioWorker {
         return searches;
     }
 
-    int remembered() {
+    int idempotencyRecords() {
         return core == null
                 ? 0
-                : core.inspect().stream().mapToInt(Inspection::remembered).sum();
+                : core.inspect().stream()
+                        .mapToInt(ReplicaInspector::idempotencyRecords)
+                        .sum();
     }
 
     /** The value that its replica has; empty if it has none. */
     String held(Bytes key) {
-        Optional<Record> stored = disk.read(ScenarioWorld.PARTITION, Space.KEYS, key);
-        Stream<Inspection> replicas = core == null ? Stream.empty() : core.inspect().stream();
+        Optional<Record> stored = disk.read(ScenarioCluster.PARTITION, Space.KEYS, key);
+        Stream<ReplicaInspector> replicas = core == null ? Stream.empty() : core.inspect().stream();
         return replicas.flatMap(replica -> replica.record(Space.KEYS, key, stored).stream())
                 .map(record -> record.value().bytes().toString())
                 .findFirst()
@@ -137,7 +139,7 @@ final class ScenarioWorker {
         holding.removeIf(reasons);
         List<Effect> released = List.copyOf(heldBack);
         heldBack.clear();
-        act(_ -> released.forEach(this::carryOut));
+        act(_ -> released.forEach(this::execute));
     }
 
     /** Does the first loads that were held back, {@code most} of them at most. */
@@ -156,7 +158,7 @@ final class ScenarioWorker {
             Optional<Record> found = disk.read(load.partition(), load.space(), load.key());
             act(running -> running.loaded(load.partition(), load.load(), found, now()));
         } catch (DamagedException damaged) {
-            act(running -> running.unread(load.partition(), load.load(), now()));
+            act(running -> running.loadFailed(load.partition(), load.load(), now()));
         }
     }
 
@@ -177,19 +179,19 @@ final class ScenarioWorker {
         };
     }
 
-    /** Collects its inputs in one turn until {@link #endTurn}. */
-    void beginTurn() {
-        turnIsOpen = true;
+    /** Collects its inputs in one turn until {@link #endIteration}. */
+    void beginIteration() {
+        iterationIsOpen = true;
     }
 
-    void endTurn() {
-        turnIsOpen = false;
+    void endIteration() {
+        iterationIsOpen = false;
         act(_ -> {});
     }
 
     /** Gives the core an input and carries out what follows; does nothing if the core is down. */
     void act(Consumer<WorkerCore> input) {
-        if (turnIsOpen && core != null) {
+        if (iterationIsOpen && core != null) {
             input.accept(core);
             return;
         }
@@ -202,7 +204,7 @@ final class ScenarioWorker {
         try {
             while (running != null && !inputs.isEmpty()) {
                 inputs.removeFirst().accept(running);
-                running.endTurn(now()).forEach(this::carryOut);
+                running.endIteration(now()).forEach(this::execute);
             }
         } finally {
             inputs.clear();
@@ -226,7 +228,7 @@ final class ScenarioWorker {
         return core == null ? Optional.empty() : core.fullReport().stream().findFirst();
     }
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         if (isHeldBack(effect)) {
             heldBack.addLast(effect);
             return;
@@ -237,10 +239,10 @@ final class ScenarioWorker {
             case Effect.SendRequest send ->
                 send(send.worker(), new Message.ReplicationRequests(List.of(send.request())));
             case Effect.SendReply send -> send(send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
-            case Effect.AnswerOrder answer -> answers.add(text(answer.answer()));
+            case Effect.ReplyToController answer -> answers.add(text(answer.answer()));
             case Effect.SendForward forward -> send(forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply -> send(reply.worker(), new Message.ForwardReply(reply.reply()));
-            case Effect.Answer done -> world.answered(done.ticket(), done.answer());
+            case Effect.Respond done -> cluster.answered(done.requestId(), done.answer());
             case Effect.Load load -> load(load);
             case Effect.Scan scan -> scan(scan);
             case Effect.ReportNow _ -> {}
@@ -257,7 +259,7 @@ final class ScenarioWorker {
             }
             case Effect.BackUp committed ->
                 backedUp.add("entry " + committed.entry().index());
-            case Effect.TellEnd told -> backedUp.add("end " + told.end().index());
+            case Effect.ReportEnd told -> backedUp.add("end " + told.end().index());
             case Effect.PullDone done ->
                 pulled = "compared %d behind %d repaired %d"
                         .formatted(done.partitions(), done.behind(), done.repaired());
@@ -265,20 +267,20 @@ final class ScenarioWorker {
     }
 
     private void send(String to, Message message) {
-        world.send(id(), to, message);
+        cluster.send(id(), to, message);
     }
 
-    private static String text(OrderAnswer answer) {
+    private static String text(DirectiveReply answer) {
         return switch (answer) {
-            case OrderAnswer.Fenced fenced ->
+            case DirectiveReply.Fenced fenced ->
                 "fenced term %d last %d-%d"
                         .formatted(
                                 fenced.term(),
                                 fenced.last().term(),
                                 fenced.last().index());
-            case OrderAnswer.LeaseReleased released -> "released term " + released.term();
-            case OrderAnswer.TermTooOld old -> "too-old term " + old.term();
-            case OrderAnswer.NotHeld _ -> "not-held";
+            case DirectiveReply.LeaseReleased released -> "released term " + released.term();
+            case DirectiveReply.TermTooOld old -> "too-old term " + old.term();
+            case DirectiveReply.NotHeld _ -> "not-held";
         };
     }
 
@@ -290,17 +292,17 @@ final class ScenarioWorker {
                 act(running -> running.flushed(partition, flush.table(), now()));
             }
             case Effect.OpenSnapshot opened -> {
-                open.put(opened.transfer(), pieces(disk.content(partition)));
-                readPiece(partition, opened.transfer());
+                open.put(opened.transfer(), chunks(disk.content(partition)));
+                readChunk(partition, opened.transfer());
             }
-            case Effect.ReadPiece read -> readPiece(partition, read.transfer());
+            case Effect.ReadChunk read -> readChunk(partition, read.transfer());
             case Effect.CloseSnapshot closed -> open.remove(closed.transfer());
-            case Effect.StagePiece piece -> {
-                if (piece.sequence() == 0) {
+            case Effect.StageChunk chunk -> {
+                if (chunk.sequence() == 0) {
                     staged.clear();
                 }
-                staged.putAll(world.piece(piece.piece()));
-                act(running -> running.pieceStaged(partition, piece.transfer(), piece.sequence(), now()));
+                staged.putAll(cluster.chunk(chunk.chunk()));
+                act(running -> running.chunkStaged(partition, chunk.transfer(), chunk.sequence(), now()));
             }
             case Effect.InstallSnapshot install -> {
                 disk.install(install.meta(), staged);
@@ -312,7 +314,7 @@ final class ScenarioWorker {
                 searches++;
                 act(running -> running.expired(partition, find.logTimeMillis(), found, now()));
             }
-            case Effect.LendSnapshot _ -> {}
+            case Effect.OpenBackupSnapshot _ -> {}
             case Effect.Digest digest -> {
                 long value = disk.content(partition).hashCode();
                 act(running -> running.digested(partition, digest.comparison(), digest.index(), value, now()));
@@ -321,19 +323,19 @@ final class ScenarioWorker {
     }
 
     /** Makes a piece of each key, and an empty last piece. */
-    private static Deque<Map<ScenarioPlace, Record>> pieces(Map<ScenarioPlace, Record> content) {
-        Deque<Map<ScenarioPlace, Record>> pieces = new ArrayDeque<>();
-        content.forEach((key, record) -> pieces.addLast(Map.of(key, record)));
-        pieces.addLast(Map.of());
-        return pieces;
+    private static Deque<Map<ScenarioKey, Record>> chunks(Map<ScenarioKey, Record> content) {
+        Deque<Map<ScenarioKey, Record>> chunks = new ArrayDeque<>();
+        content.forEach((key, record) -> chunks.addLast(Map.of(key, record)));
+        chunks.addLast(Map.of());
+        return chunks;
     }
 
-    private void readPiece(int partition, long transfer) {
-        Deque<Map<ScenarioPlace, Record>> pieces = open.getOrDefault(transfer, new ArrayDeque<>());
-        if (!pieces.isEmpty()) {
-            Bytes name = world.namePiece(pieces.removeFirst());
-            boolean last = pieces.isEmpty();
-            act(running -> running.pieceRead(partition, transfer, name, last, 100, now()));
+    private void readChunk(int partition, long transfer) {
+        Deque<Map<ScenarioKey, Record>> chunks = open.getOrDefault(transfer, new ArrayDeque<>());
+        if (!chunks.isEmpty()) {
+            Bytes name = cluster.nameChunk(chunks.removeFirst());
+            boolean last = chunks.isEmpty();
+            act(running -> running.chunkRead(partition, transfer, name, last, 100, now()));
         }
     }
 }

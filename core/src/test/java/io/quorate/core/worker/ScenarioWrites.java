@@ -21,10 +21,10 @@ import java.util.Optional;
 final class ScenarioWrites {
     private static final long WITHIN_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    private final ScenarioWorld world;
+    private final ScenarioCluster cluster;
 
-    ScenarioWrites(ScenarioWorld world) {
-        this.world = world;
+    ScenarioWrites(ScenarioCluster cluster) {
+        this.cluster = cluster;
     }
 
     /**
@@ -105,7 +105,7 @@ final class ScenarioWrites {
         String at = at(words);
         Options options = options(words);
         WriteRequest open = WriteRequest.of(new Command.OpenSession(Bytes.utf8("any")));
-        world.write(name, at, open, options.withinNanos);
+        cluster.write(name, at, open, options.withinNanos);
     }
 
     void clear(ScenarioLine words) {
@@ -138,7 +138,7 @@ final class ScenarioWrites {
                 words.until("at").stream().map(ScenarioWrites::command).toList();
         String at = at(words);
         Options options = options(words);
-        world.write(
+        cluster.write(
                 options.name.orElse("together"),
                 at,
                 new WriteRequest(commands, name(commands, options)),
@@ -190,7 +190,7 @@ final class ScenarioWrites {
 
     private void write(String name, String at, Command command, Options options) {
         List<Command> commands = List.of(command);
-        world.write(
+        cluster.write(
                 options.name.orElse(name),
                 at,
                 new WriteRequest(commands, name(commands, options))
@@ -208,11 +208,11 @@ final class ScenarioWrites {
     }
 
     private Session session(String name) {
-        return Session.parse(name).orElseGet(() -> new Session(ScenarioWorld.PARTITION, opened(name)));
+        return Session.parse(name).orElseGet(() -> new Session(ScenarioCluster.PARTITION, opened(name)));
     }
 
     private Revision opened(String name) {
         return Revision.parse(name)
-                .orElseGet(() -> ((Outcome.Applied) world.outcome(name).orElseThrow()).revision());
+                .orElseGet(() -> ((Outcome.Applied) cluster.outcome(name).orElseThrow()).revision());
     }
 }

@@ -19,10 +19,10 @@ class SessionOwnerTest {
     private static final Bytes KEY = Bytes.utf8("n");
     private static final long TIMEOUT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
     private String leader = "w1";
-    private long ticket = 1_000;
+    private long requestId = 1_000;
 
     @BeforeEach
     void w1Leads() {
@@ -84,21 +84,22 @@ class SessionOwnerTest {
     private Session open(String user) {
         write(user, WriteRequest.of(new Command.OpenSession(KEY)));
         return new Session(
-                ScenarioWorld.PARTITION, ((Outcome.Applied) world.outcome("").orElseThrow()).revision());
+                ScenarioCluster.PARTITION,
+                ((Outcome.Applied) cluster.outcome("").orElseThrow()).revision());
     }
 
     private String add(String user, Session session, long sequence) {
         SessionSequence name = SessionSequence.of(session, sequence, sequence, KEY);
         write(user, new WriteRequest(new Command.Add(KEY, 1), Optional.of(name)));
-        return world.result("");
+        return cluster.result("");
     }
 
     /** The world keeps the answer to a ticket that it did not issue under the empty name. */
     private void write(String user, WriteRequest request) {
-        ScenarioWorker worker = world.worker(leader);
+        ScenarioWorker worker = cluster.worker(leader);
         Now now = worker.now();
         worker.act(core -> core.request(
-                ++ticket, user, new ClientRequest.Write(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
-        world.settle();
+                ++requestId, user, new ClientRequest.Write(request), now.monotonicNanos() + TIMEOUT_NANOS, now));
+        cluster.settle();
     }
 }

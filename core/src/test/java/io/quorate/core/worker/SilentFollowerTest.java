@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class SilentFollowerTest {
     private static final long NOTICE_NANOS = 5 * Now.NANOS_PER_MILLI;
 
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
 
     @BeforeEach
     void w3FallsSilent() {
@@ -31,13 +31,13 @@ class SilentFollowerTest {
 
     @Test
     void nothingIsSentBehindEntriesThatAreNotKeptAnyMore() {
-        world.pass(2 * Replicator.MAX_LAG_SILENCE_NANOS);
+        cluster.pass(2 * Replicator.MAX_LAG_SILENCE_NANOS);
         for (int i = 0; i < Replicator.MAX_IN_FLIGHT + 100; i++) {
             put(i);
         }
 
-        world.pass(NOTICE_NANOS);
-        world.settle();
+        cluster.pass(NOTICE_NANOS);
+        cluster.settle();
         script.run("join w1 w3");
         settleLong();
 
@@ -48,10 +48,10 @@ class SilentFollowerTest {
     void itIsOverdueAlthoughMoreIsSentAgainAndAgain() {
         for (int i = 0; i < 100; i++) {
             put(i);
-            world.pass(NOTICE_NANOS);
+            cluster.pass(NOTICE_NANOS);
         }
 
-        PartitionReport report = world.worker("w1").report().orElseThrow();
+        PartitionReport report = cluster.worker("w1").report().orElseThrow();
 
         assertThat(report.peers())
                 .filteredOn(peer -> peer.member().worker().equals("w3"))
@@ -61,14 +61,14 @@ class SilentFollowerTest {
 
     private void put(int number) {
         Command put = new Command.Put(Bytes.utf8("k"), Value.json(Integer.toString(number)));
-        world.write("k=" + number, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
-        world.settle();
+        cluster.write("k=" + number, "w1", WriteRequest.of(put), 10_000 * Now.NANOS_PER_MILLI);
+        cluster.settle();
     }
 
     private void settleLong() {
         for (int i = 0; i < 10; i++) {
-            world.pass(250 * Now.NANOS_PER_MILLI);
-            world.settle();
+            cluster.pass(250 * Now.NANOS_PER_MILLI);
+            cluster.settle();
         }
     }
 }

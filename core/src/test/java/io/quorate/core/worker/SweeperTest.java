@@ -3,14 +3,14 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.core.replica.lead.Sweeper;
+import io.quorate.core.replica.lead.ExpirySweeper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How often a leader searches its store for expired records. */
 final class SweeperTest {
-    private final ScenarioWorld world = new ScenarioWorld();
-    private final ScenarioScript script = new ScenarioScript(world);
+    private final ScenarioCluster cluster = new ScenarioCluster();
+    private final ScenarioScript script = new ScenarioScript(cluster);
 
     @BeforeEach
     void w1Leads() {
@@ -24,7 +24,7 @@ final class SweeperTest {
     }
 
     private int searches() {
-        return world.worker("w1").searches();
+        return cluster.worker("w1").searches();
     }
 
     private void putExpiring(int count, String lifetime) {
@@ -71,8 +71,8 @@ final class SweeperTest {
 
     @Test
     void whatOneSearchLeavesIsFoundWithoutAPause() {
-        putExpiring(Sweeper.MAX_FOUND + 10, "500ms");
-        world.pass(500 * Now.NANOS_PER_MILLI);
+        putExpiring(ExpirySweeper.MAX_FOUND + 10, "500ms");
+        cluster.pass(500 * Now.NANOS_PER_MILLI);
 
         run("settle", "wait 0ms", "settle");
 
@@ -82,7 +82,7 @@ final class SweeperTest {
 
     @Test
     void itDoesNotSearchAgainBeforeWhatItFoundIsCommitted() {
-        putExpiring(Sweeper.MAX_FOUND + 10, "500ms");
+        putExpiring(ExpirySweeper.MAX_FOUND + 10, "500ms");
         run("cut w1 w2", "cut w1 w3", "wait 500ms");
         assertThat(searches()).isEqualTo(2);
 

@@ -26,20 +26,20 @@ public final class AuditLog implements AutoCloseable {
     private static final FileSize FILE_LIMIT = new FileSize(16L << 20);
 
     /** Files that were set aside, the latest ones. */
-    private static final int KEPT_FILES = 8;
+    private static final int MAX_ROTATED_FILES = 8;
 
     /** Lines that wait for the disk. Further ones are left out, which a line says once there is room again. */
-    private static final int MAX_WAITING = 8_192;
+    private static final int MAX_QUEUED = 8_192;
 
     /** Lines in a minute about people who have not signed in, so that they cannot push out all the others. */
-    static final int STRANGERS_A_MINUTE = 60;
+    static final int MAX_UNAUTHENTICATED_PER_MINUTE = 60;
 
     private static final int MAX_CHARS = 1_024;
-    private static final int MAX_CHARS_OF_STRANGERS = 128;
+    private static final int MAX_UNAUTHENTICATED_CHARS = 128;
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** What is noted. */
-    public enum Extent {
+    public enum Scope {
         OFF,
         /** Sign-ins, refusals, and changes of users, roles and settings. */
         ON,
@@ -48,77 +48,77 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private final Path file;
-    private final Extent extent;
+    private final Scope scope;
     private @Nullable AsyncAppenderBase<String> queue;
     private @Nullable RollingFileAppender<String> disk;
     private Optional<Event> last = Optional.empty();
     private long repeated;
-    private long leftOut;
+    private long dropped;
     private long minute;
-    private int strangers;
+    private int unauthenticated;
 
-    public AuditLog(Path file, Extent extent) {
+    public AuditLog(Path file, Scope scope) {
         this.file = file;
-        this.extent = extent;
+        this.scope = scope;
     }
 
-    boolean hasReadsAndWrites() {
-        return extent == Extent.ALL;
+    boolean logsReadsAndWrites() {
+        return scope == Scope.ALL;
     }
 
-    private record Event(String kind, Caller caller, String what, String outcome, boolean isStranger) {}
+    private record Event(String kind, Caller caller, String what, String outcome, boolean isUnauthenticated) {}
 
     /**
      * Notes an event. One that comes again and again is counted: a listing asks each partition for the same.
      *
      * @param what it was about, such as a path or a key
      */
-    public void note(String kind, Caller caller, String what, String outcome) {
-        note(new Event(kind, caller, what, outcome, caller.isNobody()));
+    public void log(String kind, Caller caller, String what, String outcome) {
+        log(new Event(kind, caller, what, outcome, caller.isAnonymous()));
     }
 
     /** Notes an event under a name that the caller has not proved, or that has no rights; it is rate-limited. */
-    void noteStranger(String kind, Caller caller, String what, String outcome) {
-        note(new Event(kind, caller, what, outcome, true));
+    void logUnauthenticated(String kind, Caller caller, String what, String outcome) {
+        log(new Event(kind, caller, what, outcome, true));
     }
 
-    private void note(Event event) {
-        if (extent == Extent.OFF) {
+    private void log(Event event) {
+        if (scope == Scope.OFF) {
             return;
         }
         if (last.equals(Optional.of(event))) {
             repeated++;
             return;
         }
-        tellRepeated();
-        if (isOneStrangerTooMany(event) || !hasRoom()) {
-            leftOut++;
+        logRepeated();
+        if (exceedsRateLimit(event) || !hasCapacity()) {
+            dropped++;
             last = Optional.empty();
         } else {
-            tellLeftOut();
+            logDropped();
             append(event);
             last = Optional.of(event);
         }
     }
 
-    private void tellRepeated() {
-        if (repeated > 0 && hasRoom()) {
-            append(new Event("repeated", Caller.NOBODY, "the event before, " + repeated + " times more", "", false));
+    private void logRepeated() {
+        if (repeated > 0 && hasCapacity()) {
+            append(new Event("repeated", Caller.ANONYMOUS, "the event before, " + repeated + " times more", "", false));
         } else {
-            leftOut += repeated;
+            dropped += repeated;
         }
         repeated = 0;
     }
 
-    private void tellLeftOut() {
-        if (leftOut > 0) {
-            append(new Event("left-out", Caller.NOBODY, leftOut + " events, as there were too many", "", false));
-            leftOut = 0;
+    private void logDropped() {
+        if (dropped > 0) {
+            append(new Event("left-out", Caller.ANONYMOUS, dropped + " events, as there were too many", "", false));
+            dropped = 0;
         }
     }
 
     /** Whether the queue takes an event and the line about omitted events before it. */
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         return queue == null || queue.getRemainingCapacity() > 1;
     }
 
@@ -126,15 +126,15 @@ public final class AuditLog implements AutoCloseable {
         Optional.ofNullable(queue).orElseGet(this::open).doAppend(line(event));
     }
 
-    /** {@link Extent#ALL} keeps everything that was carried out, also for anonymous clients. */
-    private boolean isOneStrangerTooMany(Event event) {
-        if (!event.isStranger() || (extent == Extent.ALL && !isAttempt(event.kind()))) {
+    /** {@link Scope#ALL} keeps everything that was carried out, also for anonymous clients. */
+    private boolean exceedsRateLimit(Event event) {
+        if (!event.isUnauthenticated() || (scope == Scope.ALL && !isAttempt(event.kind()))) {
             return false;
         }
         long now = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
-        strangers = now == minute ? strangers + 1 : 1;
+        unauthenticated = now == minute ? unauthenticated + 1 : 1;
         minute = now;
-        return strangers > STRANGERS_A_MINUTE;
+        return unauthenticated > MAX_UNAUTHENTICATED_PER_MINUTE;
     }
 
     /** Whether a client without any rights can cause events of this kind. */
@@ -144,13 +144,13 @@ public final class AuditLog implements AutoCloseable {
 
     private static String line(Event event) {
         String what = event.what();
-        int most = event.isStranger() ? MAX_CHARS_OF_STRANGERS : MAX_CHARS;
+        int max = event.isUnauthenticated() ? MAX_UNAUTHENTICATED_CHARS : MAX_CHARS;
         ObjectNode line = MAPPER.createObjectNode();
         line.put("time", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
         line.put("event", event.kind());
-        line.put("user", event.caller().isNobody() ? null : event.caller().user());
+        line.put("user", event.caller().isAnonymous() ? null : event.caller().user());
         line.put("from", event.caller().source());
-        line.put("what", what.length() > most ? what.substring(0, most) + "…" : what);
+        line.put("what", what.length() > max ? what.substring(0, max) + "…" : what);
         line.put("outcome", event.outcome());
         return line.toString();
     }
@@ -158,11 +158,11 @@ public final class AuditLog implements AutoCloseable {
     private AsyncAppenderBase<String> open() {
         ContextBase context = new ContextBase();
         RollingFileAppender<String> appender = new RollingFileAppender<>();
-        FixedWindowRollingPolicy aside = new FixedWindowRollingPolicy();
-        aside.setContext(context);
-        aside.setParent(appender);
-        aside.setFileNamePattern(file + ".%i");
-        aside.setMaxIndex(KEPT_FILES);
+        FixedWindowRollingPolicy rotation = new FixedWindowRollingPolicy();
+        rotation.setContext(context);
+        rotation.setParent(appender);
+        rotation.setFileNamePattern(file + ".%i");
+        rotation.setMaxIndex(MAX_ROTATED_FILES);
         SizeBasedTriggeringPolicy<String> limit = new SizeBasedTriggeringPolicy<>();
         limit.setContext(context);
         limit.setMaxFileSize(FILE_LIMIT);
@@ -172,14 +172,14 @@ public final class AuditLog implements AutoCloseable {
         appender.setContext(context);
         appender.setFile(file.toString());
         appender.setEncoder(encoder);
-        appender.setRollingPolicy(aside);
+        appender.setRollingPolicy(rotation);
         appender.setTriggeringPolicy(limit);
-        aside.start();
+        rotation.start();
         limit.start();
         appender.start();
         AsyncAppenderBase<String> started = new AsyncAppenderBase<>();
         started.setContext(context);
-        started.setQueueSize(MAX_WAITING);
+        started.setQueueSize(MAX_QUEUED);
         started.addAppender(appender);
         started.start();
         disk = appender;
@@ -190,8 +190,8 @@ public final class AuditLog implements AutoCloseable {
     /** Writes what waits. */
     @Override
     public void close() {
-        tellRepeated();
-        tellLeftOut();
+        logRepeated();
+        logDropped();
         if (queue != null && disk != null) {
             queue.stop();
             disk.stop();

@@ -20,7 +20,7 @@ public final class Secrets {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Takes as long to compare with as that of a user. */
-    private static final String NOBODYS = "$2y$10$eLo4j87iG3w80clrK0qxKeo6PKZ1UM5R.uDKSrKWBRyvxfIj8mtee";
+    private static final String DUMMY_HASH = "$2y$10$eLo4j87iG3w80clrK0qxKeo6PKZ1UM5R.uDKSrKWBRyvxfIj8mtee";
 
     private Secrets() {}
 
@@ -41,16 +41,16 @@ public final class Secrets {
      * <p>A leading byte-order mark is ignored on both sides: stored hashes can include the mark of a password file, and
      * clients that read such a file send it.
      */
-    static boolean fits(String password, String hash) {
+    static boolean matches(String password, String hash) {
         String other = password.startsWith(BYTE_ORDER_MARK) ? password.substring(1) : BYTE_ORDER_MARK + password;
-        return fitsExactly(password, hash) || fitsExactly(other, hash);
+        return matchesExactly(password, hash) || matchesExactly(other, hash);
     }
 
-    private static boolean fitsExactly(String password, String hash) {
+    private static boolean matchesExactly(String password, String hash) {
         byte[] utf8 = password.getBytes(StandardCharsets.UTF_8);
-        boolean canBeOne = utf8.length > 0 && utf8.length <= Passwords.MAX_BYTES && !hash.isEmpty();
-        boolean equal = OpenBSDBCrypt.checkPassword(canBeOne ? hash : NOBODYS, canBeOne ? utf8 : new byte[1]);
-        return canBeOne && equal;
+        boolean isValid = utf8.length > 0 && utf8.length <= Passwords.MAX_BYTES && !hash.isEmpty();
+        boolean equal = OpenBSDBCrypt.checkPassword(isValid ? hash : DUMMY_HASH, isValid ? utf8 : new byte[1]);
+        return isValid && equal;
     }
 
     /** A new token, which nobody can guess. */

@@ -1,5 +1,5 @@
 /**
- * Who somebody is: {@link io.quorate.server.access.Entrance} looks at the passwords and tokens that callers show, and
+ * Who somebody is: {@link io.quorate.server.access.Authenticator} looks at the passwords and tokens that callers show, and
  * answers what they may do.
  */
 @NullMarked

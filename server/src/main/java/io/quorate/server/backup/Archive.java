@@ -6,7 +6,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile.FullCopy;
 import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.controller.state.AccessRulesCodec;
 import io.quorate.core.log.Entry;
@@ -59,10 +59,10 @@ public final class Archive {
     static final String INCREMENTS = "increments";
 
     /** How many files are read or deleted at a time, as each may be a round trip away. */
-    private static final int AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_REQUESTS = 8;
 
-    private static final int PIECE_BYTES = 64 << 10;
-    private static final int PARTS_AT_ONCE = 4;
+    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int MAX_CONCURRENT_PARTS = 4;
     private static final int PART_BYTES = 1 << 20;
     private static final Pattern S3 = Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,62})(?:/+([^?#]*?)/*)?");
     private static final Pattern NAME = Pattern.compile("[a-z]+/[0-9a-f]+(-[0-9a-f]+)+(\\.\\d+)?");
@@ -108,7 +108,7 @@ public final class Archive {
             throw new BackupException(
                     "a target is the absolute path of a folder, or s3://bucket/path without credentials");
         }
-        return new FolderStorage(Path.of(target), true);
+        return new DirectoryStorage(Path.of(target), true);
     }
 
     /** Makes the target this cluster's. Of two that try at once, at least one sees the other and withdraws. */
@@ -202,58 +202,58 @@ public final class Archive {
     /**
      * Stores a snapshot as a full copy.
      *
-     * @param pace told the bytes of each piece; it may wait, or throw to give the copy up
+     * @param throttle told the bytes of each piece; it may wait, or throw to give the copy up
      */
     public FullCopy copy(
-            int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer pace) {
+            int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer throttle) {
         String name = newName(COPIES);
         Deque<CompletableFuture<Integer>> writing = new ArrayDeque<>();
         int parts = 0;
         long bytes = 0;
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (ByteWriter part = nextPart(source, pace); part.size() > 0; part = nextPart(source, pace)) {
+            for (ByteWriter part = nextPart(source, throttle); part.size() > 0; part = nextPart(source, throttle)) {
                 String partName = FullCopy.part(name, parts++);
                 byte[] content = part.toArray();
                 writing.add(CompletableFuture.supplyAsync(() -> write(partName, content), writers));
-                bytes += writing.size() < PARTS_AT_ONCE
+                bytes += writing.size() < MAX_CONCURRENT_PARTS
                         ? 0
                         : writing.removeFirst().join();
             }
             bytes += writing.stream().mapToLong(CompletableFuture::join).sum();
-        } catch (RuntimeException brokenOff) {
+        } catch (RuntimeException failure) {
             // Each attempt would otherwise leave less room in a target that is nearly full.
             try {
                 IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
-            } catch (BackupException leftForPruning) {
-                brokenOff.addSuppressed(leftForPruning);
+            } catch (BackupException cleanupFailure) {
+                failure.addSuppressed(cleanupFailure);
             }
-            throw brokenOff.getCause() instanceof BackupException ofPart ? ofPart : brokenOff;
+            throw failure.getCause() instanceof BackupException ofPart ? ofPart : failure;
         }
         return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
     }
 
     /** Empty at the snapshot's end. */
-    private static ByteWriter nextPart(SnapshotSource source, IntConsumer pace) {
+    private static ByteWriter nextPart(SnapshotSource source, IntConsumer throttle) {
         ByteWriter part = new ByteWriter();
         while (part.size() < PART_BYTES) {
-            Optional<Bytes> piece = source.next(PIECE_BYTES);
-            if (piece.isEmpty()) {
+            Optional<Bytes> chunk = source.next(CHUNK_BYTES);
+            if (chunk.isEmpty()) {
                 break;
             }
-            part.bytes(piece.get(), BackupFormatV1.MAX_BYTES);
-            pace.accept(piece.get().length());
+            part.bytes(chunk.get(), BackupFormatV1.MAX_BYTES);
+            throttle.accept(chunk.get().length());
         }
         return part;
     }
 
-    static String newName(String folder) {
+    static String newName(String directory) {
         return String.format(
-                Locale.ROOT, "%s/%013d-%016x", folder, System.currentTimeMillis(), new SecureRandom().nextLong());
+                Locale.ROOT, "%s/%013d-%016x", directory, System.currentTimeMillis(), new SecureRandom().nextLong());
     }
 
     /** The clients' keys of a full copy, ascending. One part at a time is in memory. */
     Iterator<KeyedRecord> records(FullCopy copy) {
-        return copy.parts().stream()
+        return copy.fileNames().stream()
                 .flatMap(part -> read(part, Archive::recordsOfPart).stream())
                 .iterator();
     }
@@ -272,21 +272,22 @@ public final class Archive {
 
     /** Hands over the entries of the increments with their partitions, on the caller's thread. */
     void entries(Stream<Increment> increments, BiConsumer<Integer, Entry> each) {
-        atOnce(increments, increment -> read(increment.name(), in -> in)).forEach(in -> {
-            BackupCodecV1.readRanges(in);
-            while (in.remaining() > 0) {
-                each.accept(in.nonNegativeInt(), EntryCodecV1.read(in));
-            }
-        });
+        mapConcurrently(increments, increment -> read(increment.name(), in -> in))
+                .forEach(in -> {
+                    BackupCodecV1.readRanges(in);
+                    while (in.remaining() > 0) {
+                        each.accept(in.nonNegativeInt(), EntryCodecV1.read(in));
+                    }
+                });
     }
 
     CatalogPage page(String name) {
         return read(name, BackupCodecV1::readPage);
     }
 
-    public Mark mark(Mark.Place place) {
-        return page(place.page()).marks().stream()
-                .skip(place.number())
+    public RestorePoint restorePoint(RestorePoint.Location location) {
+        return page(location.page()).restorePoints().stream()
+                .skip(location.number())
                 .findFirst()
                 .orElseThrow(() -> new BackupException("the backup has no such mark"));
     }
@@ -304,12 +305,12 @@ public final class Archive {
     }
 
     /** The whole files of a folder; what else lies there is passed over. */
-    List<String> names(String folder) {
-        return storage.list(folder).stream().filter(NAME.asMatchPredicate()).toList();
+    List<String> names(String directory) {
+        return storage.list(directory).stream().filter(NAME.asMatchPredicate()).toList();
     }
 
     /** Maps several elements at a time, and keeps their order. */
-    static <T, R> Stream<R> atOnce(Stream<T> elements, Function<T, R> request) {
-        return elements.gather(Gatherers.mapConcurrent(AT_ONCE, request));
+    static <T, R> Stream<R> mapConcurrently(Stream<T> elements, Function<T, R> request) {
+        return elements.gather(Gatherers.mapConcurrent(MAX_CONCURRENT_REQUESTS, request));
     }
 }

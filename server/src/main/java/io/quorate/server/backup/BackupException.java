@@ -15,7 +15,7 @@ public class BackupException extends RuntimeException {
     }
 
     /** One line for any failure of work on a backup, which must not end a process that serves. */
-    public static String line(Throwable failure) {
+    public static String describe(Throwable failure) {
         return String.valueOf(
                 (failure instanceof BackupException ? failure : new BackupException(failure.toString())).getMessage());
     }
@@ -24,7 +24,7 @@ public class BackupException extends RuntimeException {
         String reason = switch (cause) {
             case NoSuchFileException _ -> "no such file or folder";
             case AccessDeniedException _ -> "permission denied";
-            case FileSystemException refused -> Objects.requireNonNullElse(refused.getReason(), "it is not a folder");
+            case FileSystemException failure -> Objects.requireNonNullElse(failure.getReason(), "it is not a folder");
             default -> String.valueOf(cause.getMessage());
         };
         return new BackupException(what + ": " + reason);
@@ -34,8 +34,8 @@ public class BackupException extends RuntimeException {
     public static final class LostFile extends BackupException {
         final String name;
 
-        LostFile(String name, String how) {
-            super("the backup's file " + name + " " + how);
+        LostFile(String name, String problem) {
+            super("the backup's file " + name + " " + problem);
             this.name = name;
         }
     }

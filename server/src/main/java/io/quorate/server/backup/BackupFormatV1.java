@@ -46,26 +46,26 @@ final class BackupFormatV1 {
     }
 
     Bytes seal(String name, byte[] content) {
-        byte[] packed = Zstd.compress(content, ZSTD_LEVEL);
+        byte[] compressed = Zstd.compress(content, ZSTD_LEVEL);
         ByteBuffer file = ByteBuffer.allocate(
-                HEADER_BYTES + (key.isPresent() ? SALT_BYTES + TAG_BYTES : 0) + packed.length + Integer.BYTES);
+                HEADER_BYTES + (key.isPresent() ? SALT_BYTES + TAG_BYTES : 0) + compressed.length + Integer.BYTES);
         file.putInt(MAGIC).put(VERSION).put((byte) (key.isPresent() ? 1 : 0)).putInt(content.length);
         if (key.isPresent()) {
-            encrypt(name, packed, file);
+            encrypt(name, compressed, file);
         } else {
-            file.put(packed);
+            file.put(compressed);
         }
         return Bytes.wrap(file.putInt(checksum(name, file.duplicate().flip())).array());
     }
 
-    private void encrypt(String name, byte[] packed, ByteBuffer file) {
+    private void encrypt(String name, byte[] compressed, ByteBuffer file) {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
         file.put(salt);
         try {
             Cipher cipher = cipher(Cipher.ENCRYPT_MODE, name, file);
-            for (int at = 0; at < packed.length; at += STEP_BYTES) {
-                cipher.update(ByteBuffer.wrap(packed, at, Math.min(STEP_BYTES, packed.length - at)), file);
+            for (int at = 0; at < compressed.length; at += STEP_BYTES) {
+                cipher.update(ByteBuffer.wrap(compressed, at, Math.min(STEP_BYTES, compressed.length - at)), file);
             }
             file.put(cipher.doFinal());
         } catch (GeneralSecurityException e) {
@@ -91,11 +91,11 @@ final class BackupFormatV1 {
                             ? "the backup is encrypted: set BACKUP_KEY_FILE"
                             : "the backup is not encrypted, but BACKUP_KEY_FILE is set: leave it out, or use another target");
         }
-        byte[] packed = encrypted
+        byte[] compressed = encrypted
                 ? decrypt(name, sealed.toArray(), end)
                 : sealed.slice(HEADER_BYTES, end).toArray();
         try {
-            return Bytes.wrap(Zstd.decompress(packed, Math.clamp(file.getInt(), 0, MAX_BYTES)));
+            return Bytes.wrap(Zstd.decompress(compressed, Math.clamp(file.getInt(), 0, MAX_BYTES)));
         } catch (ZstdException e) {
             throw new BackupException.LostFile(name, "is damaged: " + e.getMessage());
         }

@@ -1,7 +1,7 @@
 package io.quorate.server.backup;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -34,7 +34,7 @@ public record BackupSecrets(Optional<Path> keyFile, Optional<Path> s3File) {
 
     static String text(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return WrittenText.of(Bytes.wrap(in.readNBytes(MAX_FILE_BYTES)));
+            return TextDecoding.decode(Bytes.wrap(in.readNBytes(MAX_FILE_BYTES)));
         } catch (CharacterCodingException binary) {
             throw new BackupException(file + " is not text");
         } catch (IOException e) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class Catalog {
     /** How often a reader goes round another lost file. */
-    private static final int MAX_DETOURS = 64;
+    private static final int MAX_RETRIES = 64;
 
     /** How far each file is looked at before it counts. */
     public enum Check {
@@ -67,14 +67,14 @@ public final class Catalog {
 
     private Set<String> listed() {
         return Stream.of(Archive.COPIES, Archive.INCREMENTS)
-                .flatMap(folder -> archive.names(folder).stream())
+                .flatMap(directory -> archive.names(directory).stream())
                 .collect(Collectors.toSet());
     }
 
     private Stream<BackupFile> checked(Set<String> trusted) {
-        return Archive.atOnce(
+        return Archive.mapConcurrently(
                         files(),
-                        file -> trusted.containsAll(file.parts())
+                        file -> trusted.containsAll(file.fileNames())
                                 ? Optional.of(file)
                                 : unlessLost(() -> readBack(file)))
                 .flatMap(Optional::stream);
@@ -94,7 +94,7 @@ public final class Catalog {
         bytes = 0;
         usable.forEach(file -> {
             coverage.add(file);
-            files += file.parts().size();
+            files += file.fileNames().size();
             bytes += file.bytes();
         });
     }
@@ -109,8 +109,8 @@ public final class Catalog {
     }
 
     /** Reads, and begins again without a file that turns out to be lost: an older full copy may lead to the same mark. */
-    public <T> T aroundLostFiles(Supplier<T> reading) {
-        for (int detour = 0; detour < MAX_DETOURS; detour++) {
+    public <T> T retryingWithoutLostFiles(Supplier<T> reading) {
+        for (int attempt = 0; attempt < MAX_RETRIES; attempt++) {
             Optional<T> read = unlessLost(reading);
             if (read.isPresent()) {
                 return read.get();
@@ -121,14 +121,14 @@ public final class Catalog {
     }
 
     Stream<Page> pages() {
-        return Archive.atOnce(
+        return Archive.mapConcurrently(
                 pages.stream(),
                 name -> new Page(name, unlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY)));
     }
 
     Stream<BackupFile> files() {
         return pages().flatMap(page -> page.content().files().stream())
-                .filter(file -> file.parts().stream().noneMatch(lost::containsKey));
+                .filter(file -> file.fileNames().stream().noneMatch(lost::containsKey));
     }
 
     /** The increments that have such a range. */

@@ -3,7 +3,7 @@ package io.quorate.server.backup;
 import io.quorate.api.Bytes;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.wire.BackupCodecV1;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,11 +20,11 @@ public final class CatalogWriter {
     private static final int PAGE_BYTES = 256 << 10;
 
     /** How many of the last marks are tried, to find the one from which the backup goes on. */
-    private static final int TRIED_MARKS = 16;
+    private static final int MAX_CANDIDATES = 16;
 
     private final Archive archive;
     private final Coverage coverage = new Coverage();
-    private Optional<Mark> restorable = Optional.empty();
+    private Optional<RestorePoint> restorable = Optional.empty();
     private Optional<Archive.Label> labelled = Optional.empty();
     private CatalogPage page = CatalogPage.EMPTY;
     private long number;
@@ -37,20 +37,20 @@ public final class CatalogWriter {
         relabel(label);
         List<String> pages = archive.names(Archive.CATALOG);
         number = pages.isEmpty() ? 0 : Catalog.number(pages.getLast()) + 1;
-        List<Mark> tried = new ArrayList<>();
-        Iterator<CatalogPage> backwards =
-                Archive.atOnce(pages.reversed().stream(), this::pageIfWhole).iterator();
+        List<RestorePoint> candidates = new ArrayList<>();
+        Iterator<CatalogPage> backwards = Archive.mapConcurrently(pages.reversed().stream(), this::pageOrEmpty)
+                .iterator();
         while (restorable.isEmpty() && backwards.hasNext()) {
             CatalogPage read = backwards.next();
             read.files().forEach(coverage::add);
-            read.marks().reversed().stream()
-                    .limit(Math.max(1, TRIED_MARKS - tried.size()))
-                    .forEach(tried::add);
-            restorable = tried.stream().filter(coverage::reaches).findFirst();
+            read.restorePoints().reversed().stream()
+                    .limit(Math.max(1, MAX_CANDIDATES - candidates.size()))
+                    .forEach(candidates::add);
+            restorable = candidates.stream().filter(coverage::reaches).findFirst();
         }
     }
 
-    private CatalogPage pageIfWhole(String name) {
+    private CatalogPage pageOrEmpty(String name) {
         try {
             return archive.page(name);
         } catch (BackupException.LostFile lost) {
@@ -59,12 +59,12 @@ public final class CatalogWriter {
     }
 
     /** What was found in the catalog; the caller may keep it. */
-    public Coverage found() {
+    public Coverage coverage() {
         return coverage;
     }
 
     /** A late mark that this reaches. */
-    public Optional<Mark> restorable() {
+    public Optional<RestorePoint> restorable() {
         return restorable;
     }
 
@@ -85,17 +85,17 @@ public final class CatalogWriter {
         } catch (BackupException unknown) {
             // The write may still arrive, so its name is not used again.
             attempt++;
-            turn();
+            startNextPage();
             throw unknown;
         }
         page = longer;
         if (++additions >= PAGE_ADDITIONS || content.length() >= PAGE_BYTES) {
-            turn();
+            startNextPage();
         }
     }
 
     /** With each page the label is checked and written again, which undoes what a deposed controller wrote. */
-    private void turn() {
+    private void startNextPage() {
         number += page.equals(CatalogPage.EMPTY) ? 0 : 1;
         page = CatalogPage.EMPTY;
         additions = 0;

@@ -48,18 +48,18 @@ public final class KeyVersions {
         KeyVersions found = new KeyVersions(key, limit);
         catalog.archive.entries(catalog.increments(range -> range.partition() == partition), (number, entry) -> {
             if (number == partition) {
-                found.take(entry);
+                found.collect(entry);
             }
         });
         catalog.files().forEach(file -> {
             if (file instanceof FullCopy copy && copy.partition() == partition) {
-                found.take(copy, catalog.archive.records(copy));
+                found.collect(copy, catalog.archive.records(copy));
             }
         });
         return found.inOrder();
     }
 
-    private void take(Entry entry) {
+    private void collect(Entry entry) {
         ClockOffset offset = entry.clockOffset();
         for (Change change : entry.changes()) {
             if (change instanceof Change.Put put && put.key().equals(key)) {
@@ -73,7 +73,7 @@ public final class KeyVersions {
         }
     }
 
-    private void take(FullCopy copy, Iterator<KeyedRecord> records) {
+    private void collect(FullCopy copy, Iterator<KeyedRecord> records) {
         for (int order = -1; order < 0 && records.hasNext(); ) {
             KeyedRecord each = copy.clockOffset().toWallTime(records.next());
             order = each.key().compareTo(key);

@@ -3,7 +3,7 @@ package io.quorate.server.backup;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupFile.FullCopy;
 import io.quorate.core.backup.BackupFile.Increment;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,42 +24,42 @@ import java.util.stream.Stream;
  */
 public final class Pruning {
     /** A file outside the catalog may be on its way there, unless it is this much older than every mark that stays. */
-    private static final Duration STRAY_AGE = Duration.ofDays(1);
+    private static final Duration ORPHAN_AGE = Duration.ofDays(1);
 
     private static final Pattern DATED = Pattern.compile("[a-z]+/(\\d{13})-[0-9a-f]{16}[.\\w]*");
 
     private final Catalog catalog;
     private final List<String> pages = new ArrayList<>();
     private final Map<String, BackupFile> files = new HashMap<>();
-    private final Set<String> strays = new HashSet<>();
+    private final Set<String> orphans = new HashSet<>();
 
     /** For each partition, the oldest full copy that a kept moment stands on. */
     private final Map<Integer, FullCopy> oldest = new HashMap<>();
 
-    /** @param kept the first moment that has to stay restorable; so do all that follow it in the catalog */
-    public Pruning(Catalog catalog, Moments.Moment kept) {
+    /** @param retained the first moment that has to stay restorable; so do all that follow it in the catalog */
+    public Pruning(Catalog catalog, RestorePoints.Restorable retained) {
         this.catalog = catalog;
         catalog.pages()
-                .dropWhile(page -> !page.name().equals(kept.place().page()))
-                .flatMap(page -> page.content().marks().stream())
-                .skip(kept.place().number())
+                .dropWhile(page -> !page.name().equals(retained.location().page()))
+                .flatMap(page -> page.content().restorePoints().stream())
+                .skip(retained.location().number())
                 .filter(catalog.coverage()::reaches)
-                .forEach(this::keep);
+                .forEach(this::retain);
         oldest.values().forEach(copy -> catalog.archive.records(copy).forEachRemaining(_ -> {}));
         catalog.pages()
-                .takeWhile(page -> !page.name().equals(kept.place().page())
+                .takeWhile(page -> !page.name().equals(retained.location().page())
                         && page.content().files().stream().noneMatch(this::isNeeded))
                 .forEach(page -> {
                     pages.add(page.name());
                     page.content().files().forEach(file -> files.put(file.name(), withoutRanges(file)));
                 });
-        findStrays(kept.time().minus(STRAY_AGE));
+        findOrphans(retained.time().minus(ORPHAN_AGE));
         catalog.pages()
                 .skip(pages.size())
                 .flatMap(page -> page.content().files().stream())
                 .forEach(file -> {
                     files.remove(file.name());
-                    file.parts().forEach(strays::remove);
+                    file.fileNames().forEach(orphans::remove);
                 });
     }
 
@@ -67,10 +67,10 @@ public final class Pruning {
         return file instanceof Increment ? new Increment(file.name(), file.bytes(), List.of()) : file;
     }
 
-    private void keep(Mark mark) {
-        for (int partition = 0; partition < mark.ends().size(); partition++) {
+    private void retain(RestorePoint point) {
+        for (int partition = 0; partition < point.ends().size(); partition++) {
             FullCopy copy = catalog.coverage()
-                    .chainTo(partition, mark.ends().get(partition))
+                    .chainTo(partition, point.ends().get(partition))
                     .orElseThrow()
                     .copy();
             oldest.merge(partition, copy, BinaryOperator.minBy(Comparator.comparing(FullCopy::position)));
@@ -92,16 +92,16 @@ public final class Pruning {
     }
 
     /** What is left of copies that were broken off, and of a pruning that was. */
-    private void findStrays(Instant before) {
+    private void findOrphans(Instant before) {
         Stream.of(Archive.COPIES, Archive.INCREMENTS)
-                .flatMap(folder -> catalog.archive.storage.list(folder).stream())
+                .flatMap(directory -> catalog.archive.storage.list(directory).stream())
                 .map(DATED::matcher)
                 .filter(name -> name.matches() && Long.parseLong(name.group(1)) < before.toEpochMilli())
-                .forEach(name -> strays.add(name.group()));
+                .forEach(name -> orphans.add(name.group()));
     }
 
     private Stream<String> names() {
-        return Stream.concat(files.values().stream().flatMap(file -> file.parts().stream()), strays.stream())
+        return Stream.concat(files.values().stream().flatMap(file -> file.fileNames().stream()), orphans.stream())
                 .distinct();
     }
 
@@ -117,7 +117,7 @@ public final class Pruning {
     /** Pages go first, oldest first, so that the catalog is whole wherever this is broken off. */
     public void delete() {
         pages.forEach(catalog.archive.storage::delete);
-        Archive.atOnce(names(), name -> {
+        Archive.mapConcurrently(names(), name -> {
                     catalog.archive.storage.delete(name);
                     return name;
                 })

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -55,28 +55,28 @@ public final class Replay implements AutoCloseable {
     private final Archive archive;
     private final Bytes prefix;
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
-    private final LastChanges changes;
-    private final Supplier<Optional<LastChanges.Item>> sorted;
-    private Optional<LastChanges.Item> change;
+    private final ChangeSorter changes;
+    private final Supplier<Optional<ChangeSorter.Item>> sorted;
+    private Optional<ChangeSorter.Item> change;
 
     /** @param scratch a folder with room for the changes since the full copies */
-    public Replay(Catalog catalog, Mark mark, Collection<Integer> wanted, Bytes prefix, Path scratch) {
+    public Replay(Catalog catalog, RestorePoint point, Collection<Integer> wanted, Bytes prefix, Path scratch) {
         this.archive = catalog.archive;
         this.prefix = prefix;
-        this.changes = new LastChanges(scratch, SORT_BYTES);
+        this.changes = new ChangeSorter(scratch, SORT_BYTES);
         for (int number : wanted) {
             partitions.put(
                     number,
                     new Partition(catalog.coverage()
-                            .chainTo(number, mark.ends().get(number))
+                            .chainTo(number, point.ends().get(number))
                             .orElseThrow(() -> gap(catalog, number))));
         }
         try {
-            archive.entries(catalog.increments(this::needs), this::take);
+            archive.entries(catalog.increments(this::needs), this::apply);
             partitions.forEach((number, partition) -> {
                 // A page may have gone since the chain was found.
                 if (partition.chain.copy().position().index() + partition.read.cardinality()
-                        != mark.ends().get(number).index()) {
+                        != point.ends().get(number).index()) {
                     throw gap(catalog, number);
                 }
             });
@@ -89,11 +89,11 @@ public final class Replay implements AutoCloseable {
     }
 
     /** The keys of all partitions, sorted in the system's temporary folder. */
-    public static Replay ofAll(Catalog catalog, Mark mark, Bytes prefix) {
+    public static Replay ofAll(Catalog catalog, RestorePoint point, Bytes prefix) {
         return new Replay(
                 catalog,
-                mark,
-                IntStream.range(0, mark.ends().size()).boxed().toList(),
+                point,
+                IntStream.range(0, point.ends().size()).boxed().toList(),
                 prefix,
                 Path.of(System.getProperty("java.io.tmpdir")));
     }
@@ -112,17 +112,17 @@ public final class Replay implements AutoCloseable {
         return partition != null && partition.chain.overlaps(range);
     }
 
-    private void take(int number, Entry entry) {
+    private void apply(int number, Entry entry) {
         Partition partition = partitions.get(number);
         if (partition == null || !partition.chain.contains(entry.position())) {
             return;
         }
-        int place = Math.toIntExact(
+        int offset = Math.toIntExact(
                 entry.index() - partition.chain.copy().position().index());
-        if (place >= partition.read.length()) {
+        if (offset >= partition.read.length()) {
             partition.offset = entry.clockOffset();
         }
-        partition.read.set(place);
+        partition.read.set(offset);
         partition.logTimeMillis = Math.max(partition.logTimeMillis, entry.logTimeMillis());
         for (Change each : entry.changes()) {
             if (each instanceof Change.Clear) {
@@ -130,7 +130,7 @@ public final class Replay implements AutoCloseable {
             }
             each.clientKey()
                     .filter(key -> key.startsWith(prefix))
-                    .ifPresent(key -> changes.add(new LastChanges.Item(
+                    .ifPresent(key -> changes.add(new ChangeSorter.Item(
                             number,
                             key,
                             entry.index(),
@@ -193,14 +193,14 @@ public final class Replay implements AutoCloseable {
             return Optional.empty();
         }
 
-        private Optional<LastChanges.Item> ownChange() {
+        private Optional<ChangeSorter.Item> ownChange() {
             return change.filter(item -> item.partition() == number);
         }
 
         /** Takes the least key that is left; empty if it was removed. */
         private Optional<KeyedRecord> step() {
             KeyedRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
-            Optional<LastChanges.Item> own = ownChange();
+            Optional<ChangeSorter.Item> own = ownChange();
             int order = old == null
                     ? 1
                     : own.map(item -> old.key().compareTo(item.key())).orElse(-1);

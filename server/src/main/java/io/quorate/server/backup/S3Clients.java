@@ -28,9 +28,9 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** Configures the AWS SDK for the server of an {@link S3Profile}. */
 final class S3Clients {
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(60);
-    private static final Duration READ_LIMIT = Duration.ofSeconds(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ERROR_BYTES = 64 << 10;
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
@@ -67,7 +67,7 @@ final class S3Clients {
                                 .toList())
                         .addExecutionInterceptor(new ErrorPages())
                         .scheduledExecutorService(TIMER)
-                        .apiCallAttemptTimeout(REQUEST_LIMIT)
+                        .apiCallAttemptTimeout(REQUEST_TIMEOUT)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(attempts)
                                 .backoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(FIRST_BACKOFF, MAX_BACKOFF))
@@ -84,8 +84,8 @@ final class S3Clients {
 
     private static SdkHttpClient http(S3Profile profile) {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
-                .connectionTimeout(CONNECT_LIMIT)
-                .socketTimeout(READ_LIMIT);
+                .connectionTimeout(CONNECT_TIMEOUT)
+                .socketTimeout(READ_TIMEOUT);
         profile.trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
         return http.build();
     }
@@ -94,8 +94,8 @@ final class S3Clients {
     private static HttpURLConnection connect(URI uri) {
         try {
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
-            connection.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
-            connection.setReadTimeout((int) READ_LIMIT.toMillis());
+            connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+            connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
             return connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -86,12 +86,12 @@ final class S3Profile {
     Optional<Endpoint> endpoint(Map<String, String> environment) {
         Optional<String> url = first("endpoint_url_s3", "endpoint_url");
         if (url.isEmpty()) {
-            checkThatAmazonIsMeant(environment);
+            checkAwsIsIntended(environment);
         }
         return url.map(this::parse);
     }
 
-    private void checkThatAmazonIsMeant(Map<String, String> environment) {
+    private void checkAwsIsIntended(Map<String, String> environment) {
         for (String name : settings.keySet()) {
             if (OTHER_ENDPOINT_NAME.matcher(name).matches()) {
                 throw new BackupException(file + " has the unknown setting " + name + ": call it endpoint_url");

@@ -69,7 +69,7 @@ final class S3Storage implements Storage {
         awaitRewriteInterval(object);
         try {
             // A bucket with Object Lock requires a checksum, and every server knows this one.
-            asking(() -> client.putObject(
+            call(() -> client.putObject(
                     put -> put.bucket(bucket).key(prefix + name).contentMD5(Md5Utils.md5AsBase64(body)),
                     RequestBody.fromBytes(body)));
         } finally {
@@ -93,7 +93,7 @@ final class S3Storage implements Storage {
 
     @Override
     public Optional<Bytes> get(String name) {
-        return asking(() -> {
+        return call(() -> {
             try {
                 return Optional.of(Bytes.wrap(clientFor(name)
                         .getObjectAsBytes(get -> get.bucket(bucket).key(prefix + name))
@@ -105,10 +105,10 @@ final class S3Storage implements Storage {
     }
 
     @Override
-    public List<String> list(String folder) {
-        return asking(() ->
+    public List<String> list(String directory) {
+        return call(() ->
                 retrying
-                        .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + folder + "/"))
+                        .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + directory + "/"))
                         .contents()
                         .stream()
                         .map(object -> object.key().substring(prefix.length()))
@@ -118,23 +118,23 @@ final class S3Storage implements Storage {
 
     @Override
     public void delete(String name) {
-        asking(() -> retrying.deleteObject(delete -> delete.bucket(bucket).key(prefix + name)));
+        call(() -> retrying.deleteObject(delete -> delete.bucket(bucket).key(prefix + name)));
     }
 
-    private <T> T asking(Supplier<T> request) {
+    private <T> T call(Supplier<T> request) {
         try {
             return request.get();
-        } catch (S3Exception refused) {
-            AwsErrorDetails details = refused.awsErrorDetails();
+        } catch (S3Exception rejected) {
+            AwsErrorDetails details = rejected.awsErrorDetails();
             throw new BackupException("s3://%s refuses %s (%d%s)%s"
                     .formatted(
                             bucket,
-                            refused.statusCode() == FORBIDDEN ? "the credentials in " + file : "the request",
-                            refused.statusCode(),
+                            rejected.statusCode() == FORBIDDEN ? "the credentials in " + file : "the request",
+                            rejected.statusCode(),
                             details.errorCode() == null ? "" : ", " + details.errorCode(),
                             explanation(details)));
-        } catch (SdkException | UncheckedIOException away) {
-            throw new BackupException(Stream.<Throwable>iterate(away, Objects::nonNull, Throwable::getCause)
+        } catch (SdkException | UncheckedIOException unreachable) {
+            throw new BackupException(Stream.<Throwable>iterate(unreachable, Objects::nonNull, Throwable::getCause)
                     .limit(MAX_CAUSES)
                     .filter(CertificateException.class::isInstance)
                     .findFirst()
@@ -142,7 +142,8 @@ final class S3Storage implements Storage {
                             .concat(" a private CA there with ca_bundle=FILE")
                             .formatted(bucket, cause.getMessage(), file))
                     .orElse("s3://" + bucket + " does not answer: "
-                            + Objects.requireNonNullElse(away.getCause(), away).getMessage()));
+                            + Objects.requireNonNullElse(unreachable.getCause(), unreachable)
+                                    .getMessage()));
         }
     }
 

@@ -28,21 +28,21 @@ import java.util.stream.Stream;
  * A worker's increments on their way to the target: gathered in memory, then kept on its disk until the catalog has them.
  *
  * <p>A backup never holds a write up. What does not fit is dropped, and files are not synced: the controller sees the gap
- * and orders a full copy. One thread may call {@link #add}, one {@link #cut} and any the others.
+ * and orders a full copy. One thread may call {@link #add}, one {@link #flush} and any the others.
  */
 public final class Spool {
     private static final int INCREMENT_BYTES = 1 << 20;
 
     /** The most increments that wait in memory for the disk. */
-    private static final int MAX_GATHERED = 16;
+    private static final int MAX_BUFFERS = 16;
 
     private static final int MAX_FILES = 100_000;
 
     /** So much is taken however full the disk is, so that a backup which keeps up goes on. */
-    private static final long LEAST_BYTES = 16 << 20;
+    private static final long GUARANTEED_BYTES = 16 << 20;
 
     /** The entries of one increment. */
-    private static final class Gathered {
+    private static final class Buffer {
         final ByteWriter entries = new ByteWriter();
         final List<EntryRange> ranges = new ArrayList<>();
         final Map<Integer, EntryRange> growing = new HashMap<>();
@@ -71,66 +71,67 @@ public final class Spool {
         }
     }
 
-    private final FolderStorage folder;
+    private final DirectoryStorage directory;
     private final BackupSecrets secrets;
     private final long maxBytes;
     private final long reserveBytes;
-    private final Deque<Gathered> gathered = new ArrayDeque<>();
+    private final Deque<Buffer> buffers = new ArrayDeque<>();
     private final NavigableMap<String, Long> files = new ConcurrentSkipListMap<>();
     private final AtomicLong bytes = new AtomicLong();
     private boolean opened;
 
     /** @param reserveBytes so much of the disk stays free */
-    public Spool(Path folder, BackupSecrets secrets, long maxBytes, long reserveBytes) {
-        this.folder = new FolderStorage(folder, false);
+    public Spool(Path directory, BackupSecrets secrets, long maxBytes, long reserveBytes) {
+        this.directory = new DirectoryStorage(directory, false);
         this.secrets = secrets;
         this.maxBytes = maxBytes;
         this.reserveBytes = reserveBytes;
     }
 
-    /** Takes an entry without blocking; returns whether an increment is full, so that it is time to {@link #cut}. */
+    /** Takes an entry without blocking; returns whether an increment is full, so that it is time to {@link #flush}. */
     public synchronized boolean add(int partition, Entry entry) {
-        if (gathered.isEmpty() || gathered.getLast().entries.size() >= INCREMENT_BYTES) {
-            if (gathered.size() == MAX_GATHERED) {
+        if (buffers.isEmpty() || buffers.getLast().entries.size() >= INCREMENT_BYTES) {
+            if (buffers.size() == MAX_BUFFERS) {
                 return false;
             }
-            gathered.add(new Gathered());
+            buffers.add(new Buffer());
         }
-        gathered.getLast().add(partition, entry);
-        return gathered.getLast().entries.size() >= INCREMENT_BYTES;
+        buffers.getLast().add(partition, entry);
+        return buffers.getLast().entries.size() >= INCREMENT_BYTES;
     }
 
-    private synchronized List<Gathered> take() {
-        List<Gathered> taken = List.copyOf(gathered);
-        gathered.clear();
+    private synchronized List<Buffer> drain() {
+        List<Buffer> taken = List.copyOf(buffers);
+        buffers.clear();
         return taken;
     }
 
     /** Writes what was gathered to the disk. The first call also finds what an earlier start left there. */
-    public void cut() {
+    public void flush() {
         if (!opened) {
-            folder.create(List.of(Archive.INCREMENTS));
-            folder.list(Archive.INCREMENTS)
+            directory.create(List.of(Archive.INCREMENTS));
+            directory
+                    .list(Archive.INCREMENTS)
                     .forEach(name ->
-                            note(name, folder.root().resolve(name).toFile().length()));
+                            track(name, directory.root().resolve(name).toFile().length()));
             opened = true;
         }
         BackupFormatV1 format = new BackupFormatV1(secrets.key());
-        for (Gathered increment : take()) {
+        for (Buffer increment : drain()) {
             String name = Archive.newName(Archive.INCREMENTS);
             Bytes sealed = format.seal(name, increment.content());
-            long then = bytes.get() + sealed.length();
-            if (then > maxBytes
+            long total = bytes.get() + sealed.length();
+            if (total > maxBytes
                     || files.size() >= MAX_FILES
-                    || (then > LEAST_BYTES && folder.root().toFile().getUsableSpace() < reserveBytes)) {
+                    || (total > GUARANTEED_BYTES && directory.root().toFile().getUsableSpace() < reserveBytes)) {
                 throw new BackupException("the spool is full, so the backup gets a gap; a full copy will follow");
             }
-            folder.put(name, sealed);
-            note(name, sealed.length());
+            directory.put(name, sealed);
+            track(name, sealed.length());
         }
     }
 
-    private void note(String name, long size) {
+    private void track(String name, long size) {
         bytes.addAndGet(size);
         files.put(name, size);
     }
@@ -145,11 +146,11 @@ public final class Spool {
     }
 
     /** Stores an increment in the target. One that does not read back is dropped. */
-    public Optional<Increment> ship(String name, Archive target) {
+    public Optional<Increment> upload(String name, Archive target) {
         Bytes sealed;
         List<EntryRange> ranges;
         try {
-            sealed = folder.get(name).orElse(Bytes.EMPTY);
+            sealed = directory.get(name).orElse(Bytes.EMPTY);
             ranges = BackupCodecV1.readRanges(new ByteReader(target.format.open(name, sealed)));
         } catch (BackupException torn) {
             if (Thread.currentThread().isInterrupted()) {
@@ -168,14 +169,14 @@ public final class Spool {
         Long size = files.remove(name);
         if (size != null) {
             bytes.addAndGet(-size);
-            folder.delete(name);
+            directory.delete(name);
         }
     }
 
     /** Drops everything, because the backup has stopped. Called by the thread that cuts. */
     public void clear() {
-        take();
+        drain();
         files.keySet().forEach(this::remove);
-        folder.list(Archive.INCREMENTS).forEach(folder::delete);
+        directory.list(Archive.INCREMENTS).forEach(directory::delete);
     }
 }

@@ -26,24 +26,28 @@ public record ControllerGroup(List<Member> members) {
         }
 
         /** As {@code CONTROLLERS} writes it. */
-        public String written() {
+        public String format() {
             return id + "@" + host + ":" + httpPort + ":" + peerPort;
         }
     }
 
     /** Reads a value that {@link Setting#CONTROLLERS} accepts. */
     static ControllerGroup parse(String text) {
-        return new ControllerGroup(
-                Form.ListOf.split(text).stream().map(ControllerGroup::read).toList());
+        return new ControllerGroup(SettingType.ListOf.split(text).stream()
+                .map(ControllerGroup::read)
+                .toList());
     }
 
     private static Member read(String text) {
-        Matcher parts = Form.Controller.FORM.matcher(text);
-        if (!parts.matches()) {
+        Matcher matcher = SettingType.Controller.FORM.matcher(text);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("no controller: " + text);
         }
         return new Member(
-                parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)), Integer.parseInt(parts.group(4)));
+                matcher.group(1),
+                matcher.group(2),
+                Integer.parseInt(matcher.group(3)),
+                Integer.parseInt(matcher.group(4)));
     }
 
     /** The controller with that id. */
@@ -52,8 +56,8 @@ public record ControllerGroup(List<Member> members) {
     }
 
     /** As {@code CONTROLLERS} writes it. */
-    public String written() {
-        return members.stream().map(Member::written).collect(Collectors.joining(","));
+    public String format() {
+        return members.stream().map(Member::format).collect(Collectors.joining(","));
     }
 
     /** The group that the settings of a controller name, if they name one. */

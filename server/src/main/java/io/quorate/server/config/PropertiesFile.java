@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
@@ -31,27 +31,27 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
     }
 
     /** Reads the file; refused when it cannot be read or names something that is no setting. */
-    public static PropertiesFile read(Path file) throws SettingsRefusedException {
+    public static PropertiesFile read(Path file) throws InvalidSettingsException {
         EnumMap<Setting, String> values = new EnumMap<>(Setting.class);
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new SettingsRefusedException(file + " is longer than 1 MiB: that is no file of settings.");
+                throw new InvalidSettingsException(file + " is longer than 1 MiB: that is no file of settings.");
             }
-            String text = WrittenText.of(Bytes.wrap(Files.readAllBytes(file)));
+            String text = TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file)));
             for (SettingLines.Line line : SettingLines.read(text)) {
-                Setting setting = Setting.written(line.name())
-                        .orElseThrow(() -> new SettingsRefusedException(file + ", line " + line.number() + ", names '"
+                Setting setting = Setting.forFileKey(line.name())
+                        .orElseThrow(() -> new InvalidSettingsException(file + ", line " + line.number() + ", names '"
                                 + line.name() + "', which is no setting: remove it, or see --help for the names."));
                 values.put(setting, line.value());
             }
-            requireNoOtherFolder(file, text, values);
+            checkLegacyDataDirectory(file, text, values);
         } catch (CharacterCodingException noText) {
-            throw new SettingsRefusedException(file + " is not in UTF-8: save it so.");
+            throw new InvalidSettingsException(file + " is not in UTF-8: save it so.");
         } catch (IOException e) {
-            throw new SettingsRefusedException("Cannot read the settings in " + file + " (" + e
+            throw new InvalidSettingsException("Cannot read the settings in " + file + " (" + e
                     + "): name a file with lines such as WRITE_QUORUM=2 with --config.");
         } catch (SettingLines.AmbiguousLineException ambiguous) {
-            throw new SettingsRefusedException(file + ", " + ambiguous.getMessage() + ".");
+            throw new InvalidSettingsException(file + ", " + ambiguous.getMessage() + ".");
         }
         return new PropertiesFile(file.toString(), values);
     }
@@ -60,8 +60,8 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
      * Release 0.1 took quotes and comments for a part of the value. Data that is in a folder with such a name is not to be
      * left behind in silence.
      */
-    private static void requireNoOtherFolder(Path file, String text, Map<Setting, String> values)
-            throws IOException, SettingsRefusedException {
+    private static void checkLegacyDataDirectory(Path file, String text, Map<Setting, String> values)
+            throws IOException, InvalidSettingsException {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text));
@@ -69,13 +69,13 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
             return;
         }
         for (String name : properties.stringPropertyNames()) {
-            String folder = properties.getProperty(name).strip();
-            if (Setting.written(name).equals(Optional.of(Setting.DATA_DIR))
-                    && !folder.equals(values.get(Setting.DATA_DIR))
-                    && !folder.isEmpty()
-                    && Files.isDirectory(Path.of(folder))) {
-                throw new SettingsRefusedException("DATA_DIR in " + file + " is " + values.get(Setting.DATA_DIR)
-                        + ", and data is in a folder named " + folder
+            String directory = properties.getProperty(name).strip();
+            if (Setting.forFileKey(name).equals(Optional.of(Setting.DATA_DIR))
+                    && !directory.equals(values.get(Setting.DATA_DIR))
+                    && !directory.isEmpty()
+                    && Files.isDirectory(Path.of(directory))) {
+                throw new InvalidSettingsException("DATA_DIR in " + file + " is " + values.get(Setting.DATA_DIR)
+                        + ", and data is in a folder named " + directory
                         + ", as the line was read before: move that folder.");
             }
         }

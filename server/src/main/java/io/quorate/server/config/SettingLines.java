@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
  * Java's properties have them. What these take for different things is refused.
  */
 public final class SettingLines {
-    private static final Pattern PASSED_OVER = Pattern.compile("\\s*([#!;].*)?");
-    private static final Pattern NAMED =
+    private static final Pattern IGNORED = Pattern.compile("\\s*([#!;].*)?");
+    private static final Pattern ASSIGNMENT =
             Pattern.compile("\\s*(?:export\\s+)?([A-Za-z][A-Za-z0-9_.-]*)(?:\\s*[=:]\\s*|\\s+|$)(.*)", Pattern.DOTALL);
     private static final Pattern IN_SINGLE_QUOTES = Pattern.compile("'([^']*)'(?:\\s*|\\s+#.*)");
     private static final Pattern IN_DOUBLE_QUOTES = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"(?:\\s*|\\s+#.*)");
-    private static final Pattern COMMENT_BEHIND = Pattern.compile("(^|\\s+)#.*");
-    private static final Pattern GOES_ON = Pattern.compile("(?:[^\\\\]|\\\\.)*\\\\");
-    private static final Pattern CODE_OF_A_LETTER = Pattern.compile("\\\\u[0-9a-fA-F]{4}");
+    private static final Pattern TRAILING_COMMENT = Pattern.compile("(^|\\s+)#.*");
+    private static final Pattern CONTINUED = Pattern.compile("(?:[^\\\\]|\\\\.)*\\\\");
+    private static final Pattern UNICODE_ESCAPE = Pattern.compile("\\\\u[0-9a-fA-F]{4}");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\\\)\\$[A-Za-z_{(]");
-    private static final Pattern QUOTE_WITHIN = Pattern.compile("(?<!\\\\)[\"']");
-    private static final Pattern ESCAPED_SIGN = Pattern.compile("\\\\([^A-Za-z0-9])");
+    private static final Pattern UNESCAPED_QUOTE = Pattern.compile("(?<!\\\\)[\"']");
+    private static final Pattern ESCAPED_SYMBOL = Pattern.compile("\\\\([^A-Za-z0-9])");
 
     private SettingLines() {}
 
@@ -39,50 +39,52 @@ public final class SettingLines {
         for (int i = 0; i < lines.size(); i++) {
             int number = i + 1;
             String line = lines.get(i);
-            if (PASSED_OVER.matcher(line).matches()) {
+            if (IGNORED.matcher(line).matches()) {
                 continue;
             }
-            while (GOES_ON.matcher(line).matches() && i + 1 < lines.size()) {
+            while (CONTINUED.matcher(line).matches() && i + 1 < lines.size()) {
                 String next = lines.get(++i).strip();
                 if (isSetting(next)) {
                     throw new AmbiguousLineException(number, "ends with a backslash, and the next one is a setting");
                 }
                 line = line.substring(0, line.length() - 1) + next;
             }
-            Matcher named = NAMED.matcher(line);
-            if (!named.matches()) {
+            Matcher assignment = ASSIGNMENT.matcher(line);
+            if (!assignment.matches()) {
                 throw new AmbiguousLineException(number, "is not of the form NAME=value");
             }
             read.add(new Line(
-                    number, named.group(1), value(number, named.group(2).strip())));
+                    number,
+                    assignment.group(1),
+                    value(number, assignment.group(2).strip())));
         }
         return read;
     }
 
     private static boolean isSetting(String line) {
-        Matcher named = NAMED.matcher(line);
-        return named.matches() && Setting.written(named.group(1)).isPresent();
+        Matcher assignment = ASSIGNMENT.matcher(line);
+        return assignment.matches() && Setting.forFileKey(assignment.group(1)).isPresent();
     }
 
-    private static String value(int number, String written) throws AmbiguousLineException {
-        Matcher single = IN_SINGLE_QUOTES.matcher(written);
-        if (single.matches()) {
-            return single.group(1);
+    private static String value(int number, String raw) throws AmbiguousLineException {
+        Matcher singleQuoted = IN_SINGLE_QUOTES.matcher(raw);
+        if (singleQuoted.matches()) {
+            return singleQuoted.group(1);
         }
-        Matcher twice = IN_DOUBLE_QUOTES.matcher(written);
-        String text = twice.matches()
-                ? twice.group(1)
-                : COMMENT_BEHIND.matcher(written).replaceFirst("");
-        if (!twice.matches() && QUOTE_WITHIN.matcher(text).find()) {
+        Matcher doubleQuoted = IN_DOUBLE_QUOTES.matcher(raw);
+        String text = doubleQuoted.matches()
+                ? doubleQuoted.group(1)
+                : TRAILING_COMMENT.matcher(raw).replaceFirst("");
+        if (!doubleQuoted.matches() && UNESCAPED_QUOTE.matcher(text).find()) {
             throw new AmbiguousLineException(number, "has a quote within its value");
         }
         if (VARIABLE.matcher(text).find()) {
             throw new AmbiguousLineException(number, "names a variable, which only a shell would replace");
         }
-        if (CODE_OF_A_LETTER.matcher(text).find()) {
+        if (UNICODE_ESCAPE.matcher(text).find()) {
             throw new AmbiguousLineException(number, "has the code of a letter, which only some programs read");
         }
-        return ESCAPED_SIGN.matcher(text).replaceAll("$1");
+        return ESCAPED_SYMBOL.matcher(text).replaceAll("$1");
     }
 
     /** A line that programs take for different things. */

@@ -28,11 +28,11 @@ public final class Settings {
      * @param flags what the command line gave
      * @param environment the environment's variables; those that are no settings are passed over
      * @param file a properties file that was read
-     * @throws SettingsRefusedException when a value is none of those allowed, or two contradict each other
+     * @throws InvalidSettingsException when a value is none of those allowed, or two contradict each other
      */
     public static Settings of(
             Role role, Map<Setting, String> flags, Map<String, String> environment, PropertiesFile file)
-            throws SettingsRefusedException {
+            throws InvalidSettingsException {
         EnumMap<Setting, Given> given = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.of(role)) {
             Optional<Given> value = firstOf(setting, flags, environment, file);
@@ -42,7 +42,7 @@ public final class Settings {
             }
         }
         Settings settings = new Settings(given);
-        Contradictions.check(role, settings);
+        CrossChecks.check(role, settings);
         return settings;
     }
 
@@ -60,11 +60,11 @@ public final class Settings {
                 .map(text -> new Given(text, source));
     }
 
-    private static void check(Setting setting, Given given) throws SettingsRefusedException {
-        if (!setting.form().accepts(given.value())) {
-            String instead = setting.fallback().isEmpty() ? "" : " Unset, it is " + setting.fallback() + ".";
-            throw new SettingsRefusedException(setting.variable() + " is '" + given.value() + "' (" + given.source()
-                    + "): it must be " + setting.form().description() + "." + instead);
+    private static void check(Setting setting, Given given) throws InvalidSettingsException {
+        if (!setting.type().accepts(given.value())) {
+            String instead = setting.defaultValue().isEmpty() ? "" : " Unset, it is " + setting.defaultValue() + ".";
+            throw new InvalidSettingsException(setting.variable() + " is '" + given.value() + "' (" + given.source()
+                    + "): it must be " + setting.type().expected() + "." + instead);
         }
     }
 
@@ -85,7 +85,7 @@ public final class Settings {
 
     /** The value or the default, for a setting that has one. */
     public String text(Setting setting) {
-        return given(setting).orElse(setting.fallback());
+        return given(setting).orElse(setting.defaultValue());
     }
 
     /** The word or the default, in small letters. */
@@ -95,7 +95,7 @@ public final class Settings {
 
     /** Whether the value or the default is yes. */
     public boolean isYes(Setting setting) {
-        return Form.YesOrNo.isYes(text(setting));
+        return SettingType.Bool.isYes(text(setting));
     }
 
     /** The whole number or the default. */
@@ -105,26 +105,26 @@ public final class Settings {
 
     /** The seconds or the default, as milliseconds. */
     public long millis(Setting setting) {
-        return Form.Seconds.millis(text(setting));
+        return SettingType.Time.millis(text(setting));
     }
 
     /** The size or the default, in bytes. */
     public long bytes(Setting setting) {
-        return Form.Size.bytes(text(setting));
+        return SettingType.Size.bytes(text(setting));
     }
 
     /** What a text means as the value of a setting that is a size, in bytes. */
     public static long bytes(String size) {
-        return Form.Size.bytes(size);
+        return SettingType.Size.bytes(size);
     }
 
     /** The values with commas between them, or the default's. */
     public List<String> list(Setting setting) {
-        return Form.ListOf.split(text(setting));
+        return SettingType.ListOf.split(text(setting));
     }
 
     /** Name, value and place of a setting, for a sentence. */
-    String shown(Setting setting) {
+    String describe(Setting setting) {
         Given value = given.get(setting);
         return setting.variable() + " is " + text(setting)
                 + (value == null ? " by default" : " (" + value.source() + ")");

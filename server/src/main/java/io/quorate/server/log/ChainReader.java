@@ -11,22 +11,22 @@ final class ChainReader {
     /**
      * A block that was read.
      *
-     * @param use the segment that it stands in
+     * @param segmentId the segment that it stands in
      * @param offset where in the segment it begins
      * @param header what it says about itself
      */
-    record Place(long use, long offset, BlockHeader header) {}
+    record BlockLocation(long segmentId, long offset, BlockHeader header) {}
 
     private final RecordVisitor visitor;
-    private final long identity;
+    private final long logId;
     private long nextNumber;
     private long nextSequence;
-    private @Nullable Place last;
+    private @Nullable BlockLocation last;
 
     /** Reads the chain from the given block on. */
     ChainReader(BlockHeader first, RecordVisitor visitor) {
         this.visitor = visitor;
-        identity = first.identity();
+        logId = first.logId();
         nextNumber = first.number();
         nextSequence = first.firstSequence();
     }
@@ -42,7 +42,8 @@ final class ChainReader {
     }
 
     /** The block that was read last, or null before any. */
-    @Nullable Place last() {
+    @Nullable
+    BlockLocation last() {
         return last;
     }
 
@@ -50,20 +51,20 @@ final class ChainReader {
      * Reads a segment up to the block before the given number or to the first that does not fit; returns where it
      * ended.
      */
-    long read(SegmentReader segment, long use, long beforeNumber) throws UnreadableException {
+    long read(SegmentReader segment, long segmentId, long beforeNumber) throws UnreadableException {
         long offset = 0;
         while (nextNumber < beforeNumber && !segment.endsBefore(offset)) {
             BlockHeader header = segment.intactBlock(offset);
-            if (header == null || header.identity() != identity || header.number() != nextNumber) {
+            if (header == null || header.logId() != logId || header.number() != nextNumber) {
                 break;
             }
             if (header.firstSequence() != nextSequence) {
-                throw new IllegalStateException("block " + nextNumber + " in " + SegmentNames.segment(use)
+                throw new IllegalStateException("block " + nextNumber + " in " + SegmentNames.segment(segmentId)
                         + " is intact and begins with record " + header.firstSequence() + " instead of "
                         + nextSequence + ": it was written wrongly");
             }
             segment.records(header, offset, visitor);
-            last = new Place(use, offset, header);
+            last = new BlockLocation(segmentId, offset, header);
             nextNumber++;
             nextSequence = header.lastSequence() + 1;
             offset += header.blockBytes();

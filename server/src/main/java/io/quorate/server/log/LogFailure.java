@@ -17,7 +17,7 @@ final class LogFailure {
     /** Refuses appends from here on and tells the listener, once. */
     void report(Throwable cause) {
         if (first.compareAndSet(null, cause)) {
-            pending.refuse("the log has failed and takes nothing more: " + cause.getMessage());
+            pending.rejectAppends("the log has failed and takes nothing more: " + cause.getMessage());
             listener.failed(cause);
         }
     }

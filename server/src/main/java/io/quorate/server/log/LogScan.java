@@ -37,30 +37,30 @@ final class LogScan {
         try {
             List<String> names = files.names();
             List<SegmentChain.Start> starts = new ArrayList<>();
-            for (long use : SegmentNames.segments(names)) {
-                try (SegmentReader segment = new SegmentReader(files, use, window)) {
-                    ScanResult.Unusable unusable = check(segment, use);
+            for (long segmentId : SegmentNames.segments(names)) {
+                try (SegmentReader segment = new SegmentReader(files, segmentId, window)) {
+                    ScanResult.Unusable unusable = check(segment, segmentId);
                     if (unusable != null) {
                         return unusable;
                     }
-                    starts.add(new SegmentChain.Start(use, segment.sizeBytes(), segment.intactBlock(0)));
+                    starts.add(new SegmentChain.Start(segmentId, segment.sizeBytes(), segment.intactBlock(0)));
                 }
             }
             return starts.isEmpty() ? withoutSegments(names) : withSegments(starts);
-        } catch (UnreadableException cannot) {
-            return ScanResult.corrupt(
-                    cannot.segment(), cannot.offsetBytes(), chain, 0, String.valueOf(cannot.getMessage()));
+        } catch (UnreadableException e) {
+            return ScanResult.corrupt(e.segment(), e.offsetBytes(), chain, 0, String.valueOf(e.getMessage()));
         }
     }
 
-    private static ScanResult.@Nullable Unusable check(SegmentReader segment, long use) throws UnreadableException {
-        String name = SegmentNames.segment(use);
-        if (!segment.isWholePages()) {
+    private static ScanResult.@Nullable Unusable check(SegmentReader segment, long segmentId)
+            throws UnreadableException {
+        String name = SegmentNames.segment(segmentId);
+        if (!segment.hasAlignedSize()) {
             return ScanResult.corrupt(name, segment.sizeBytes(), null, 0, "the file has lost its end");
         }
         BlockPrefix prefix = segment.prefix(0);
-        if (prefix != null && prefix.use() == use && prefix.version() != BlockFormatV1.VERSION) {
-            return ScanResult.refused(name, prefix.version());
+        if (prefix != null && prefix.segmentId() == segmentId && prefix.version() != BlockFormatV1.VERSION) {
+            return ScanResult.unsupportedVersion(name, prefix.version());
         }
         return null;
     }
@@ -73,28 +73,28 @@ final class LogScan {
     }
 
     private ScanResult withSegments(List<SegmentChain.Start> starts) throws IOException {
-        List<SegmentChain.Start> begun =
+        List<SegmentChain.Start> written =
                 starts.stream().filter(start -> start.first() != null).toList();
-        List<SegmentChain.Start> unused = starts.subList(begun.size(), starts.size());
-        if (begun.isEmpty()) {
-            return neverBegun(unused);
+        List<SegmentChain.Start> unused = starts.subList(written.size(), starts.size());
+        if (written.isEmpty()) {
+            return scanUnwritten(unused);
         }
-        if (!begun.equals(starts.subList(0, begun.size()))) {
+        if (!written.equals(starts.subList(0, written.size()))) {
             SegmentChain.Start damaged = starts.stream()
                     .filter(start -> start.first() == null)
                     .findFirst()
                     .orElseThrow();
-            long known = SegmentChain.firstBlock(begun.getLast()).lastSequence();
+            long known = SegmentChain.firstBlock(written.getLast()).lastSequence();
             return ScanResult.corrupt(damaged.name(), 0, null, known, "the segment's first block does not read back");
         }
-        chain = new ChainReader(SegmentChain.firstBlock(begun.getFirst()), visitor);
-        return new SegmentChain(files, window, chain, begun).read(unused);
+        chain = new ChainReader(SegmentChain.firstBlock(written.getFirst()), visitor);
+        return new SegmentChain(files, window, chain, written).read(unused);
     }
 
     /** Only the very first block of a new log may be missing, and it is no longer than 4 KiB. */
-    private ScanResult neverBegun(List<SegmentChain.Start> unused) throws IOException {
+    private ScanResult scanUnwritten(List<SegmentChain.Start> unused) throws IOException {
         for (SegmentChain.Start start : unused) {
-            try (SegmentReader segment = new SegmentReader(files, start.use(), window)) {
+            try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
                 long at = segment.header(0) == null ? SegmentFile.ALIGNMENT_BYTES : 0;
                 while (!segment.endsBefore(at) && segment.isBlank(at)) {
                     at += SegmentFile.ALIGNMENT_BYTES;
@@ -104,6 +104,7 @@ final class LogScan {
                 }
             }
         }
-        return new ScanResult.New(unused.stream().map(SegmentChain.Start::use).toList());
+        return new ScanResult.New(
+                unused.stream().map(SegmentChain.Start::segmentId).toList());
     }
 }

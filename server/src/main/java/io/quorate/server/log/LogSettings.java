@@ -11,7 +11,7 @@ import io.quorate.server.log.disk.SegmentFile;
  * @param blockBytes the size of the buffers in which blocks are put together, a multiple of 4 KiB up to 4 MiB; a longer
  *     record gets a block of its own size
  * @param maxRecordBytes the longest record, at most {@link SharedLog#MAX_RECORD_BYTES}
- * @param maxPendingBytes beyond this many waiting bytes {@link SharedLog#hasRoom()} is false
+ * @param maxPendingBytes beyond this many waiting bytes {@link SharedLog#hasCapacity()} is false
  * @param spareSegments how many recycled files are kept for later use; the rest are deleted
  * @param directWrites whether to go around the page cache
  */
@@ -29,7 +29,7 @@ public record LogSettings(
     public static final int PENDING_LIMIT_FACTOR = 4;
 
     /** How long closing waits for a segment on a full disk. */
-    public static final int CLOSE_PATIENCE_MILLIS = 5_000;
+    public static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
     /** Refuses sizes that do not fit together. */
     public LogSettings {
@@ -43,10 +43,10 @@ public record LogSettings(
             throw new IllegalArgumentException(
                     "blockBytes is " + blockBytes + ", must be at most " + SharedLog.MAX_RECORD_BYTES);
         }
-        int greatestBlock = Math.max(blockBytes, BlockFormatV1.blockBytesFor(maxRecordBytes));
-        if (segmentBytes < greatestBlock || segmentBytes > MAX_SEGMENT_BYTES) {
+        int largestBlock = Math.max(blockBytes, BlockFormatV1.blockBytesFor(maxRecordBytes));
+        if (segmentBytes < largestBlock || segmentBytes > MAX_SEGMENT_BYTES) {
             throw new IllegalArgumentException(
-                    "segmentBytes is " + segmentBytes + ", must be " + greatestBlock + " to " + MAX_SEGMENT_BYTES);
+                    "segmentBytes is " + segmentBytes + ", must be " + largestBlock + " to " + MAX_SEGMENT_BYTES);
         }
         if (maxPendingBytes < 1 || spareSegments < 0) {
             throw new IllegalArgumentException("maxPendingBytes must be positive and spareSegments not negative");

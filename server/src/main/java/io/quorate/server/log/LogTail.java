@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** What follows the last block that reads back: nothing that counts, or proof that something is missing. */
 final class LogTail {
-    private final long identity;
+    private final long logId;
     private final ChainReader chain;
     private @Nullable BlockHeader proof;
     private long tornBytes;
 
     /** The block that comes next in the chain, once that is read to its end, is the first that does not read back. */
-    LogTail(long identity, ChainReader chain) {
-        this.identity = identity;
+    LogTail(long logId, ChainReader chain) {
+        this.logId = logId;
         this.chain = chain;
     }
 
@@ -29,14 +29,15 @@ final class LogTail {
         }
         for (long at = fromOffset; !segment.endsBefore(at); at += SegmentFile.ALIGNMENT_BYTES) {
             BlockHeader header = segment.header(at);
-            if (header != null && header.identity() == identity && header.durableNumber() >= chain.nextNumber()) {
+            if (header != null && header.logId() == logId && header.durableNumber() >= chain.nextNumber()) {
                 proof = header;
             }
         }
     }
 
     /** A later block that was written when the missing one was durable, or null. */
-    @Nullable BlockHeader proof() {
+    @Nullable
+    BlockHeader proof() {
         return proof;
     }
 
@@ -50,7 +51,7 @@ final class LogTail {
         if (header != null) {
             return Math.min(header.blockBytes(), segment.sizeBytes() - offset);
         }
-        boolean ofOtherUse = segment.prefix(offset) != null;
-        return ofOtherUse || segment.isBlank(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
+        boolean isStale = segment.prefix(offset) != null;
+        return isStale || segment.isBlank(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
     }
 }

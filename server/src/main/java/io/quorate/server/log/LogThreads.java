@@ -9,84 +9,85 @@ final class LogThreads {
     private final SharedLog log;
     private final LogFailure failure;
     private final Wakeup writerWakeup;
-    private final Wakeup housekeepingWakeup;
+    private final Wakeup maintenanceWakeup;
     private final Thread writer;
-    private final Thread housekeeper;
+    private final Thread maintainer;
     private volatile boolean closing;
-    private volatile boolean writerEnded;
+    private volatile boolean writerStopped;
 
-    private LogThreads(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup housekeepingWakeup) {
+    private LogThreads(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup maintenanceWakeup) {
         this.log = log;
         this.failure = failure;
         this.writerWakeup = writerWakeup;
-        this.housekeepingWakeup = housekeepingWakeup;
+        this.maintenanceWakeup = maintenanceWakeup;
         writer = Thread.ofPlatform().daemon().name("quorate-log-writer").unstarted(this::write);
-        housekeeper = Thread.ofPlatform().daemon().name("quorate-log-segments").unstarted(this::keepHouse);
+        maintainer = Thread.ofPlatform().daemon().name("quorate-log-segments").unstarted(this::maintain);
     }
 
-    static LogThreads start(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup housekeepingWakeup) {
-        LogThreads threads = new LogThreads(log, failure, writerWakeup, housekeepingWakeup);
+    static LogThreads start(SharedLog log, LogFailure failure, Wakeup writerWakeup, Wakeup maintenanceWakeup) {
+        LogThreads threads = new LogThreads(log, failure, writerWakeup, maintenanceWakeup);
         threads.writer.start();
-        threads.housekeeper.start();
+        threads.maintainer.start();
         return threads;
     }
 
     /** Returns when everything pending is written, or cannot be, and both threads have ended. */
     void stop() {
         closing = true;
-        writerWakeup.call();
+        writerWakeup.signal();
         join(writer);
-        writerEnded = true;
-        housekeepingWakeup.call();
-        join(housekeeper);
+        writerStopped = true;
+        maintenanceWakeup.signal();
+        join(maintainer);
     }
 
     private void write() {
         try {
             boolean more = true;
             while (more && !failure.isReported()) {
-                boolean ending = closing; // read before the step: what was appended before closing is still seen by it
+                boolean stopping =
+                        closing; // read before the step: what was appended before closing is still seen by it
                 more = switch (log.writeOnce()) {
                     case WROTE -> true;
-                    case IDLE -> !ending && sleepUntilCalled();
-                    case STARVED -> awaitSegment(ending);
+                    case IDLE -> !stopping && awaitSignal();
+                    case STARVED -> awaitSegment(stopping);
                 };
             }
             if (!failure.isReported()) {
                 log.writeEnd();
             }
-        } catch (Throwable unknown) {
-            failure.report(unknown);
+        } catch (Throwable e) {
+            failure.report(e);
         }
     }
 
-    private boolean sleepUntilCalled() {
-        writerWakeup.sleep();
+    private boolean awaitSignal() {
+        writerWakeup.await();
         return true;
     }
 
-    private boolean awaitSegment(boolean ending) throws InterruptedException {
-        if (!ending) {
-            return sleepUntilCalled();
+    private boolean awaitSegment(boolean stopping) throws InterruptedException {
+        if (!stopping) {
+            return awaitSignal();
         }
-        boolean called = writerWakeup.sleep(LogSettings.CLOSE_PATIENCE_MILLIS);
-        if (!called) {
+        boolean signalled = writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS);
+        if (!signalled) {
             failure.report(new IOException("the log was closed while the disk had no room for its last records"));
         }
-        return called;
+        return signalled;
     }
 
-    private void keepHouse() {
+    private void maintain() {
         try {
-            while (!writerEnded && !failure.isReported()) {
-                switch (log.tidyOnce()) {
-                    case DONE -> {}
-                    case NOTHING -> housekeepingWakeup.sleep();
-                    case HINDERED -> housekeepingWakeup.sleep(RETRY_MILLIS);
+            while (!writerStopped && !failure.isReported()) {
+                switch (log.maintainOnce()) {
+                    case PROGRESSED -> {}
+                    case IDLE -> maintenanceWakeup.await();
+                    case BLOCKED -> maintenanceWakeup.await(RETRY_MILLIS);
                 }
             }
-        } catch (Throwable unknown) {
-            failure.report(unknown);
+        } catch (Throwable e) {
+            failure.report(e);
         }
     }
 
@@ -95,7 +96,7 @@ final class LogThreads {
         while (thread.isAlive()) {
             try {
                 thread.join();
-            } catch (InterruptedException later) {
+            } catch (InterruptedException e) {
                 interrupted = true;
             }
         }

@@ -23,23 +23,23 @@ final class LogWriter {
     }
 
     private final PendingRecords pending;
-    private final SegmentSupply supply;
+    private final SegmentAllocator allocator;
     private final SegmentCatalog catalog;
     private final LogCounters counters;
-    private final Runnable housekeepingDue;
-    private final long identity;
+    private final Runnable maintenanceDue;
+    private final long logId;
     private OpenSegment segment;
     private long durableNumber;
     private volatile long durableSequence;
     private @Nullable BlockBuffer next;
 
-    LogWriter(SharedLog.Start start, PendingRecords pending, SegmentCatalog catalog, Runnable housekeepingDue) {
+    LogWriter(SharedLog.Start start, PendingRecords pending, SegmentCatalog catalog, Runnable maintenanceDue) {
         this.pending = pending;
         this.catalog = catalog;
-        this.housekeepingDue = housekeepingDue;
-        supply = start.supply();
+        this.maintenanceDue = maintenanceDue;
+        allocator = start.allocator();
         counters = start.counters();
-        identity = start.identity();
+        logId = start.logId();
         segment = start.segment();
         durableNumber = start.durableNumber();
         durableSequence = start.info().lastSequence();
@@ -83,30 +83,30 @@ final class LogWriter {
     }
 
     private boolean roll() throws IOException {
-        OpenSegment following = supply.take();
+        OpenSegment following = allocator.take();
         if (following == null) {
             return false;
         }
         segment.close();
         segment = following;
-        catalog.rolled(segment.use(), segment.sizeBytes());
-        housekeepingDue.run();
+        catalog.rolled(segment.segmentId(), segment.sizeBytes());
+        maintenanceDue.run();
         return true;
     }
 
     private void write(BlockBuffer block) throws IOException {
-        ByteBuffer bytes = block.seal(segment.use(), identity, durableNumber + 1, durableNumber);
+        ByteBuffer bytes = block.seal(segment.segmentId(), logId, durableNumber + 1, durableNumber);
         int length = bytes.remaining();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         segment.write(bytes);
-        counters.syncNanosTotal.addAndGet(System.nanoTime() - began);
+        counters.syncNanosTotal.addAndGet(System.nanoTime() - startNanos);
         counters.syncs.incrementAndGet();
         counters.bytesWritten.addAndGet(length);
         counters.recordsWritten.addAndGet(block.recordCount());
         durableNumber++;
         durableSequence = block.lastSequence();
         if (catalog.wrote(durableSequence)) {
-            housekeepingDue.run();
+            maintenanceDue.run();
         }
     }
 }

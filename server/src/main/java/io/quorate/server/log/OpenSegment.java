@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 
 /** A segment that blocks can be written to, one after another. */
 final class OpenSegment {
-    private final long use;
+    private final long segmentId;
     private final SegmentFile file;
     private final long sizeBytes;
     private long nextOffset;
 
-    OpenSegment(long use, SegmentFile file, long sizeBytes) {
-        this.use = use;
+    OpenSegment(long segmentId, SegmentFile file, long sizeBytes) {
+        this.segmentId = segmentId;
         this.file = file;
         this.sizeBytes = sizeBytes;
     }
 
-    long use() {
-        return use;
+    long segmentId() {
+        return segmentId;
     }
 
     long sizeBytes() {
@@ -42,10 +42,10 @@ final class OpenSegment {
     }
 
     /** Closes the file when nothing depends on how that goes. */
-    void abandon() {
+    void closeQuietly() {
         try {
             file.close();
-        } catch (IOException nothingWasWritten) {
+        } catch (IOException ignored) {
             // Every block was synced when it was written: there is nothing that closing could lose.
         }
     }

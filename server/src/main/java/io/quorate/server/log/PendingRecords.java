@@ -17,21 +17,21 @@ final class PendingRecords {
     private static final int SPARE_BUFFERS = 2;
 
     private final LogSettings settings;
-    private final Runnable arrived;
+    private final Runnable wakeWriter;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<BlockBuffer> full = new ArrayDeque<>();
     private final ArrayDeque<BlockBuffer> spare = new ArrayDeque<>();
     private final AtomicLong pendingBytes = new AtomicLong();
     private BlockBuffer filling;
     private long nextSequence;
-    private boolean writerWaits;
-    private @Nullable String refusal;
+    private boolean writerIdle;
+    private @Nullable String rejection;
 
     /** The first record gets the given sequence number; {@code arrived} is called when the writer has to be woken. */
-    PendingRecords(LogSettings settings, long nextSequence, Runnable arrived) {
+    PendingRecords(LogSettings settings, long nextSequence, Runnable wakeWriter) {
         this.settings = settings;
         this.nextSequence = nextSequence;
-        this.arrived = arrived;
+        this.wakeWriter = wakeWriter;
         filling = new BlockBuffer(settings.blockBytes());
         filling.reset(nextSequence);
     }
@@ -45,11 +45,11 @@ final class PendingRecords {
         long sequence;
         lock.lock();
         try {
-            if (refusal != null) {
-                throw new IllegalStateException(refusal);
+            if (rejection != null) {
+                throw new IllegalStateException(rejection);
             }
             if (!filling.fits(record.length())) {
-                turnOver(record.length());
+                rotate(record.length());
             }
             filling.add(record);
             sequence = nextSequence++;
@@ -61,22 +61,23 @@ final class PendingRecords {
     }
 
     /** Calls the writer if it waits for records and there are some. */
-    void callWriter() {
+    void wakeWriterIfIdle() {
         boolean isDue;
         lock.lock();
         try {
-            isDue = writerWaits && !(filling.isEmpty() && full.isEmpty());
-            writerWaits &= !isDue;
+            isDue = writerIdle && !(filling.isEmpty() && full.isEmpty());
+            writerIdle &= !isDue;
         } finally {
             lock.unlock();
         }
         if (isDue) {
-            arrived.run();
+            wakeWriter.run();
         }
     }
 
-    /** The next block to write, or null: then {@link #callWriter} calls once there is one. */
-    @Nullable BlockBuffer poll() {
+    /** The next block to write, or null: then {@link #wakeWriterIfIdle} calls once there is one. */
+    @Nullable
+    BlockBuffer poll() {
         lock.lock();
         try {
             BlockBuffer next = full.poll();
@@ -84,7 +85,7 @@ final class PendingRecords {
                 next = filling;
                 filling = emptyBuffer(settings.blockBytes());
             }
-            writerWaits = next == null;
+            writerIdle = next == null;
             return next;
         } finally {
             lock.unlock();
@@ -96,23 +97,23 @@ final class PendingRecords {
         lock.lock();
         try {
             pendingBytes.addAndGet(-buffer.payloadBytes());
-            keep(buffer);
+            recycle(buffer);
         } finally {
             lock.unlock();
         }
     }
 
     /** From here on appends are refused with this sentence; the first one given stays. */
-    void refuse(String sentence) {
+    void rejectAppends(String message) {
         lock.lock();
         try {
-            refusal = refusal == null ? sentence : refusal;
+            rejection = rejection == null ? message : rejection;
         } finally {
             lock.unlock();
         }
     }
 
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return pendingBytes.get() <= settings.maxPendingBytes();
     }
 
@@ -120,9 +121,9 @@ final class PendingRecords {
         return pendingBytes.get();
     }
 
-    private void turnOver(int recordBytes) {
+    private void rotate(int recordBytes) {
         if (filling.isEmpty()) {
-            keep(filling);
+            recycle(filling);
         } else {
             full.add(filling);
         }
@@ -130,13 +131,13 @@ final class PendingRecords {
     }
 
     private BlockBuffer emptyBuffer(int capacityBytes) {
-        BlockBuffer kept = capacityBytes == settings.blockBytes() ? spare.poll() : null;
-        BlockBuffer buffer = kept == null ? new BlockBuffer(capacityBytes) : kept;
+        BlockBuffer pooled = capacityBytes == settings.blockBytes() ? spare.poll() : null;
+        BlockBuffer buffer = pooled == null ? new BlockBuffer(capacityBytes) : pooled;
         buffer.reset(nextSequence);
         return buffer;
     }
 
-    private void keep(BlockBuffer buffer) {
+    private void recycle(BlockBuffer buffer) {
         if (buffer.capacityBytes() == settings.blockBytes() && spare.size() < SPARE_BUFFERS) {
             spare.add(buffer);
         }

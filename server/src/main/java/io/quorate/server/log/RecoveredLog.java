@@ -8,10 +8,10 @@ public sealed interface RecoveredLog {
      * @param log the open log
      * @param firstSequence the oldest record that was read, {@code lastSequence + 1} when there was none
      * @param lastSequence the newest, 0 when there never was one; the next append gets the number after it
-     * @param tornBytesCut bytes of a last block that was never reported durable and did not survive whole, as far as
+     * @param truncatedBytes bytes of a last block that was never reported durable and did not survive whole, as far as
      *     its length is known
      */
-    record Clean(SharedLog log, long firstSequence, long lastSequence, long tornBytesCut) implements RecoveredLog {}
+    record Clean(SharedLog log, long firstSequence, long lastSequence, long truncatedBytes) implements RecoveredLog {}
 
     /**
      * Something that was durable does not read back. Nothing was changed on disk, no log is open, and what the visitor
@@ -33,5 +33,5 @@ public sealed interface RecoveredLog {
      * @param version the format version found
      * @param reason one line for the operator
      */
-    record Refused(String segment, int version, String reason) implements RecoveredLog {}
+    record UnsupportedVersion(String segment, int version, String reason) implements RecoveredLog {}
 }

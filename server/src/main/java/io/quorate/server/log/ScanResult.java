@@ -1,6 +1,6 @@
 package io.quorate.server.log;
 
-import io.quorate.server.log.ChainReader.Place;
+import io.quorate.server.log.ChainReader.BlockLocation;
 import io.quorate.server.log.block.BlockFormatV1;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,8 @@ sealed interface ScanResult {
      * @param last the last block
      * @param tornBytes bytes behind it that are cut
      */
-    record Whole(List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, Place last, long tornBytes)
+    record Intact(
+            List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last, long tornBytes)
             implements ScanResult {}
 
     /** The log cannot be opened. */
@@ -36,9 +37,9 @@ sealed interface ScanResult {
     }
 
     /** The log has a format that this version does not know. */
-    static Unusable refused(String segment, int version) {
+    static Unusable unsupportedVersion(String segment, int version) {
         String reason = segment + " is of log format version " + version + ", this version of Quorate reads "
                 + BlockFormatV1.VERSION + ": start the version that wrote it. Nothing was changed";
-        return new Unusable(new RecoveredLog.Refused(segment, version, reason));
+        return new Unusable(new RecoveredLog.UnsupportedVersion(segment, version, reason));
     }
 }

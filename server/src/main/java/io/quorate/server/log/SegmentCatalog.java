@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * that there ever was a log.
  */
 final class SegmentCatalog {
-    private static final int BLOCKS_THAT_STAY = 2;
+    private static final int MIN_RETAINED_BLOCKS = 2;
 
     private final ArrayDeque<SegmentInfo> older;
     private SegmentInfo current;
@@ -27,17 +27,17 @@ final class SegmentCatalog {
     }
 
     /** The writer went on to another segment. */
-    synchronized void rolled(long use, long sizeBytes) {
+    synchronized void rolled(long segmentId, long sizeBytes) {
         older.add(current);
-        current = new SegmentInfo(use, current.lastSequence() + 1, current.lastSequence(), sizeBytes);
+        current = new SegmentInfo(segmentId, current.lastSequence() + 1, current.lastSequence(), sizeBytes);
         currentBlocks = 0;
     }
 
     /** A block is durable; returns whether a segment can go now that could not before. */
     synchronized boolean wrote(long lastSequence) {
-        current = current.reaching(lastSequence);
+        current = current.withLastSequence(lastSequence);
         currentBlocks++;
-        return currentBlocks <= BLOCKS_THAT_STAY && releasable() != null;
+        return currentBlocks <= MIN_RETAINED_BLOCKS && releasable() != null;
     }
 
     /** Returns whether a segment can go now. */
@@ -50,11 +50,11 @@ final class SegmentCatalog {
     synchronized @Nullable SegmentInfo releasable() {
         SegmentInfo oldest = older.peek();
         int blocksElsewhere = Math.max(0, older.size() - 1);
-        boolean can = oldest != null
+        boolean releasable = oldest != null
                 && currentBlocks > 0
-                && currentBlocks + blocksElsewhere >= BLOCKS_THAT_STAY
+                && currentBlocks + blocksElsewhere >= MIN_RETAINED_BLOCKS
                 && oldest.lastSequence() < releasedBelow;
-        return can ? oldest : null;
+        return releasable ? oldest : null;
     }
 
     /** The oldest segment is out of use, for good. */

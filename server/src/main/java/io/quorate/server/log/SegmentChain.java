@@ -1,6 +1,6 @@
 package io.quorate.server.log;
 
-import io.quorate.server.log.ChainReader.Place;
+import io.quorate.server.log.ChainReader.BlockLocation;
 import io.quorate.server.log.SegmentReader.ReadWindow;
 import io.quorate.server.log.block.BlockHeader;
 import io.quorate.server.log.disk.LogFiles;
@@ -18,7 +18,7 @@ final class SegmentChain {
     private final ChainReader chain;
     private final List<Start> starts;
     private final LogTail tail;
-    private final List<SegmentInfo> kept = new ArrayList<>();
+    private final List<SegmentInfo> retained = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
 
     SegmentChain(LogFiles files, ReadWindow window, ChainReader chain, List<Start> starts) {
@@ -26,7 +26,7 @@ final class SegmentChain {
         this.window = window;
         this.chain = chain;
         this.starts = starts;
-        tail = new LogTail(firstBlock(starts.getFirst()).identity(), chain);
+        tail = new LogTail(firstBlock(starts.getFirst()).logId(), chain);
     }
 
     static BlockHeader firstBlock(Start start) {
@@ -43,37 +43,37 @@ final class SegmentChain {
             }
         }
         for (Start start : unused) {
-            try (SegmentReader segment = new SegmentReader(files, start.use(), window)) {
+            try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
                 tail.examine(segment, 0);
             }
         }
-        Place last = Objects.requireNonNull(chain.last());
+        BlockLocation last = Objects.requireNonNull(chain.last());
         BlockHeader proof = tail.proof();
         if (proof != null) {
             long end = last.offset() + last.header().blockBytes();
             return ScanResult.corrupt(
-                    SegmentNames.segment(last.use()),
+                    SegmentNames.segment(last.segmentId()),
                     end,
                     chain,
                     proof.lastSequence(),
                     "block " + chain.nextNumber() + " does not read back, but block " + proof.number()
                             + " was written when it was durable");
         }
-        List<Long> unusedUses = unused.stream().map(Start::use).toList();
-        return new ScanResult.Whole(kept, superseded, unusedUses, last, tail.tornBytes());
+        List<Long> unusedIds = unused.stream().map(Start::segmentId).toList();
+        return new ScanResult.Intact(retained, superseded, unusedIds, last, tail.tornBytes());
     }
 
     private ScanResult.@Nullable Unusable readSegment(Start start, @Nullable Start following) throws IOException {
         BlockHeader own = firstBlock(start);
-        if (own.identity() != firstBlock(starts.getFirst()).identity()) {
+        if (own.logId() != firstBlock(starts.getFirst()).logId()) {
             return ScanResult.corrupt(start.name(), 0, chain, 0, "the segment belongs to another log");
         }
         if (own.number() != chain.nextNumber()) {
             return gap(start, 0, own);
         }
         long before = following == null ? Long.MAX_VALUE : firstBlock(following).number();
-        try (SegmentReader segment = new SegmentReader(files, start.use(), window)) {
-            long end = chain.read(segment, start.use(), before);
+        try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
+            long end = chain.read(segment, start.segmentId(), before);
             if (following == null) {
                 tail.examine(segment, end);
             } else if (chain.nextNumber() < before) {
@@ -81,9 +81,10 @@ final class SegmentChain {
             }
         }
         if (own.number() < before) {
-            kept.add(new SegmentInfo(start.use(), own.firstSequence(), chain.nextSequence() - 1, start.sizeBytes()));
+            retained.add(new SegmentInfo(
+                    start.segmentId(), own.firstSequence(), chain.nextSequence() - 1, start.sizeBytes()));
         } else {
-            superseded.add(start.use());
+            superseded.add(start.segmentId());
         }
         return null;
     }
@@ -101,13 +102,13 @@ final class SegmentChain {
     /**
      * A segment's file and the block that it begins with.
      *
-     * @param use the use that its name speaks of
+     * @param segmentId the use that its name speaks of
      * @param sizeBytes its length
      * @param first its first block, or null when that is not intact or none of this use
      */
-    record Start(long use, long sizeBytes, @Nullable BlockHeader first) {
+    record Start(long segmentId, long sizeBytes, @Nullable BlockHeader first) {
         String name() {
-            return SegmentNames.segment(use);
+            return SegmentNames.segment(segmentId);
         }
     }
 }

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of one segment; one at a time is open over the same window. */
 final class SegmentReader implements AutoCloseable {
-    private final long use;
+    private final long segmentId;
     private final SegmentFile file;
     private final long sizeBytes;
     private final ReadWindow window;
 
-    SegmentReader(LogFiles files, long use, ReadWindow window) throws IOException {
-        this.use = use;
+    SegmentReader(LogFiles files, long segmentId, ReadWindow window) throws IOException {
+        this.segmentId = segmentId;
         this.window = window;
-        window.forget();
-        file = files.open(SegmentNames.segment(use));
+        window.invalidate();
+        file = files.open(SegmentNames.segment(segmentId));
         sizeBytes = file.sizeBytes();
     }
 
@@ -32,7 +32,7 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** Whether the file has the length that a segment can have. */
-    boolean isWholePages() {
+    boolean hasAlignedSize() {
         return sizeBytes > 0 && sizeBytes % SegmentFile.ALIGNMENT_BYTES == 0;
     }
 
@@ -41,20 +41,23 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** What a block of any version at an offset begins with, or null when none does. */
-    @Nullable BlockPrefix prefix(long offset) throws UnreadableException {
+    @Nullable
+    BlockPrefix prefix(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         return BlockPrefix.read(window.bytes(), index);
     }
 
     /** The header of a block of this use of the segment at an offset, or null when there is none. */
-    @Nullable BlockHeader header(long offset) throws UnreadableException {
+    @Nullable
+    BlockHeader header(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         BlockHeader header = BlockFormatV1.readHeader(window.bytes(), index);
-        return header != null && header.use() == use ? header : null;
+        return header != null && header.segmentId() == segmentId ? header : null;
     }
 
     /** The header at an offset if the whole block is as it was written, else null. */
-    @Nullable BlockHeader intactBlock(long offset) throws UnreadableException {
+    @Nullable
+    BlockHeader intactBlock(long offset) throws UnreadableException {
         BlockHeader header = header(offset);
         if (header == null || offset + header.blockBytes() > sizeBytes) {
             return null;
@@ -90,8 +93,8 @@ final class SegmentReader implements AutoCloseable {
     private int load(long offset, int length) throws UnreadableException {
         try {
             return window.load(file, sizeBytes, offset, length);
-        } catch (IOException cannot) {
-            throw new UnreadableException(SegmentNames.segment(use), offset, cannot);
+        } catch (IOException e) {
+            throw new UnreadableException(SegmentNames.segment(segmentId), offset, e);
         }
     }
 
@@ -136,14 +139,14 @@ final class SegmentReader implements AutoCloseable {
         }
 
         /** Forgets what was read, because another file follows. */
-        void forget() {
+        void invalidate() {
             length = 0;
         }
 
         /** Sees to it that a part of a file is in the window, and returns the index of its first byte there. */
         int load(SegmentFile file, long sizeBytes, long offset, int wantedBytes) throws IOException {
             if (offset < start || offset + wantedBytes > start + length) {
-                forget();
+                invalidate();
                 int loading = (int) Math.min(Math.max(wantedBytes, READ_AHEAD_BYTES), sizeBytes - offset);
                 if (loading > bytes.capacity()) {
                     bytes = SegmentFile.buffer(loading);

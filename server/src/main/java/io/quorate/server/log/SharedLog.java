@@ -26,10 +26,10 @@ public final class SharedLog implements AutoCloseable {
     private final PendingRecords pending;
     private final LogFailure failure;
     private final LogWriter writer;
-    private final Housekeeping housekeeping;
-    private final SegmentSupply supply;
+    private final SegmentMaintenance maintenance;
+    private final SegmentAllocator allocator;
     private final Wakeup writerWakeup = new Wakeup();
-    private final Wakeup housekeepingWakeup = new Wakeup();
+    private final Wakeup maintenanceWakeup = new Wakeup();
     private @Nullable LogThreads threads;
 
     SharedLog(Start start, LogFiles files, LogSettings settings, LogListener listener) {
@@ -37,16 +37,16 @@ public final class SharedLog implements AutoCloseable {
         this.files = files;
         this.listener = listener;
         counters = start.counters();
-        supply = start.supply();
+        allocator = start.allocator();
         catalog = new SegmentCatalog(start.older(), start.info());
-        pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::call);
+        pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
         failure = new LogFailure(pending, listener);
-        writer = new LogWriter(start, pending, catalog, housekeepingWakeup::call);
-        housekeeping = new Housekeeping(catalog, supply, counters, writerWakeup::call);
+        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
+        maintenance = new SegmentMaintenance(catalog, allocator, counters, writerWakeup::signal);
     }
 
     void start() {
-        threads = LogThreads.start(this, failure, writerWakeup, housekeepingWakeup);
+        threads = LogThreads.start(this, failure, writerWakeup, maintenanceWakeup);
     }
 
     /** One step of the writer: writes a block if there is one, and tells the listener. */
@@ -59,8 +59,8 @@ public final class SharedLog implements AutoCloseable {
     }
 
     /** One step of the work behind the writer. */
-    Housekeeping.Chore tidyOnce() {
-        return housekeeping.step();
+    SegmentMaintenance.Result maintainOnce() {
+        return maintenance.step();
     }
 
     /** Writes the last block; called once nothing is pending. */
@@ -86,7 +86,7 @@ public final class SharedLog implements AutoCloseable {
 
     /** Has the writer begin with what was appended. One call after several records puts them into one block. */
     public void write() {
-        pending.callWriter();
+        pending.wakeWriterIfIdle();
     }
 
     /**
@@ -94,8 +94,8 @@ public final class SharedLog implements AutoCloseable {
      * for the disk. Records of the protocol may be appended all the same, up to
      * {@link LogSettings#PENDING_LIMIT_FACTOR} times as much; beyond that the log fails.
      */
-    public boolean hasRoom() {
-        return pending.hasRoom();
+    public boolean hasCapacity() {
+        return pending.hasCapacity();
     }
 
     /** The greatest sequence number that is on disk together with everything before it; 0 when nothing is. */
@@ -114,7 +114,7 @@ public final class SharedLog implements AutoCloseable {
      */
     public void release(long belowSequence) {
         if (catalog.release(belowSequence)) {
-            housekeepingWakeup.call();
+            maintenanceWakeup.signal();
         }
     }
 
@@ -130,37 +130,37 @@ public final class SharedLog implements AutoCloseable {
 
     /**
      * Writes what is pending and stops. Returns after the last write; if a full disk keeps the last records from being
-     * written for {@link LogSettings#CLOSE_PATIENCE_MILLIS}, the log fails instead and they were never reported durable.
+     * written for {@link LogSettings#CLOSE_TIMEOUT_MILLIS}, the log fails instead and they were never reported durable.
      */
     @Override
     public void close() {
-        pending.refuse("the log is closed");
+        pending.rejectAppends("the log is closed");
         if (threads != null) {
             threads.stop();
         }
-        OpenSegment unused = supply.take();
+        OpenSegment unused = allocator.take();
         if (unused != null) {
-            unused.abandon();
+            unused.closeQuietly();
         }
     }
 
     /**
      * Where a log goes on after it was opened.
      *
-     * @param identity the random number that its blocks carry
+     * @param logId the random number that its blocks carry
      * @param durableNumber the number of the last block, which is the only one in the segment
      * @param segment the segment to write to
      * @param info the same segment for the catalog
      * @param older the segments before it
-     * @param supply where further segments come from
+     * @param allocator where further segments come from
      * @param counters what is counted
      */
     record Start(
-            long identity,
+            long logId,
             long durableNumber,
             OpenSegment segment,
             SegmentInfo info,
             List<SegmentInfo> older,
-            SegmentSupply supply,
+            SegmentAllocator allocator,
             LogCounters counters) {}
 }

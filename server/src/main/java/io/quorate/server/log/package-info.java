@@ -1,7 +1,7 @@
 /**
  * The log in which a worker's records become durable.
  *
- * <p>{@link io.quorate.server.log.LogOpening#open} reads what is there and hands out the open log; {@link
+ * <p>{@link io.quorate.server.log.LogOpener#open} reads what is there and hands out the open log; {@link
  * io.quorate.server.log.SharedLog#append} takes a record, and {@link io.quorate.server.log.SharedLog#write} has all that
  * were taken written; the listener hears of them once they are on disk. One thread writes: what arrives while a block is
  * being written goes into the next one. Another thread makes the next segment ready and recycles old ones once {@link

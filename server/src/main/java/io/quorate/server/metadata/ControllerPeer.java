@@ -55,7 +55,7 @@ public record ControllerPeer(String id, String http, String host, int port) {
     }
 
     /** As the log names it once the group has changed; the group that a log begins with has no HTTP addresses. */
-    RaftPeer inLog() {
+    RaftPeer toRaftPeer() {
         return RaftPeer.newBuilder()
                 .setId(id)
                 .setAddress(address())

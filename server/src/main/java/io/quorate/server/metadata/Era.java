@@ -10,7 +10,7 @@ import java.io.IOException;
  */
 final class Era {
     private static final int EPOCH_BITS = 32;
-    private static final String REFUSAL = "The group was recovered without this controller";
+    private static final String REJECTION = "The group was recovered without this controller";
 
     private Era() {}
 
@@ -22,12 +22,12 @@ final class Era {
     /** Throws what is to be answered to a request of an earlier era. */
     static void check(long epochOfRequest, long ownEpoch) throws IOException {
         if (next(epochOfRequest) <= ownEpoch) {
-            throw new IOException(REFUSAL);
+            throw new IOException(REJECTION);
         }
     }
 
     /** Whether another controller has answered that. */
-    static boolean isRefusal(Exception failure) {
-        return REFUSAL.equals(failure.getMessage());
+    static boolean isRejection(Exception failure) {
+        return REJECTION.equals(failure.getMessage());
     }
 }

@@ -51,32 +51,32 @@ final class GroupListener {
     private static final int TLS_VERSION = 0x03;
 
     /** Who opens a connection has something to say at once. */
-    private static final long FIRST_BYTES_MILLIS = 10_000;
+    private static final long FIRST_BYTES_TIMEOUT_MILLIS = 10_000;
 
     private final RaftServer server;
     private final GroupTls tls;
     private final VoteGuard guard;
-    private final Consumer<RaftRpcRequestProto> whenHeard;
+    private final Consumer<RaftRpcRequestProto> onRequest;
     private final InetSocketAddress address;
-    private final EventLoopGroup accepting = new NioEventLoopGroup(1);
+    private final EventLoopGroup acceptorGroup = new NioEventLoopGroup(1);
 
     /** Requests are answered on the loop of their connection, which waits for the disk. */
-    private final EventLoopGroup answering = new NioEventLoopGroup(MetadataLogLimits.MAX_CONTROLLERS);
+    private final EventLoopGroup handlerGroup = new NioEventLoopGroup(MetadataLogLimits.MAX_CONTROLLERS);
 
     private Optional<Channel> channel = Optional.empty();
 
-    /** @param whenHeard told of each request that is taken */
+    /** @param onRequest told of each request that is taken */
     GroupListener(
             RaftServer server,
             GroupTls tls,
             VoteGuard guard,
             InetSocketAddress address,
-            Consumer<RaftRpcRequestProto> whenHeard) {
+            Consumer<RaftRpcRequestProto> onRequest) {
         this.server = server;
         this.tls = tls;
         this.guard = guard;
         this.address = address;
-        this.whenHeard = whenHeard;
+        this.onRequest = onRequest;
     }
 
     InetSocketAddress address() {
@@ -86,19 +86,19 @@ final class GroupListener {
     void start() throws IOException {
         try {
             channel = Optional.of(new ServerBootstrap()
-                    .group(accepting, answering)
+                    .group(acceptorGroup, handlerGroup)
                     .channel(NioServerSocketChannel.class)
                     .childHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel opened) {
-                            opened.pipeline().addLast(new Beginning());
+                            opened.pipeline().addLast(new TlsDetector());
                         }
                     })
                     .bind(address)
                     .syncUninterruptibly()
                     .channel());
-        } catch (Exception taken) {
-            throw new IOException("Cannot listen on " + address, taken);
+        } catch (Exception e) {
+            throw new IOException("Cannot listen on " + address, e);
         }
     }
 
@@ -106,14 +106,14 @@ final class GroupListener {
         if (channel.isPresent()) {
             var _ = channel.get().close().syncUninterruptibly();
         }
-        for (EventLoopGroup group : List.of(accepting, answering)) {
+        for (EventLoopGroup group : List.of(acceptorGroup, handlerGroup)) {
             var ended = group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS);
             ended.awaitUninterruptibly(1, TimeUnit.SECONDS);
         }
     }
 
     /** Looks whether a connection begins with TLS. */
-    private final class Beginning extends ByteToMessageDecoder {
+    private final class TlsDetector extends ByteToMessageDecoder {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             var _ = context.executor()
@@ -123,7 +123,7 @@ final class GroupListener {
                                     var _ = context.close();
                                 }
                             },
-                            FIRST_BYTES_MILLIS,
+                            FIRST_BYTES_TIMEOUT_MILLIS,
                             TimeUnit.MILLISECONDS);
         }
 
@@ -133,27 +133,27 @@ final class GroupListener {
                 return;
             }
             // A message that begins like this would have 22 bytes, too few for any.
-            boolean begun =
+            boolean startsWithTls =
                     in.getByte(in.readerIndex()) == TLS_HANDSHAKE && in.getByte(in.readerIndex() + 1) == TLS_VERSION;
-            Optional<SSLEngine> engine = begun ? tls.accept() : Optional.empty();
-            if (begun ? engine.isEmpty() : !tls.plain()) {
+            Optional<SSLEngine> engine = startsWithTls ? tls.serverEngine() : Optional.empty();
+            if (startsWithTls ? engine.isEmpty() : !tls.allowsPlaintext()) {
                 in.skipBytes(in.readableBytes());
                 var _ = context.close();
                 return;
             }
             ChannelPipeline pipeline = context.pipeline();
             engine.ifPresent(with -> pipeline.addLast(new SslHandler(with)));
-            pipeline.addLast(new Messages())
+            pipeline.addLast(new BoundedFrameDecoder())
                     .addLast(new ProtobufDecoder(RaftNettyServerRequestProto.getDefaultInstance()))
                     .addLast(new ProtobufVarint32LengthFieldPrepender())
                     .addLast(new ProtobufEncoder())
-                    .addLast(new Requests());
+                    .addLast(new RequestHandler());
             pipeline.remove(this);
         }
     }
 
     /** Does not gather more than the longest message has. */
-    private static final class Messages extends ProtobufVarint32FrameDecoder {
+    private static final class BoundedFrameDecoder extends ProtobufVarint32FrameDecoder {
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
             super.decode(context, in, out);
@@ -164,19 +164,21 @@ final class GroupListener {
         }
     }
 
-    private final class Requests extends SimpleChannelInboundHandler<RaftNettyServerRequestProto> {
+    private final class RequestHandler extends SimpleChannelInboundHandler<RaftNettyServerRequestProto> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, RaftNettyServerRequestProto request)
                 throws IOException {
-            RaftRpcRequestProto head = head(request);
-            expect(
+            RaftRpcRequestProto header = header(request);
+            authenticate(
                     context.pipeline().get(SslHandler.class),
-                    head.getRequestorId().toStringUtf8());
-            var _ = context.writeAndFlush(answer(request, head));
+                    header.getRequestorId().toStringUtf8());
+            var _ = context.writeAndFlush(handle(request, header));
         }
 
-        private void expect(@Nullable SslHandler handler, String controller) throws IOException {
-            if (handler == null ? !tls.plain() : !tls.proves(handler.engine().getSession(), controller)) {
+        private void authenticate(@Nullable SslHandler handler, String controller) throws IOException {
+            if (handler == null
+                    ? !tls.allowsPlaintext()
+                    : !tls.authenticates(handler.engine().getSession(), controller)) {
                 throw new SSLPeerUnverifiedException(
                         "it has no certificate of controller " + controller + ", who it says to be");
             }
@@ -184,13 +186,13 @@ final class GroupListener {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            tls.refused(context.channel().remoteAddress(), failure);
+            tls.rejected(context.channel().remoteAddress(), failure);
             LOG.debug("Closes the connection of {}", context.channel().remoteAddress(), failure);
             var _ = context.close();
         }
     }
 
-    private static RaftRpcRequestProto head(RaftNettyServerRequestProto request) {
+    private static RaftRpcRequestProto header(RaftNettyServerRequestProto request) {
         return switch (request.getRaftNettyServerRequestCase()) {
             case REQUESTVOTEREQUEST -> request.getRequestVoteRequest().getServerRequest();
             case APPENDENTRIESREQUEST -> request.getAppendEntriesRequest().getServerRequest();
@@ -213,16 +215,16 @@ final class GroupListener {
         };
     }
 
-    private RaftNettyServerReplyProto answer(RaftNettyServerRequestProto request, RaftRpcRequestProto head) {
+    private RaftNettyServerReplyProto handle(RaftNettyServerRequestProto request, RaftRpcRequestProto header) {
         RaftNettyServerReplyProto.Builder reply = RaftNettyServerReplyProto.newBuilder();
         try {
-            RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+            RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
             Era.check(epoch(request), own.getInfo().getCurrentTerm());
-            whenHeard.accept(head);
+            onRequest.accept(header);
             if (request.hasRequestVoteRequest()) {
                 guard.beforeVoting(request.getRequestVoteRequest());
             } else {
-                guard.beforeFollowing(head.getRequestorId().toStringUtf8(), epoch(request));
+                guard.beforeFollowing(header.getRequestorId().toStringUtf8(), epoch(request));
             }
             switch (request.getRaftNettyServerRequestCase()) {
                 case REQUESTVOTEREQUEST ->
@@ -240,9 +242,9 @@ final class GroupListener {
         } catch (IOException failed) {
             reply.setExceptionReply(RaftNettyExceptionReplyProto.newBuilder()
                     .setRpcReply(RaftRpcReplyProto.newBuilder()
-                            .setRequestorId(head.getRequestorId())
-                            .setReplyId(head.getReplyId())
-                            .setCallId(head.getCallId())
+                            .setRequestorId(header.getRequestorId())
+                            .setReplyId(header.getReplyId())
+                            .setCallId(header.getCallId())
                             .setSuccess(false))
                     .setException(ProtoUtils.writeObject2ByteString(failed)));
         }

@@ -43,26 +43,30 @@ final class GroupMember {
     private static final long CLOSE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** A leader sends more often than this, given the usual election timeout. */
-    private static final long LATER_NANOS =
+    private static final long MIN_OBSERVATION_NANOS =
             TimeUnit.MILLISECONDS.toNanos(MetadataLogLimits.ELECTION_TIMEOUT_MILLIS * 2 / 3);
 
     /** The leader whose messages arrive, and when that was seen first. */
-    private record Heard(RaftPeerId leader, long sinceNanos) {}
+    private record ObservedLeader(RaftPeerId leader, long sinceNanos) {}
 
     private final String controllerId;
     private final RaftGroupId groupId;
     private final ClientId clientId;
     private final RaftServer server;
-    private final Whereabouts whereabouts;
-    private @Nullable Heard heard;
+    private final ControllerAddresses addresses;
+    private @Nullable ObservedLeader observed;
 
     private GroupMember(
-            String controllerId, RaftGroupId groupId, ClientId clientId, RaftServer server, Whereabouts whereabouts) {
+            String controllerId,
+            RaftGroupId groupId,
+            ClientId clientId,
+            RaftServer server,
+            ControllerAddresses addresses) {
         this.controllerId = controllerId;
         this.groupId = groupId;
         this.clientId = clientId;
         this.server = server;
-        this.whereabouts = whereabouts;
+        this.addresses = addresses;
     }
 
     /**
@@ -75,12 +79,12 @@ final class GroupMember {
     static GroupMember start(
             MetadataLogSettings settings,
             GroupTls tls,
-            MetadataFolder folder,
+            MetadataDirectory directory,
             StateMachine stateMachine,
             ClientId clientId)
             throws IOException {
         FutureTask<GroupMember> start =
-                new FutureTask<>(() -> startHere(settings, tls, folder, stateMachine, clientId));
+                new FutureTask<>(() -> startServer(settings, tls, directory, stateMachine, clientId));
         Thread.ofPlatform()
                 .daemon()
                 .name("metadata-start-" + settings.controllerId())
@@ -95,16 +99,16 @@ final class GroupMember {
         }
     }
 
-    private static GroupMember startHere(
+    private static GroupMember startServer(
             MetadataLogSettings settings,
             GroupTls tls,
-            MetadataFolder folder,
+            MetadataDirectory directory,
             StateMachine stateMachine,
             ClientId clientId)
             throws IOException, InterruptedException {
-        RaftGroup group = groupOf(settings.groupName(), folder.hasChanged() ? List.of() : settings.peers());
-        RaftProperties properties = RatisSettings.of(settings, folder.storage(), folder.hasChanged());
-        Whereabouts whereabouts = new Whereabouts(settings);
+        RaftGroup group = groupOf(settings.groupName(), directory.isReconfigured() ? List.of() : settings.peers());
+        RaftProperties properties = RatisSettings.of(settings, directory.storage(), directory.isReconfigured());
+        ControllerAddresses addresses = new ControllerAddresses(settings);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.controllerId()))
                 .setGroup(group)
@@ -114,10 +118,9 @@ final class GroupMember {
                 })
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(GroupTransport.parameters(whereabouts, tls, new VoteGuard(settings, folder)))
+                .setParameters(GroupTransport.parameters(addresses, tls, new VoteGuard(settings, directory)))
                 .build();
-        GroupMember member =
-                new GroupMember(settings.controllerId(), group.getGroupId(), clientId, server, whereabouts);
+        GroupMember member = new GroupMember(settings.controllerId(), group.getGroupId(), clientId, server, addresses);
         try {
             server.start();
             return member;
@@ -141,7 +144,7 @@ final class GroupMember {
     }
 
     Optional<ControllerPeer> peer(String id) {
-        return whereabouts.find(id);
+        return addresses.find(id);
     }
 
     /** The members by id, one that is joining or leaving included; none once the server is closed. */
@@ -159,12 +162,13 @@ final class GroupMember {
     /** Has the group consist of others, if it still consists of those before. Waits for the server's lock. */
     CompletableFuture<RaftClientReply> change(List<ControllerPeer> before, List<ControllerPeer> after)
             throws IOException {
-        after.stream().filter(peer -> !before.contains(peer)).forEach(whereabouts::heard);
+        after.stream().filter(peer -> !before.contains(peer)).forEach(addresses::advertised);
         SetConfigurationRequest.Arguments change = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(
-                        before.stream().map(ControllerPeer::inLog).toList())
-                .setServersInNewConf(after.stream().map(ControllerPeer::inLog).toList())
+                        before.stream().map(ControllerPeer::toRaftPeer).toList())
+                .setServersInNewConf(
+                        after.stream().map(ControllerPeer::toRaftPeer).toList())
                 .build();
         return server.setConfigurationAsync(
                 new SetConfigurationRequest(ClientId.randomId(), server.getId(), groupId, 0, change));
@@ -185,20 +189,21 @@ final class GroupMember {
             RaftServer.Division division = server.getDivision(groupId);
             RaftPeerId leader = division.getInfo().getLeaderId();
             if (leader == null || leader.equals(server.getId())) {
-                heard = null;
+                observed = null;
                 return false;
             }
-            if (heard == null || !heard.leader().equals(leader)) {
-                heard = new Heard(leader, System.nanoTime());
+            if (observed == null || !observed.leader().equals(leader)) {
+                observed = new ObservedLeader(leader, System.nanoTime());
             }
-            return lastHeardNanos(division) - heard.sinceNanos() >= LATER_NANOS && hasApplied(division, leader);
-        } catch (IOException notThere) {
-            LOG.debug("Controller {} has no part in the group", controllerId, notThere);
+            return lastContactNanos(division) - observed.sinceNanos() >= MIN_OBSERVATION_NANOS
+                    && hasApplied(division, leader);
+        } catch (IOException e) {
+            LOG.debug("Controller {} has no part in the group", controllerId, e);
             return false;
         }
     }
 
-    private static long lastHeardNanos(RaftServer.Division division) {
+    private static long lastContactNanos(RaftServer.Division division) {
         long millisAgo = division.getInfo()
                 .getRoleInfoProto()
                 .getFollowerInfo()
@@ -210,13 +215,14 @@ final class GroupMember {
     /** Whether everything is applied here that the leader says to have committed. */
     private static boolean hasApplied(RaftServer.Division division, RaftPeerId leader) {
         return division.getCommitInfos().stream()
-                .filter(said ->
-                        leader.equals(RaftPeerId.valueOf(said.getServer().getId())))
-                .anyMatch(said -> said.getCommitIndex() <= division.getInfo().getLastAppliedIndex());
+                .filter(commit ->
+                        leader.equals(RaftPeerId.valueOf(commit.getServer().getId())))
+                .anyMatch(
+                        commit -> commit.getCommitIndex() <= division.getInfo().getLastAppliedIndex());
     }
 
     /** Waits for the server's lock, for which a disk may have to finish. */
-    CompletableFuture<RaftClientReply> submit(OpenProposal proposal) {
+    CompletableFuture<RaftClientReply> submit(PendingProposal proposal) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(clientId)
                 .setServerId(server.getId())
@@ -234,13 +240,13 @@ final class GroupMember {
     }
 
     /** Hands leadership to the follower that answered last: the one most likely to be up to date. */
-    void handOver() {
+    void transferLeadership() {
         try {
             Optional<RaftPeerId> follower = info().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                     .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                     .map(nearest -> RaftPeerId.valueOf(nearest.getId().getId()));
             if (follower.isPresent()) {
-                handOverTo(follower.get());
+                transferLeadershipTo(follower.get());
             }
         } catch (IOException | ExecutionException | TimeoutException failed) {
             LOG.info("Controller {} could not hand over", controllerId, failed);
@@ -249,7 +255,7 @@ final class GroupMember {
         }
     }
 
-    private void handOverTo(RaftPeerId follower)
+    private void transferLeadershipTo(RaftPeerId follower)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 clientId, server.getId(), groupId, 0, follower, MetadataLogLimits.STEP_DOWN_TIMEOUT_MILLIS);
@@ -268,14 +274,14 @@ final class GroupMember {
         Thread closing = Thread.ofPlatform()
                 .daemon()
                 .name("metadata-close-" + controllerId)
-                .start(this::closeHere);
+                .start(this::closeServer);
         if (!closing.join(Duration.ofMillis(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS))) {
             LOG.warn("Controller {}'s group member is still closing", controllerId);
         }
     }
 
     /** Closing the server does not wait for the division, which holds the files, when another part fails. */
-    private void closeHere() {
+    private void closeServer() {
         try {
             server.close();
         } catch (IOException | IllegalStateException failed) {

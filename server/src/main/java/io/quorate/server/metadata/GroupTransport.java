@@ -57,38 +57,38 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private static final String HTTP = "quorate.http";
     private static final String HOST = "quorate.host";
     private static final String PORT = "quorate.port";
-    private static final String WHEREABOUTS = "quorate.whereabouts";
+    private static final String ADDRESSES = "quorate.whereabouts";
     private static final String TLS = "quorate.tls";
     private static final String GUARD = "quorate.guard";
 
     private final RaftServer server;
     private final GroupListener listener;
-    private final Whereabouts whereabouts;
-    private final GroupCalls calls;
+    private final ControllerAddresses addresses;
+    private final GroupConnector connector;
     private final VoteGuard guard;
 
     /** What this controller, as a leader, knows of each follower. */
     private final Map<RaftPeerId, FollowerInfo> followers;
 
     /** Why a controller does not answer, for those that do not. */
-    private final Map<RaftPeerId, String> away = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, String> unreachable = new ConcurrentHashMap<>();
 
     private GroupTransport(
             RaftServer server,
-            Whereabouts whereabouts,
+            ControllerAddresses addresses,
             GroupTls tls,
             VoteGuard guard,
             Map<RaftPeerId, FollowerInfo> followers,
-            GroupCalls calls) {
-        super(server::getId, id -> new PeerProxyMap<>(id.toString(), calls::open));
+            GroupConnector connector) {
+        super(server::getId, id -> new PeerProxyMap<>(id.toString(), connector::open));
         RaftProperties properties = server.getProperties();
         InetSocketAddress address =
                 new InetSocketAddress(NettyConfigKeys.Server.host(properties), NettyConfigKeys.Server.port(properties));
-        this.listener = new GroupListener(server, tls, guard, address, this::hear);
+        this.listener = new GroupListener(server, tls, guard, address, this::learnAddress);
         this.guard = guard;
         this.followers = followers;
-        this.whereabouts = whereabouts;
-        this.calls = calls;
+        this.addresses = addresses;
+        this.connector = connector;
         this.server = server;
     }
 
@@ -103,7 +103,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         public RpcFactory newFactory(Parameters parameters) {
             return new Factory(
                     this,
-                    parameters.getNonNull(WHEREABOUTS, Whereabouts.class),
+                    parameters.getNonNull(ADDRESSES, ControllerAddresses.class),
                     parameters.getNonNull(TLS, GroupTls.class),
                     parameters.getNonNull(GUARD, VoteGuard.class),
                     new ConcurrentHashMap<>());
@@ -112,7 +112,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
     private record Factory(
             RpcType type,
-            Whereabouts whereabouts,
+            ControllerAddresses addresses,
             GroupTls tls,
             VoteGuard guard,
             Map<RaftPeerId, FollowerInfo> followers)
@@ -132,33 +132,33 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             return new GroupTransport(
                     server,
-                    whereabouts,
+                    addresses,
                     tls,
                     guard,
                     followers,
-                    new GroupCalls(server.getProperties(), whereabouts, tls));
+                    new GroupConnector(server.getProperties(), addresses, tls));
         }
     }
 
     /** What a server with this transport is made with. */
-    static Parameters parameters(Whereabouts whereabouts, GroupTls tls, VoteGuard guard) {
+    static Parameters parameters(ControllerAddresses addresses, GroupTls tls, VoteGuard guard) {
         Parameters parameters = new Parameters();
         parameters.put(GUARD, guard, VoteGuard.class);
         parameters.put(TLS, tls, GroupTls.class);
-        parameters.put(WHEREABOUTS, whereabouts, Whereabouts.class);
+        parameters.put(ADDRESSES, addresses, ControllerAddresses.class);
         return parameters;
     }
 
-    private void hear(RaftRpcRequestProto head) {
-        RaftPeerId id = RaftPeerId.valueOf(head.getRequestorId());
-        Map<String, String> said = head.getSpanContext().getContextMap();
-        if (said.containsKey(HOST)) {
+    private void learnAddress(RaftRpcRequestProto header) {
+        RaftPeerId id = RaftPeerId.valueOf(header.getRequestorId());
+        Map<String, String> context = header.getSpanContext().getContextMap();
+        if (context.containsKey(HOST)) {
             ControllerPeer peer = new ControllerPeer(
                     id.toString(),
-                    said.getOrDefault(HTTP, ""),
-                    said.getOrDefault(HOST, ""),
-                    Integer.parseInt(said.getOrDefault(PORT, "")));
-            if (whereabouts.heard(peer)) {
+                    context.getOrDefault(HTTP, ""),
+                    context.getOrDefault(HOST, ""),
+                    Integer.parseInt(context.getOrDefault(PORT, "")));
+            if (addresses.advertised(peer)) {
                 LOG.info("Controller {} is at {} now", peer.id(), peer.address());
                 getProxies().resetProxy(id);
             }
@@ -167,16 +167,16 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
 
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        peers.forEach(peer -> whereabouts.logged(ControllerPeer.of(peer)));
+        peers.forEach(peer -> addresses.logged(ControllerPeer.of(peer)));
         super.addRaftPeers(peers);
     }
 
-    private RaftRpcRequestProto withAddress(RaftRpcRequestProto head) {
-        return head.toBuilder().setSpanContext(whereThisIs()).build();
+    private RaftRpcRequestProto withAddress(RaftRpcRequestProto header) {
+        return header.toBuilder().setSpanContext(ownAddress()).build();
     }
 
-    private SpanContextProto whereThisIs() {
-        ControllerPeer self = whereabouts.self();
+    private SpanContextProto ownAddress() {
+        ControllerPeer self = addresses.self();
         return SpanContextProto.newBuilder()
                 .putContext(HTTP, self.http())
                 .putContext(HOST, self.host())
@@ -203,36 +203,36 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     public void closeImpl() throws IOException {
         listener.close();
         super.closeImpl();
-        calls.close();
+        connector.close();
     }
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        RaftRpcRequestProto head = withAddress(request.getServerRequest());
+        RaftRpcRequestProto header = withAddress(request.getServerRequest());
         try {
-            RaftNettyServerReplyProto answer = ask(
-                    head,
-                    message -> message.setRequestVoteRequest(request.toBuilder().setServerRequest(head)),
+            RaftNettyServerReplyProto response = call(
+                    header,
+                    message -> message.setRequestVoteRequest(request.toBuilder().setServerRequest(header)),
                     reply -> reply.getRequestVoteReply().getServerReply());
-            return guard.counted(request, answer.getRequestVoteReply());
+            return guard.filterReply(request, response.getRequestVoteReply());
         } catch (IOException | RuntimeException failed) {
-            guard.unanswered(request);
+            guard.voteRequestFailed(request);
             throw failed;
         }
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        RaftRpcRequestProto head = withAddress(request.getServerRequest());
-        AppendEntriesReplyProto answer = ask(
-                        head,
+        RaftRpcRequestProto header = withAddress(request.getServerRequest());
+        AppendEntriesReplyProto response = call(
+                        header,
                         message -> message.setAppendEntriesRequest(
-                                request.toBuilder().setServerRequest(head)),
+                                request.toBuilder().setServerRequest(header)),
                         reply -> reply.getAppendEntriesReply().getServerReply())
                 .getAppendEntriesReply();
-        FollowerInfo follower = followers.get(RaftPeerId.valueOf(head.getReplyId()));
-        if (answer.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY
-                && answer.getNextIndex() == RaftLog.LEAST_VALID_LOG_INDEX
+        FollowerInfo follower = followers.get(RaftPeerId.valueOf(header.getReplyId()));
+        if (response.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY
+                && response.getNextIndex() == RaftLog.LEAST_VALID_LOG_INDEX
                 && follower != null
                 && follower.getMatchIndex() != RaftLog.INVALID_LOG_INDEX) {
             // It has lost its folder. Ratis would keep counting the lost entries, and resend none while the log is
@@ -240,12 +240,12 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
             // This is the only call that lowers the match index.
             follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
         }
-        return answer;
+        return response;
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        return ask(
+        return call(
                         request.getServerRequest(),
                         message -> message.setInstallSnapshotRequest(request),
                         reply -> reply.getInstallSnapshotReply().getServerReply())
@@ -255,61 +255,61 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return ask(
+        return call(
                         request.getServerRequest(),
                         message -> message.setStartLeaderElectionRequest(request),
                         reply -> reply.getStartLeaderElectionReply().getServerReply())
                 .getStartLeaderElectionReply();
     }
 
-    private RaftNettyServerReplyProto ask(
-            RaftRpcRequestProto head,
+    private RaftNettyServerReplyProto call(
+            RaftRpcRequestProto header,
             UnaryOperator<RaftNettyServerRequestProto.Builder> content,
-            Function<RaftNettyServerReplyProto, RaftRpcReplyProto> headOfReply)
+            Function<RaftNettyServerReplyProto, RaftRpcReplyProto> replyHeader)
             throws IOException {
-        RaftPeerId asked = RaftPeerId.valueOf(head.getReplyId());
+        RaftPeerId target = RaftPeerId.valueOf(header.getReplyId());
         try {
-            if (calls.isOutdated(asked)) {
-                getProxies().resetProxy(asked);
+            if (connector.isOutdated(target)) {
+                getProxies().resetProxy(target);
             }
             RaftNettyServerRequestProto message =
                     content.apply(RaftNettyServerRequestProto.newBuilder()).build();
-            RaftNettyServerReplyProto reply = getProxies().getProxy(asked).send(head, message);
-            expect(asked, headOfReply.apply(reply));
-            if (away.remove(asked) != null) {
-                LOG.info("Controller {} answers again", asked);
+            RaftNettyServerReplyProto reply = getProxies().getProxy(target).send(header, message);
+            verifyResponder(target, replyHeader.apply(reply));
+            if (unreachable.remove(target) != null) {
+                LOG.info("Controller {} answers again", target);
             }
             return reply;
         } catch (IOException | RuntimeException failed) {
-            if (Era.isRefusal(failed)) {
-                RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
+            if (Era.isRejection(failed)) {
+                RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
                 own.getStateMachine().event().notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
             }
             // A handshake that failed is the cause of an exception that says what to do.
             boolean refused = failed instanceof ConnectException && failed.getCause() instanceof SSLException;
-            sayAway(asked, refused ? " (" + failed.getMessage() + ")" : "");
-            getProxies().handleException(asked, failed, false);
+            logUnreachable(target, refused ? " (" + failed.getMessage() + ")" : "");
+            getProxies().handleException(target, failed, false);
             throw failed;
         }
     }
 
-    private void sayAway(RaftPeerId asked, String reason) {
-        String before = away.get(asked);
+    private void logUnreachable(RaftPeerId target, String reason) {
+        String before = unreachable.get(target);
         if (before == null || !(reason.isEmpty() || reason.equals(before))) {
-            away.put(asked, reason);
+            unreachable.put(target, reason);
             LOG.info(
                     "Controller {} does not answer at {}{}; it is asked again until it does",
-                    asked,
-                    whereabouts.of(asked.toString()).address(),
+                    target,
+                    addresses.of(target.toString()).address(),
                     reason);
         }
     }
 
     /** Refuses the answer of another controller; the exception makes the transport look the address up again. */
-    static void expect(RaftPeerId asked, RaftRpcReplyProto reply) throws ConnectException {
-        RaftPeerId answered = RaftPeerId.valueOf(reply.getReplyId());
-        if (!answered.equals(asked)) {
-            throw new ConnectException("Controller " + answered + " answers where " + asked + " was expected");
+    static void verifyResponder(RaftPeerId target, RaftRpcReplyProto reply) throws ConnectException {
+        RaftPeerId responder = RaftPeerId.valueOf(reply.getReplyId());
+        if (!responder.equals(target)) {
+            throw new ConnectException("Controller " + responder + " answers where " + target + " was expected");
         }
     }
 }

@@ -6,10 +6,10 @@ public final class MetadataLogLimits {
     public static final int MAX_COMMAND_BYTES = 4 << 20;
 
     /** How many proposed commands may wait to be decided. */
-    public static final int MAX_OPEN_PROPOSALS = 1_024;
+    public static final int MAX_PENDING_PROPOSALS = 1_024;
 
     /** How many bytes of proposed commands may wait to be decided. */
-    public static final int MAX_OPEN_PROPOSAL_BYTES = 16 << 20;
+    public static final int MAX_PENDING_PROPOSAL_BYTES = 16 << 20;
 
     /** The largest state that a snapshot holds. */
     public static final int MAX_SNAPSHOT_BYTES = 256 << 20;
@@ -18,7 +18,7 @@ public final class MetadataLogLimits {
     public static final long SNAPSHOT_EVERY_ENTRIES = 4_096;
 
     /** How many snapshots are kept. */
-    static final int SNAPSHOTS_KEPT = 2;
+    static final int SNAPSHOTS_RETAINED = 2;
 
     /** A log entry: a command and what Ratis writes around it. */
     static final int MAX_ENTRY_BYTES = MAX_COMMAND_BYTES + (64 << 10);
@@ -45,7 +45,7 @@ public final class MetadataLogLimits {
     static final int HANDSHAKE_MILLIS = 4_000;
 
     /** How long it may take while connections may be plain: a controller of the first release never answers one. */
-    static final int PLAIN_AFTER_MILLIS = 1_000;
+    static final int PLAINTEXT_FALLBACK_MILLIS = 1_000;
 
     /**
      * The usual election timeout. On a machine that is short of processors a leader's messages are late by hundreds of
@@ -57,10 +57,10 @@ public final class MetadataLogLimits {
     static final int FIRST_ELECTION_TIMEOUT_MILLIS = 300;
 
     /** How long a controller that is alone waits before it elects itself. */
-    static final int ALONE_ELECTION_TIMEOUT_MILLIS = 10;
+    static final int SINGLE_NODE_ELECTION_TIMEOUT_MILLIS = 10;
 
     /** How long a controller that is being added may be silent before the change is given up. */
-    static final int JOIN_SILENCE_MILLIS = 10_000;
+    static final int JOIN_TIMEOUT_MILLIS = 10_000;
 
     /** How long a change of the group is waited for. */
     static final int CHANGE_TIMEOUT_MILLIS = 30_000;

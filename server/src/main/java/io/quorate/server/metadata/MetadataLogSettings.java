@@ -10,7 +10,7 @@ import java.util.List;
  * @param peers all controllers of the group, this one included: 1, 3 or 5, the same on each of them; once the
  *     group has changed they only say where controllers are
  * @param groupName the cluster's name; controllers with the same name and peers form one group
- * @param folder where this controller keeps its part of the log; no other process may use it
+ * @param directory where this controller keeps its part of the log; no other process may use it
  * @param bindHost the address this controller listens on for the others
  * @param snapshotEveryEntries after how many entries a snapshot is taken and the log before it dropped, at least 1
  * @param electionTimeoutMillis how long a group that has not heard of its leader waits before it elects another, at
@@ -21,7 +21,7 @@ public record MetadataLogSettings(
         String controllerId,
         List<ControllerPeer> peers,
         String groupName,
-        Path folder,
+        Path directory,
         String bindHost,
         long snapshotEveryEntries,
         int electionTimeoutMillis,
@@ -54,14 +54,14 @@ public record MetadataLogSettings(
             String controllerId,
             List<ControllerPeer> peers,
             String groupName,
-            Path folder,
+            Path directory,
             String bindHost,
             boolean joins) {
         this(
                 controllerId,
                 peers,
                 groupName,
-                folder,
+                directory,
                 bindHost,
                 MetadataLogLimits.SNAPSHOT_EVERY_ENTRIES,
                 MetadataLogLimits.ELECTION_TIMEOUT_MILLIS,
@@ -76,7 +76,7 @@ public record MetadataLogSettings(
                 .orElseThrow();
     }
 
-    boolean alone() {
+    boolean isSingleNode() {
         return peers.size() == 1;
     }
 }

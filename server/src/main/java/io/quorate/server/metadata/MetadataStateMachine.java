@@ -2,7 +2,7 @@ package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog.Listener;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
 import java.io.IOException;
 import java.util.Collection;
@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 final class MetadataStateMachine extends BaseStateMachine {
     private final Listener listener;
     private final ListenerThread listenerThread;
-    private final OpenProposals openProposals;
-    private final ClientId ownProposals;
-    private final LeaderAnnouncements announcements;
-    private final MetadataFolder folder;
+    private final PendingProposals pendingProposals;
+    private final ClientId ownClientId;
+    private final LeadershipNotifier notifier;
+    private final MetadataDirectory directory;
     private final Consumer<Throwable> onFailure;
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final Object snapshotLock = new Object();
@@ -52,32 +52,32 @@ final class MetadataStateMachine extends BaseStateMachine {
     MetadataStateMachine(
             Listener listener,
             ListenerThread listenerThread,
-            OpenProposals openProposals,
-            ClientId ownProposals,
-            LeaderAnnouncements announcements,
-            MetadataFolder folder,
+            PendingProposals pendingProposals,
+            ClientId ownClientId,
+            LeadershipNotifier notifier,
+            MetadataDirectory directory,
             Consumer<Throwable> onFailure) {
         this.listener = listener;
         this.listenerThread = listenerThread;
-        this.openProposals = openProposals;
-        this.ownProposals = ownProposals;
-        this.announcements = announcements;
-        this.folder = folder;
+        this.pendingProposals = pendingProposals;
+        this.ownClientId = ownClientId;
+        this.notifier = notifier;
+        this.directory = directory;
         this.onFailure = onFailure;
     }
 
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
-        termFile = new TermFile(storage.getStorageDir().getCurrentDir().toPath(), SnapshotFiles::syncFolder);
+        termFile = new TermFile(storage.getStorageDir().getCurrentDir().toPath(), SnapshotFiles::syncDirectory);
         getLifeCycle()
                 .startAndTransition(
                         () -> {
                             snapshots.open(storage);
                             // Ratis creates these folders without syncing their names.
-                            Folders.sync(storage.getStorageDir().getRoot().toPath());
-                            Folders.sync(folder.storage());
-                            Folders.sync(folder.storage().resolveSibling("."));
+                            Directories.sync(storage.getStorageDir().getRoot().toPath());
+                            Directories.sync(directory.storage());
+                            Directories.sync(directory.storage().resolveSibling("."));
                             restoreNewest();
                         },
                         IOException.class);
@@ -97,7 +97,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         Optional<Snapshot> newest = snapshots.newest();
         if (newest.isPresent()) {
             Snapshot snapshot = newest.get();
-            tell(() -> listener.restored(snapshot.index(), snapshot.state()));
+            callListener(() -> listener.restored(snapshot.index(), snapshot.state()));
             setLastAppliedTermIndex(TermIndex.valueOf(snapshot.epoch(), snapshot.index()));
         }
     }
@@ -147,8 +147,8 @@ final class MetadataStateMachine extends BaseStateMachine {
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) {
         RaftClientRequest request = transaction.getClientRequest();
-        if (request != null && request.getClientId().equals(ownProposals)) {
-            openProposals.appending(request.getCallId());
+        if (request != null && request.getClientId().equals(ownClientId)) {
+            pendingProposals.appending(request.getCallId());
         }
         return transaction;
     }
@@ -158,13 +158,13 @@ final class MetadataStateMachine extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         Bytes command = Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
         if (!command.isEmpty()) {
-            tell(() -> listener.applied(entry.getIndex(), entry.getTerm(), command));
+            callListener(() -> listener.applied(entry.getIndex(), entry.getTerm(), command));
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    private void tell(Runnable call) {
+    private void callListener(Runnable call) {
         listenerThread.call(() -> {
             call.run();
             return true;
@@ -179,7 +179,7 @@ final class MetadataStateMachine extends BaseStateMachine {
             if (configuration.getOldPeersCount() > 0
                     || configuration.getPeersList().stream()
                             .anyMatch(peer -> !peer.getClientAddress().isEmpty())) {
-                folder.noteChanged();
+                directory.markReconfigured();
             }
         } catch (IOException failed) {
             onFailure.accept(failed);
@@ -191,7 +191,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
         try {
             if (!wholeServer) {
-                onFailure.accept(folder.noteRemoved());
+                onFailure.accept(directory.markRemoved());
             }
         } catch (IOException failed) {
             onFailure.accept(failed);
@@ -200,17 +200,17 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        announcements.ready(lastConfigurationTerm);
+        notifier.ready(lastConfigurationTerm);
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> open) {
-        announcements.changed();
+        notifier.changed();
     }
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
-        announcements.changed();
+        notifier.changed();
     }
 
     @Override

@@ -24,7 +24,7 @@ final class PeersFile {
     private static final String NAME = "peers";
     private static final String FORMAT = "quorate-controllers ";
     private static final String VERSION = "1";
-    private static final String VERSION_OF_CHANGED = "2";
+    private static final String VERSION_RECONFIGURED = "2";
     private static final String CHECKSUM = "crc32c ";
     private static final int MAX_BYTES = 16 << 10;
 
@@ -43,11 +43,11 @@ final class PeersFile {
         }
 
         /** The same controller in a group whose members are those that the log names. */
-        Membership changed() {
+        Membership reconfigured() {
             return new Membership(groupName, controllerId, List.of());
         }
 
-        boolean hasChanged() {
+        boolean isReconfigured() {
             return peers.isEmpty();
         }
 
@@ -56,14 +56,14 @@ final class PeersFile {
         }
     }
 
-    static Path in(Path folder) {
-        return folder.resolve(NAME);
+    static Path in(Path directory) {
+        return directory.resolve(NAME);
     }
 
     static String encode(Membership membership) {
         StringBuilder text = new StringBuilder();
         text.append(FORMAT)
-                .append(membership.hasChanged() ? VERSION_OF_CHANGED : VERSION)
+                .append(membership.isReconfigured() ? VERSION_RECONFIGURED : VERSION)
                 .append('\n');
         text.append("group ").append(membership.groupName()).append('\n');
         text.append("self ").append(membership.controllerId()).append('\n');
@@ -75,17 +75,17 @@ final class PeersFile {
         return text.append(CHECKSUM).append(checksum).append('\n').toString();
     }
 
-    static void write(Path folder, Membership membership) throws IOException {
-        Path file = in(folder);
+    static void write(Path directory, Membership membership) throws IOException {
+        Path file = in(directory);
         Path unfinished = file.resolveSibling(NAME + ".unfinished");
         SnapshotFiles.writeSynced(unfinished, Bytes.utf8(encode(membership)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        SnapshotFiles.syncFolder(folder);
+        SnapshotFiles.syncDirectory(directory);
     }
 
     /** What the folder was created for; empty when it has no such file. */
-    static Optional<Membership> read(Path folder) throws IOException, MetadataLogRefused {
-        Path file = in(folder);
+    static Optional<Membership> read(Path directory) throws IOException, MetadataLogException {
+        Path file = in(directory);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -95,14 +95,14 @@ final class PeersFile {
         return Optional.of(decode(file, Files.readString(file, StandardCharsets.UTF_8)));
     }
 
-    private static Membership decode(Path file, String text) throws MetadataLogRefused {
+    private static Membership decode(Path file, String text) throws MetadataLogException {
         List<String> lines = text.lines().toList();
         if (!lines.isEmpty() && lines.getFirst().startsWith(FORMAT)) {
             String version = lines.getFirst().substring(FORMAT.length());
-            if (!version.equals(VERSION) && !version.equals(VERSION_OF_CHANGED)) {
-                throw new MetadataLogRefused(
+            if (!version.equals(VERSION) && !version.equals(VERSION_RECONFIGURED)) {
+                throw new MetadataLogException(
                         "File " + file + " has format version " + version + ", this program reads up to version "
-                                + VERSION_OF_CHANGED + ": start the version that wrote it");
+                                + VERSION_RECONFIGURED + ": start the version that wrote it");
             }
         }
         int end = text.lastIndexOf(CHECKSUM);
@@ -114,7 +114,7 @@ final class PeersFile {
         return parse(file, lines);
     }
 
-    private static Membership parse(Path file, List<String> lines) throws MetadataLogRefused {
+    private static Membership parse(Path file, List<String> lines) throws MetadataLogException {
         List<ControllerPeer> peers = new ArrayList<>();
         try {
             for (String line : lines.subList(3, lines.size() - 1)) {
@@ -128,9 +128,10 @@ final class PeersFile {
         }
     }
 
-    private static MetadataLogRefused damaged(Path file) {
-        return new MetadataLogRefused("File " + file + " is damaged, so it is unknown for which controllers this folder"
-                + " was created; nothing was changed: restore the folder from a copy");
+    private static MetadataLogException damaged(Path file) {
+        return new MetadataLogException(
+                "File " + file + " is damaged, so it is unknown for which controllers this folder"
+                        + " was created; nothing was changed: restore the folder from a copy");
     }
 
     private static String checksum(String text) {

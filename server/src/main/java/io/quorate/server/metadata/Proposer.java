@@ -3,9 +3,9 @@ package io.quorate.server.metadata;
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Committed;
-import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
+import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Unknown;
-import io.quorate.core.controller.MetadataLog.Refusal;
+import io.quorate.core.controller.MetadataLog.RejectReason;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,19 +31,19 @@ import org.jspecify.annotations.Nullable;
  * notes that itself.
  */
 final class Proposer {
-    private final OpenProposals open;
-    private final Function<OpenProposal, CompletableFuture<RaftClientReply>> submission;
+    private final PendingProposals pending;
+    private final Function<PendingProposal, CompletableFuture<RaftClientReply>> submission;
     private final ListenerThread listenerThread;
     private final Supplier<Optional<String>> activeController;
     private final ExecutorService executor;
 
     Proposer(
             String controllerId,
-            OpenProposals open,
-            Function<OpenProposal, CompletableFuture<RaftClientReply>> submission,
+            PendingProposals pending,
+            Function<PendingProposal, CompletableFuture<RaftClientReply>> submission,
             ListenerThread listenerThread,
             Supplier<Optional<String>> activeController) {
-        this.open = open;
+        this.pending = pending;
         this.submission = submission;
         this.listenerThread = listenerThread;
         this.activeController = activeController;
@@ -53,39 +53,39 @@ final class Proposer {
                 .factory());
     }
 
-    void propose(Bytes command, Consumer<ProposalOutcome> whenDecided) {
-        Optional<OpenProposal> admitted = open.admit(command, whenDecided);
+    void propose(Bytes command, Consumer<ProposalOutcome> callback) {
+        Optional<PendingProposal> admitted = pending.admit(command, callback);
         if (admitted.isEmpty()) {
-            whenDecided.accept(refused(Refusal.OVERLOADED));
+            callback.accept(refused(RejectReason.OVERLOADED));
             return;
         }
-        OpenProposal proposal = admitted.get();
+        PendingProposal proposal = admitted.get();
         try {
             executor.execute(() -> submit(proposal));
         } catch (RejectedExecutionException closed) {
-            if (open.take(proposal)) {
-                proposal.tell(refused(Refusal.CLOSED));
+            if (pending.remove(proposal)) {
+                proposal.complete(refused(RejectReason.CLOSED));
             }
         }
     }
 
-    private void submit(OpenProposal proposal) {
+    private void submit(PendingProposal proposal) {
         CompletableFuture<RaftClientReply> reply;
         try {
             reply = submission.apply(proposal);
         } catch (RuntimeException failed) {
             reply = CompletableFuture.failedFuture(failed);
         }
-        var _ = reply.whenComplete((answer, failure) -> decide(proposal, outcome(proposal, answer, failure)));
+        var _ = reply.whenComplete((response, failure) -> complete(proposal, outcome(proposal, response, failure)));
     }
 
     private ProposalOutcome outcome(
-            OpenProposal proposal, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
+            PendingProposal proposal, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
         if (reply != null && reply.isSuccess()) {
             return new Committed(reply.getLogIndex());
         }
         Throwable reason = reply == null ? cause(failure) : reply.getException();
-        return proposal.mayBeInLog() ? new Unknown(text(reason)) : refused(refusal(reason));
+        return proposal.mayBeInLog() ? new Unknown(text(reason)) : refused(rejection(reason));
     }
 
     private static @Nullable Throwable cause(@Nullable Throwable failure) {
@@ -96,13 +96,13 @@ final class Proposer {
         return reason;
     }
 
-    private static Refusal refusal(@Nullable Throwable reason) {
+    private static RejectReason rejection(@Nullable Throwable reason) {
         if (reason instanceof NotLeaderException
                 || reason instanceof LeaderNotReadyException
                 || reason instanceof LeaderSteppingDownException) {
-            return Refusal.NOT_ACTIVE;
+            return RejectReason.NOT_ACTIVE;
         }
-        return reason instanceof ResourceUnavailableException ? Refusal.OVERLOADED : Refusal.CLOSED;
+        return reason instanceof ResourceUnavailableException ? RejectReason.OVERLOADED : RejectReason.CLOSED;
     }
 
     private static String text(@Nullable Throwable reason) {
@@ -112,13 +112,13 @@ final class Proposer {
         return reason == null ? "No answer from the metadata log" : "The metadata log failed: " + reason.getMessage();
     }
 
-    private Refused refused(Refusal refusal) {
-        return new Refused(refusal, activeController.get());
+    private Rejected refused(RejectReason rejection) {
+        return new Rejected(rejection, activeController.get());
     }
 
-    private void decide(OpenProposal proposal, ProposalOutcome outcome) {
-        if (open.take(proposal) && !listenerThread.post(() -> proposal.tell(outcome))) {
-            proposal.tell(outcome);
+    private void complete(PendingProposal proposal, ProposalOutcome outcome) {
+        if (pending.remove(proposal) && !listenerThread.post(() -> proposal.complete(outcome))) {
+            proposal.complete(outcome);
         }
     }
 
@@ -128,14 +128,14 @@ final class Proposer {
     }
 
     /** Decides what is still open, once the group answers nothing any more. */
-    void decideRest() throws InterruptedException {
+    void completeRemaining() throws InterruptedException {
         executor.awaitTermination(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        for (OpenProposal proposal : open.all()) {
-            decide(
+        for (PendingProposal proposal : pending.all()) {
+            complete(
                     proposal,
                     proposal.mayBeInLog()
                             ? new Unknown("This controller was stopped before the command was decided")
-                            : refused(Refusal.CLOSED));
+                            : refused(RejectReason.CLOSED));
         }
     }
 }

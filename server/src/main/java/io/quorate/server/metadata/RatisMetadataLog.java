@@ -2,7 +2,7 @@ package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
-import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
+import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class RatisMetadataLog implements MetadataLog {
 
     private final MetadataLogSettings settings;
     private final Consumer<Throwable> onFailure;
-    private final MetadataFolder folder;
+    private final MetadataDirectory directory;
     private final ListenerThread listenerThread;
-    private final LeaderAnnouncements announcements;
+    private final LeadershipNotifier notifier;
     private final GroupMember member;
     private final Proposer proposer;
-    private final Optional<Long> survivedMillis;
+    private final Optional<Long> recoveredAtMillis;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
 
@@ -41,27 +41,29 @@ public final class RatisMetadataLog implements MetadataLog {
             GroupTls tls,
             Listener listener,
             Consumer<Throwable> onFailure,
-            MetadataFolder folder)
+            MetadataDirectory directory)
             throws IOException {
         this.settings = settings;
         this.onFailure = onFailure;
-        this.folder = folder;
-        this.survivedMillis = Files.exists(folder.storage()) ? Survivor.since(folder.storage()) : Optional.empty();
+        this.directory = directory;
+        this.recoveredAtMillis = Files.exists(directory.storage())
+                ? ControllerRecovery.lastRecoveryMillis(directory.storage())
+                : Optional.empty();
         this.listenerThread = new ListenerThread(settings.controllerId(), this::fail);
-        this.announcements = new LeaderAnnouncements(listener, listenerThread, settings.controllerId());
-        OpenProposals open =
-                new OpenProposals(MetadataLogLimits.MAX_OPEN_PROPOSALS, MetadataLogLimits.MAX_OPEN_PROPOSAL_BYTES);
+        this.notifier = new LeadershipNotifier(listener, listenerThread, settings.controllerId());
+        PendingProposals pending = new PendingProposals(
+                MetadataLogLimits.MAX_PENDING_PROPOSALS, MetadataLogLimits.MAX_PENDING_PROPOSAL_BYTES);
         ClientId clientId = ClientId.randomId();
         MetadataStateMachine stateMachine =
-                new MetadataStateMachine(listener, listenerThread, open, clientId, announcements, folder, this::fail);
-        this.member = GroupMember.start(settings, tls, folder, stateMachine, clientId);
+                new MetadataStateMachine(listener, listenerThread, pending, clientId, notifier, directory, this::fail);
+        this.member = GroupMember.start(settings, tls, directory, stateMachine, clientId);
         this.proposer = new Proposer(
                 settings.controllerId(),
-                open,
+                pending,
                 member::submit,
                 listenerThread,
                 () -> activity().activeControllerId());
-        announcements.joined(member.info());
+        notifier.joined(member.info());
     }
 
     /**
@@ -71,38 +73,38 @@ public final class RatisMetadataLog implements MetadataLog {
      * leadership follow.
      *
      * @param onFailure called once, on any thread, if the log cannot go on (the disk failed, the listener threw): the
-     *     process should end. A {@link MetadataLogRefused} says that the controller was removed from the group
-     * @throws MetadataLogRefused when the folder belongs to another group, is in use or damaged, or the port is taken
+     *     process should end. A {@link MetadataLogException} says that the controller was removed from the group
+     * @throws MetadataLogException when the folder belongs to another group, is in use or damaged, or the port is taken
      */
     public static RatisMetadataLog open(
             MetadataLogSettings settings, GroupTls tls, Listener listener, Consumer<Throwable> onFailure)
-            throws MetadataLogRefused {
+            throws MetadataLogException {
         try {
-            MetadataFolder folder = MetadataFolder.open(settings);
+            MetadataDirectory directory = MetadataDirectory.open(settings);
             try {
-                TornTail.cut(folder.storage());
-                UnfinishedPurge.finish(folder.storage());
-                return new RatisMetadataLog(settings, tls, listener, onFailure, folder);
+                TornTail.truncate(directory.storage());
+                UnfinishedPurge.finish(directory.storage());
+                return new RatisMetadataLog(settings, tls, listener, onFailure, directory);
             } catch (IOException | RuntimeException refused) {
-                folder.close();
+                directory.close();
                 throw refused;
             }
         } catch (IOException refused) {
-            throw MetadataLogRefused.because(refused, settings);
+            throw MetadataLogException.because(refused, settings);
         }
     }
 
     @Override
-    public void propose(Bytes command, Consumer<ProposalOutcome> whenDecided) {
+    public void propose(Bytes command, Consumer<ProposalOutcome> callback) {
         Activity now = activity();
-        if (ended()) {
-            whenDecided.accept(new Refused(Refusal.CLOSED, Optional.empty()));
+        if (isStopped()) {
+            callback.accept(new Rejected(RejectReason.CLOSED, Optional.empty()));
         } else if (command.length() > MetadataLogLimits.MAX_COMMAND_BYTES) {
-            whenDecided.accept(new Refused(Refusal.TOO_LARGE, now.activeControllerId()));
+            callback.accept(new Rejected(RejectReason.TOO_LARGE, now.activeControllerId()));
         } else if (!now.active()) {
-            whenDecided.accept(new Refused(Refusal.NOT_ACTIVE, now.activeControllerId()));
+            callback.accept(new Rejected(RejectReason.NOT_ACTIVE, now.activeControllerId()));
         } else {
-            proposer.propose(command, whenDecided);
+            proposer.propose(command, callback);
         }
     }
 
@@ -111,9 +113,9 @@ public final class RatisMetadataLog implements MetadataLog {
         return member.peer(id);
     }
 
-    /** When this controller was last made a group of its own as a {@link Survivor}, on the wall clock. */
-    public Optional<Long> survivedMillis() {
-        return survivedMillis;
+    /** When this controller was last made a group of its own as a {@link ControllerRecovery}, on the wall clock. */
+    public Optional<Long> recoveredAtMillis() {
+        return recoveredAtMillis;
     }
 
     /** The group as far as this controller knows, by id; it is not among them while it waits to be added. */
@@ -145,29 +147,29 @@ public final class RatisMetadataLog implements MetadataLog {
 
     @Override
     public boolean caughtUp() {
-        return activity().active() || (!ended() && member.caughtUp());
+        return activity().active() || (!isStopped() && member.caughtUp());
     }
 
-    private boolean ended() {
+    private boolean isStopped() {
         return closed.get() || failed.get();
     }
 
     @Override
     public Activity activity() {
-        Activity now = announcements.current();
-        return ended() ? new Activity(false, now.epoch(), Optional.empty()) : now;
+        Activity now = notifier.current();
+        return isStopped() ? new Activity(false, now.epoch(), Optional.empty()) : now;
     }
 
     @Override
     public void stepDown() {
         if (members().size() > 1 && activity().active()) {
-            member.handOver();
+            member.transferLeadership();
         }
     }
 
     private void fail(Throwable cause) {
         if (!closed.get() && failed.compareAndSet(false, true)) {
-            if (!(cause instanceof MetadataLogRefused)) {
+            if (!(cause instanceof MetadataLogException)) {
                 LOG.error("The metadata log of controller {} cannot go on", settings.controllerId(), cause);
             }
             onFailure.accept(cause);
@@ -182,11 +184,11 @@ public final class RatisMetadataLog implements MetadataLog {
         proposer.stop();
         try {
             member.close();
-            proposer.decideRest();
+            proposer.completeRemaining();
             if (!listenerThread.close(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS)) {
                 LOG.warn("The listener of controller {}'s metadata log is still at work", settings.controllerId());
             }
-            folder.close();
+            directory.close();
         } catch (IOException unclean) {
             LOG.warn("Controller {}'s metadata log was not closed cleanly", settings.controllerId(), unclean);
         } catch (InterruptedException interrupted) {

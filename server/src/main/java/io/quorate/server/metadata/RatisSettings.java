@@ -22,13 +22,13 @@ final class RatisSettings {
 
     private RatisSettings() {}
 
-    /** @param changed whether the members are others than the settings say */
-    static RaftProperties of(MetadataLogSettings settings, Path storage, boolean changed) {
+    /** @param reconfigured whether the members are others than the settings say */
+    static RaftProperties of(MetadataLogSettings settings, Path storage, boolean reconfigured) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
         listen(properties, settings);
         int timeoutMillis = settings.electionTimeoutMillis();
-        elect(properties, changed ? timeoutMillis : firstElectionMillis(settings), timeoutMillis);
+        elect(properties, reconfigured ? timeoutMillis : firstElectionMillis(settings), timeoutMillis);
         log(properties);
         snapshot(properties, settings.snapshotEveryEntries());
         limit(properties);
@@ -47,8 +47,8 @@ final class RatisSettings {
 
     /** A controller that is alone elects itself at once. */
     private static int firstElectionMillis(MetadataLogSettings settings) {
-        return settings.alone()
-                ? MetadataLogLimits.ALONE_ELECTION_TIMEOUT_MILLIS
+        return settings.isSingleNode()
+                ? MetadataLogLimits.SINGLE_NODE_ELECTION_TIMEOUT_MILLIS
                 : Math.min(settings.electionTimeoutMillis(), MetadataLogLimits.FIRST_ELECTION_TIMEOUT_MILLIS);
     }
 
@@ -66,7 +66,7 @@ final class RatisSettings {
         Rpc.setRequestTimeout(properties, millis(MetadataLogLimits.REQUEST_TIMEOUT_MILLIS));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
-        RaftServerConfigKeys.setStagingTimeout(properties, millis(MetadataLogLimits.JOIN_SILENCE_MILLIS));
+        RaftServerConfigKeys.setStagingTimeout(properties, millis(MetadataLogLimits.JOIN_TIMEOUT_MILLIS));
     }
 
     /**
@@ -96,15 +96,15 @@ final class RatisSettings {
         Snapshot.setAutoTriggerEnabled(properties, true);
         Snapshot.setAutoTriggerThreshold(properties, everyEntries);
         Snapshot.setTriggerWhenStopEnabled(properties, false);
-        Snapshot.setRetentionFileNum(properties, MetadataLogLimits.SNAPSHOTS_KEPT);
+        Snapshot.setRetentionFileNum(properties, MetadataLogLimits.SNAPSHOTS_RETAINED);
         Log.setPurgeUptoSnapshotIndex(properties, true);
         Log.setPurgeGap(properties, 1);
     }
 
     private static void limit(RaftProperties properties) {
-        RaftServerConfigKeys.Write.setElementLimit(properties, MetadataLogLimits.MAX_OPEN_PROPOSALS);
+        RaftServerConfigKeys.Write.setElementLimit(properties, MetadataLogLimits.MAX_PENDING_PROPOSALS);
         RaftServerConfigKeys.Write.setByteLimit(
-                properties, bytes(MetadataLogLimits.MAX_OPEN_PROPOSAL_BYTES + MetadataLogLimits.MAX_COMMAND_BYTES));
+                properties, bytes(MetadataLogLimits.MAX_PENDING_PROPOSAL_BYTES + MetadataLogLimits.MAX_COMMAND_BYTES));
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(5, TimeUnit.SECONDS));
         RaftServerConfigKeys.ThreadPool.setClientSize(properties, 1);
         RaftServerConfigKeys.ThreadPool.setServerSize(properties, 2);

@@ -38,9 +38,9 @@ final class SnapshotFiles {
 
     /** Finds the folder, removes what a stop in the middle of writing left, and finishes what it left nearly done. */
     void open(RaftStorage raftStorage) throws IOException {
-        Path folder = raftStorage.getStorageDir().getStateMachineDir().toPath();
-        Files.createDirectories(folder);
-        for (Path file : list(folder)) {
+        Path directory = raftStorage.getStorageDir().getStateMachineDir().toPath();
+        Files.createDirectories(directory);
+        for (Path file : list(directory)) {
             String name = file.getFileName().toString();
             if (name.endsWith(UNFINISHED)) {
                 Files.delete(file);
@@ -51,8 +51,8 @@ final class SnapshotFiles {
         storage.init(raftStorage);
     }
 
-    static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }
@@ -72,7 +72,7 @@ final class SnapshotFiles {
             throw new IOException("Snapshot " + file + " was taken at another index than its name says");
         }
         sync(file, StandardOpenOption.WRITE);
-        syncFolder(folderOf(file));
+        syncDirectory(directoryOf(file));
         return Optional.of(snapshot);
     }
 
@@ -89,7 +89,7 @@ final class SnapshotFiles {
         writeSynced(unfinished, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         FileInfo published = new FileInfo(file, digest(file.toFile()));
-        syncFolder(folderOf(file));
+        syncDirectory(directoryOf(file));
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(published, TermIndex.valueOf(snapshot.epoch(), snapshot.index())));
     }
@@ -100,12 +100,12 @@ final class SnapshotFiles {
         return stored == null ? MD5FileUtil.computeAndSaveMd5ForFile(file) : stored;
     }
 
-    private static Path folderOf(Path file) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder == null) {
+    private static Path directoryOf(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
             throw new IOException("No folder holds " + file);
         }
-        return folder;
+        return directory;
     }
 
     /** Writes a file in place, and waits for the disk. */
@@ -121,8 +121,8 @@ final class SnapshotFiles {
     }
 
     /** Makes durable what was renamed in the folder. */
-    static void syncFolder(Path folder) throws IOException {
-        sync(folder, StandardOpenOption.READ);
+    static void syncDirectory(Path directory) throws IOException {
+        sync(directory, StandardOpenOption.READ);
     }
 
     private static void sync(Path path, StandardOpenOption mode) throws IOException {

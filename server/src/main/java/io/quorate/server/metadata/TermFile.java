@@ -12,28 +12,28 @@ import java.nio.file.attribute.FileTime;
  * the term outlasted that, the term could begin a second time, with other entries under the same numbers.
  */
 final class TermFile {
-    private final Path folder;
+    private final Path directory;
     private final Sync sync;
     private FileTime synced = FileTime.fromMillis(0);
 
     /** Makes what was renamed in a folder durable. */
     interface Sync {
-        void folder(Path folder) throws IOException;
+        void directory(Path directory) throws IOException;
     }
 
     /**
-     * @param folder where Ratis keeps the file
+     * @param directory where Ratis keeps the file
      */
-    TermFile(Path folder, Sync sync) {
-        this.folder = folder;
+    TermFile(Path directory, Sync sync) {
+        this.directory = directory;
         this.sync = sync;
     }
 
     /** Must be called before entries are synced. Later entries are of the same term, or preceded by another call. */
     void beforeEntries() throws IOException {
-        FileTime written = Files.getLastModifiedTime(folder.resolve("raft-meta"));
+        FileTime written = Files.getLastModifiedTime(directory.resolve("raft-meta"));
         if (!written.equals(synced)) {
-            sync.folder(folder);
+            sync.directory(directory);
             synced = written;
         }
     }

@@ -53,13 +53,13 @@ final class TornTail {
      *
      * <p>They are synced too: Ratis takes what it reads for synced, and a process that was killed may have written more.
      */
-    static void cut(Path storage) throws IOException {
+    static void truncate(Path storage) throws IOException {
         if (!Files.isDirectory(storage)) {
             return;
         }
         for (Path segment : openSegments(storage)) {
             byte[] content = Files.readAllBytes(segment);
-            int end = wholeUpTo(segment, content);
+            int end = validLength(segment, content);
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 if (end < content.length) {
                     LOG.warn("Cutting a half-written entry at {} of {}: it was never acknowledged", end, segment);
@@ -79,7 +79,7 @@ final class TornTail {
     }
 
     /** The offset of a half-written last entry, or the file's length when there is none. */
-    static int wholeUpTo(Path segment, byte[] file) throws IOException {
+    static int validLength(Path segment, byte[] file) throws IOException {
         if (file.length < HEADER.length || !Arrays.equals(file, 0, HEADER.length, HEADER, 0, HEADER.length)) {
             return file.length;
         }
@@ -99,7 +99,7 @@ final class TornTail {
     /** The whole entries of a segment, each with its length in front. */
     static List<byte[]> entries(Path segment) throws IOException {
         byte[] file = Files.readAllBytes(segment);
-        int end = wholeUpTo(segment, file);
+        int end = validLength(segment, file);
         List<byte[]> entries = new ArrayList<>();
         for (int offset = HEADER.length; offset < end && isEntry(file, offset); offset = statedEnd(file, offset)) {
             entries.add(Arrays.copyOfRange(file, offset, statedEnd(file, offset) - CHECKSUM_BYTES));
@@ -123,19 +123,19 @@ final class TornTail {
      */
     private static int statedEnd(byte[] file, int offset) {
         ByteBuffer head = ByteBuffer.wrap(file, offset, Math.min(MAX_HEAD_BYTES, file.length - offset));
-        long length = number(head);
+        long length = varint(head);
         long end = head.position() + length;
-        long field = number(head);
+        long field = varint(head);
         while (field == TERM || field == INDEX) {
-            number(head);
-            field = number(head);
+            varint(head);
+            field = varint(head);
         }
-        boolean agree = (field & TYPE) == BODY_TYPE && number(head) + head.position() == end;
+        boolean agree = (field & TYPE) == BODY_TYPE && varint(head) + head.position() == end;
         return agree && length <= MetadataLogLimits.MAX_ENTRY_BYTES ? (int) end + CHECKSUM_BYTES : -1;
     }
 
     /** A varint; 0 when it is cut short. */
-    private static long number(ByteBuffer in) {
+    private static long varint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; in.hasRemaining() && shift < Long.SIZE; shift += 7) {
             byte next = in.get();
@@ -151,11 +151,11 @@ final class TornTail {
     private static boolean isTorn(byte[] file, int offset) {
         int end = statedEnd(file, offset);
         return end < 0
-                ? lacksSector(file, offset, offset + MAX_HEAD_BYTES) && !holdsEntry(file, offset + 1)
-                : lacksSector(file, offset, end) && isZero(file, end, file.length);
+                ? hasMissingSector(file, offset, offset + MAX_HEAD_BYTES) && !containsEntry(file, offset + 1)
+                : hasMissingSector(file, offset, end) && isZero(file, end, file.length);
     }
 
-    private static boolean lacksSector(byte[] file, int from, int to) {
+    private static boolean hasMissingSector(byte[] file, int from, int to) {
         int next;
         for (int at = from; at < to; at = next) {
             next = (at / SECTOR_BYTES + 1) * SECTOR_BYTES;
@@ -166,7 +166,7 @@ final class TornTail {
         return to > file.length;
     }
 
-    private static boolean holdsEntry(byte[] file, int from) {
+    private static boolean containsEntry(byte[] file, int from) {
         for (int offset = from; offset < file.length; offset++) {
             if (isEntry(file, offset)) {
                 return true;

@@ -48,8 +48,8 @@ final class UnfinishedPurge {
                     .flatMap(file -> Segment.of(file).stream())
                     .sorted(Comparator.comparingLong(Segment::first))
                     .toList();
-            for (Segment needless : segments.subList(0, afterGap(segments, newestSnapshot(files)))) {
-                Files.delete(needless.file());
+            for (Segment obsolete : segments.subList(0, afterGap(segments, newestSnapshot(files)))) {
+                Files.delete(obsolete.file());
             }
         }
     }

@@ -24,31 +24,31 @@ final class VoteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);
 
     private final String id;
-    private final MetadataFolder folder;
+    private final MetadataDirectory directory;
 
     /** How many others must have reported a log. None for a controller that joins, which knows no others. */
     private final int witnessesNeeded;
 
     /** The founders that this controller has not asked for a vote yet; any of them may have the only log. */
-    private final Set<String> unasked = new HashSet<>();
+    private final Set<String> notYetPolled = new HashSet<>();
 
     private final Set<String> witnesses = new HashSet<>();
-    private long greatestTerm;
+    private long highestTerm;
     private boolean logExists;
     private boolean warned;
 
-    VoteGuard(MetadataLogSettings settings, MetadataFolder folder) {
+    VoteGuard(MetadataLogSettings settings, MetadataDirectory directory) {
         this.id = settings.controllerId();
-        this.folder = folder;
-        this.witnessesNeeded = folder.hasChanged() ? 0 : settings.peers().size() / 2 + 1;
-        this.logExists = folder.hasChanged();
-        settings.peers().forEach(peer -> unasked.add(peer.id()));
-        unasked.remove(id);
+        this.directory = directory;
+        this.witnessesNeeded = directory.isReconfigured() ? 0 : settings.peers().size() / 2 + 1;
+        this.logExists = directory.isReconfigured();
+        settings.peers().forEach(peer -> notYetPolled.add(peer.id()));
+        notYetPolled.remove(id);
     }
 
     /** Throws what is to be answered to a candidate that may not have this controller's vote. */
     synchronized void beforeVoting(RequestVoteRequestProto request) throws IOException {
-        if (folder.mayVote()) {
+        if (directory.mayVote()) {
             return;
         }
         if (request.getCandidateLastEntry().getTerm() > 0) {
@@ -56,43 +56,43 @@ final class VoteGuard {
         }
         if (logExists) {
             warn();
-            throw refusal();
+            throw rejection();
         }
-        foundedBy(request);
+        bootstrap(request);
     }
 
     /** The answer to this controller's own request for a vote, turned into a rejection if it may not be elected. */
-    synchronized RequestVoteReplyProto counted(RequestVoteRequestProto request, RequestVoteReplyProto reply)
+    synchronized RequestVoteReplyProto filterReply(RequestVoteRequestProto request, RequestVoteReplyProto reply)
             throws IOException {
-        if (folder.mayVote()) {
+        if (directory.mayVote()) {
             return reply;
         }
         String voter = request.getServerRequest().getReplyId().toStringUtf8();
-        unasked.remove(voter);
+        notYetPolled.remove(voter);
         logExists |= request.getCandidateLastEntry().getTerm() > 0;
         if (reply.getLastEntry().getTerm() > 0) {
             witness(voter, reply.getTerm());
         }
-        if (logExists || !unasked.isEmpty()) {
+        if (logExists || !notYetPolled.isEmpty()) {
             return reply.toBuilder()
                     .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
                     .build();
         }
-        foundedBy(request);
+        bootstrap(request);
         return reply;
     }
 
     /** Notes that a request for a vote failed: founding a group does not wait for controllers that are absent. */
-    synchronized void unanswered(RequestVoteRequestProto request) {
-        unasked.remove(request.getServerRequest().getReplyId().toStringUtf8());
+    synchronized void voteRequestFailed(RequestVoteRequestProto request) {
+        notYetPolled.remove(request.getServerRequest().getReplyId().toStringUtf8());
     }
 
     /** Throws what is to be answered to a leader that may have been deposed with this controller's lost vote. */
     synchronized void beforeFollowing(String leader, long term) throws IOException {
-        if (!folder.mayVote()) {
+        if (!directory.mayVote()) {
             witness(leader, term);
-            if (witnesses.size() < witnessesNeeded || term < greatestTerm) {
-                throw refusal();
+            if (witnesses.size() < witnessesNeeded || term < highestTerm) {
+                throw rejection();
             }
         }
     }
@@ -103,29 +103,29 @@ final class VoteGuard {
         long lastTerm = count == 0
                 ? request.getPreviousLog().getTerm()
                 : request.getEntries(count - 1).getTerm();
-        if (!folder.mayVote()
+        if (!directory.mayVote()
                 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
                 && lastTerm == request.getLeaderTerm()
                 && (count == 0
                                 ? request.getPreviousLog().getIndex()
                                 : request.getEntries(count - 1).getIndex())
                         >= request.getLeaderCommit()) {
-            folder.allowVoting();
+            directory.allowVoting();
             LOG.info("Controller {} has copied the group's log and takes part in elections", id);
         }
     }
 
     private void witness(String other, long term) {
         logExists = true;
-        greatestTerm = Math.max(greatestTerm, term);
+        highestTerm = Math.max(highestTerm, term);
         if (witnesses.size() < witnessesNeeded) {
             witnesses.add(other);
         }
     }
 
-    private void foundedBy(RequestVoteRequestProto request) throws IOException {
+    private void bootstrap(RequestVoteRequestProto request) throws IOException {
         if (!request.getPreVote()) {
-            folder.allowVoting();
+            directory.allowVoting();
         }
     }
 
@@ -141,7 +141,7 @@ final class VoteGuard {
         }
     }
 
-    private IOException refusal() {
+    private IOException rejection() {
         return new IOException("Controller " + id + " started on an empty folder and has not copied the log yet");
     }
 }

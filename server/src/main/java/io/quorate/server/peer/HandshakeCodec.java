@@ -29,16 +29,16 @@ final class HandshakeCodec {
 
     private HandshakeCodec() {}
 
-    static Frame encode(Greeting greeting) {
-        return switch (greeting) {
-            case Greeting.Hello hello -> frame(Frame.Kind.HELLO, encodeHello(hello));
-            case Greeting.Welcome welcome -> frame(Frame.Kind.WELCOME, encodeWelcome(welcome));
-            case Greeting.Refusal refusal -> frame(Frame.Kind.REFUSAL, encodeRefusal(refusal));
+    static Frame encode(Handshake handshake) {
+        return switch (handshake) {
+            case Handshake.Hello hello -> frame(Frame.Kind.HELLO, encodeHello(hello));
+            case Handshake.Welcome welcome -> frame(Frame.Kind.WELCOME, encodeWelcome(welcome));
+            case Handshake.Rejection rejection -> frame(Frame.Kind.REJECTION, encodeRejection(rejection));
         };
     }
 
     /** The greeting in a frame, or empty when the frame is of another kind or malformed. */
-    static Optional<Greeting> decode(Frame frame) {
+    static Optional<Handshake> decode(Frame frame) {
         ByteBuffer in = frame.payload().asBuffer();
         try {
             return in.getInt() == MAGIC ? decodeBody(frame.kind(), in) : Optional.empty();
@@ -47,32 +47,33 @@ final class HandshakeCodec {
         }
     }
 
-    private static Optional<Greeting> decodeBody(Frame.Kind kind, ByteBuffer in) throws CharacterCodingException {
+    private static Optional<Handshake> decodeBody(Frame.Kind kind, ByteBuffer in) throws CharacterCodingException {
         return switch (kind) {
             case HELLO -> decodeHello(in);
             case WELCOME -> decodeWelcome(in);
-            case REFUSAL -> Optional.of(new Greeting.Refusal(RejectReason.ofCode(unsigned(in)), printable(text(in))));
+            case REJECTION ->
+                Optional.of(new Handshake.Rejection(RejectReason.ofCode(unsigned(in)), printable(text(in))));
             case PING, REQUEST, REPLY -> Optional.empty();
         };
     }
 
-    private static Optional<Greeting> decodeHello(ByteBuffer in) throws CharacterCodingException {
+    private static Optional<Handshake> decodeHello(ByteBuffer in) throws CharacterCodingException {
         int min = unsigned(in);
         int max = unsigned(in);
         Optional<PeerIdentity> self = identity(in);
         String target = text(in);
         return ProtocolVersions.isValid(min, max) && PeerIdentity.isValidId(target)
-                ? self.map(who -> new Greeting.Hello(new ProtocolVersions(min, max), who, target))
+                ? self.map(who -> new Handshake.Hello(new ProtocolVersions(min, max), who, target))
                 : Optional.empty();
     }
 
-    private static Optional<Greeting> decodeWelcome(ByteBuffer in) throws CharacterCodingException {
+    private static Optional<Handshake> decodeWelcome(ByteBuffer in) throws CharacterCodingException {
         int version = unsigned(in);
-        return identity(in).map(who -> new Greeting.Welcome(version, who));
+        return identity(in).map(who -> new Handshake.Welcome(version, who));
     }
 
-    private static ByteBuffer encodeHello(Greeting.Hello hello) {
-        ByteBuffer out = started();
+    private static ByteBuffer encodeHello(Handshake.Hello hello) {
+        ByteBuffer out = newPayload();
         out.put((byte) hello.versions().min());
         out.put((byte) hello.versions().max());
         put(hello.self(), out);
@@ -80,21 +81,21 @@ final class HandshakeCodec {
         return out;
     }
 
-    private static ByteBuffer encodeWelcome(Greeting.Welcome welcome) {
-        ByteBuffer out = started();
+    private static ByteBuffer encodeWelcome(Handshake.Welcome welcome) {
+        ByteBuffer out = newPayload();
         out.put((byte) welcome.version());
         put(welcome.self(), out);
         return out;
     }
 
-    private static ByteBuffer encodeRefusal(Greeting.Refusal refusal) {
-        ByteBuffer out = started();
-        out.put((byte) refusal.reason().code());
-        put(shortened(refusal.detail()), out);
+    private static ByteBuffer encodeRejection(Handshake.Rejection rejection) {
+        ByteBuffer out = newPayload();
+        out.put((byte) rejection.reason().code());
+        put(truncate(rejection.detail()), out);
         return out;
     }
 
-    private static ByteBuffer started() {
+    private static ByteBuffer newPayload() {
         return ByteBuffer.allocate(PeerLimits.MAX_HANDSHAKE_BYTES).putInt(MAGIC);
     }
 
@@ -157,7 +158,7 @@ final class HandshakeCodec {
         return StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
     }
 
-    private static String shortened(String detail) {
+    private static String truncate(String detail) {
         String cut = detail;
         while (cut.getBytes(StandardCharsets.UTF_8).length > PeerLimits.MAX_DETAIL_BYTES) {
             cut = cut.substring(0, cut.length() * 3 / 4);

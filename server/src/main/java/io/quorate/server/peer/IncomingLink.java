@@ -1,9 +1,9 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.peer.Greeting.Hello;
-import io.quorate.server.peer.Greeting.Refusal;
-import io.quorate.server.peer.Greeting.Welcome;
+import io.quorate.server.peer.Handshake.Hello;
+import io.quorate.server.peer.Handshake.Rejection;
+import io.quorate.server.peer.Handshake.Welcome;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameQueue;
 import io.vertx.core.Future;
@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One connection that a peer dialled to this process. */
-final class IncomingLink implements PeerConnection.Owner {
+final class IncomingLink implements PeerConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingLink.class);
 
     private final LinkEnvironment environment;
@@ -64,7 +64,7 @@ final class IncomingLink implements PeerConnection.Owner {
             return;
         }
         if (peer.isEmpty()) {
-            greeted(frame);
+            handleHello(frame);
         } else if (frame.kind() == Frame.Kind.REQUEST) {
             environment.events().received(peer.get(), false, frame.payload());
         } else {
@@ -72,40 +72,41 @@ final class IncomingLink implements PeerConnection.Owner {
         }
     }
 
-    private void greeted(Frame frame) {
+    private void handleHello(Frame frame) {
         if (!(HandshakeCodec.decode(frame).orElse(null) instanceof Hello hello)) {
             connection.close("it did not begin with a greeting of this protocol");
             return;
         }
-        Optional<String> objection = connection.objection(hello.self());
+        Optional<String> objection = connection.verifyIdentity(hello.self());
         if (objection.isPresent()) {
-            connection.refuse(new Refusal(RejectReason.OTHER, objection.get()));
+            connection.reject(new Rejection(RejectReason.OTHER, objection.get()));
             return;
         }
-        switch (all.answer(hello)) {
-            case Welcome welcome -> welcome(hello.self(), welcome);
-            case Refusal refusal -> connection.refuse(refusal);
+        switch (all.respond(hello)) {
+            case Welcome welcome -> accept(hello.self(), welcome);
+            case Rejection rejection -> connection.reject(rejection);
             case Hello _ -> throw new IllegalStateException("A greeting is never the answer to one");
         }
     }
 
-    private void welcome(PeerIdentity dialler, Welcome welcome) {
-        peer = Optional.of(dialler);
-        all.established(this, dialler);
-        Future<Void> _ = connection.greet(welcome);
-        connection.establish(welcome.version(), environment.counters().of(dialler.id()));
-        LOG.debug("Peer {} linked from {}, incarnation {}", dialler.id(), connection.remote(), dialler.incarnation());
+    private void accept(PeerIdentity initiator, Welcome welcome) {
+        peer = Optional.of(initiator);
+        all.established(this, initiator);
+        Future<Void> _ = connection.sendHandshake(welcome);
+        connection.establish(welcome.version(), environment.counters().of(initiator.id()));
+        LOG.debug(
+                "Peer {} linked from {}, incarnation {}", initiator.id(), connection.remote(), initiator.incarnation());
     }
 
     @Override
     public void lost(String reason) {
         all.lost(this);
         String who = peer.map(identity -> "peer " + identity.id()).orElse("a process");
-        boolean dialledAgain = peer.isPresent() && reason.equals(PeerConnection.CLOSED_BY_PEER);
-        if (closing || dialledAgain) {
+        boolean closedByPeer = peer.isPresent() && reason.equals(PeerConnection.CLOSED_BY_PEER);
+        if (closing || closedByPeer) {
             return;
         }
-        if (environment.lines().isNew("from " + who + " " + reason)) {
+        if (environment.logThrottle().isNew("from " + who + " " + reason)) {
             LOG.info("Closed the connection of {} from {}: {}", who, connection.remote(), reason);
         }
     }

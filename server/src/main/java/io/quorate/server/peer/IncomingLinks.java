@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.peer.Greeting.Hello;
+import io.quorate.server.peer.Handshake.Hello;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,15 +15,15 @@ import java.util.function.Consumer;
 /** The connections that peers dialled to this process, at most one established for each peer. */
 final class IncomingLinks {
     private final LinkEnvironment environment;
-    private final Consumer<PeerIdentity> heardFrom;
+    private final Consumer<PeerIdentity> onPeerConnected;
     private final Set<IncomingLink> links = new LinkedHashSet<>();
     private final Map<String, IncomingLink> byPeer = new HashMap<>();
     private boolean closing;
 
     /** The links of a process; {@code heardFrom} is told of every peer that has dialled. */
-    IncomingLinks(LinkEnvironment environment, Consumer<PeerIdentity> heardFrom) {
+    IncomingLinks(LinkEnvironment environment, Consumer<PeerIdentity> onPeerConnected) {
         this.environment = environment;
-        this.heardFrom = heardFrom;
+        this.onPeerConnected = onPeerConnected;
     }
 
     void accept(Transport transport) {
@@ -35,10 +35,10 @@ final class IncomingLinks {
     }
 
     /** What a peer that greets is told. */
-    Greeting answer(Hello hello) {
+    Handshake respond(Hello hello) {
         Optional<PeerIdentity> present =
                 Optional.ofNullable(byPeer.get(hello.self().id())).flatMap(IncomingLink::peer);
-        return HandshakeRules.answer(
+        return HandshakeRules.respond(
                 hello, environment.self().get(), environment.settings().versions(), present);
     }
 
@@ -48,7 +48,7 @@ final class IncomingLinks {
         if (before != null) {
             before.close("the peer has dialled a newer connection");
         }
-        heardFrom.accept(peer);
+        onPeerConnected.accept(peer);
     }
 
     void lost(IncomingLink link) {
@@ -61,7 +61,7 @@ final class IncomingLinks {
         return link != null && link.send(peerId, payload);
     }
 
-    boolean answerable(String peerId) {
+    boolean replyWritable(String peerId) {
         IncomingLink link = byPeer.get(peerId);
         return link != null && link.queuedBytes() < PeerLimits.WRITABLE_BELOW_BYTES;
     }

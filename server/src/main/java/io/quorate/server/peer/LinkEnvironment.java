@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param self who this process is now
  * @param events told what arrives and how the links stand
  * @param counters the counts by peer
- * @param lines keeps the log from repeating itself
+ * @param logThrottle keeps the log from repeating itself
  */
 record LinkEnvironment(
         Vertx vertx,
@@ -27,35 +27,35 @@ record LinkEnvironment(
         Supplier<PeerIdentity> self,
         PeerEvents events,
         PeerCounters counters,
-        SaidLines lines) {
+        LogThrottle logThrottle) {
     /** Moves an outcome to the context: servers and clients report theirs on other threads. */
-    <T> Future<T> here(Future<T> outcome) {
+    <T> Future<T> onContext(Future<T> outcome) {
         PromiseInternal<T> promise = ((ContextInternal) context).promise();
         outcome.onComplete(promise);
         return promise.future();
     }
 
     /** Remembers which log lines were said lately, so that a peer that tries for ever does not fill the log. */
-    static final class SaidLines {
+    static final class LogThrottle {
         /** Ticks after which a line may be said again. */
-        private static final int FORGET_AFTER_TICKS = 60;
+        private static final int RESET_AFTER_TICKS = 60;
 
-        private final Set<String> said = new HashSet<>();
+        private final Set<String> logged = new HashSet<>();
         private int ticks;
 
         /** Whether the line is new; it counts as said from then on. */
         boolean isNew(String line) {
-            if (said.size() >= PeerLimits.MAX_REMEMBERED_LINES) {
-                said.clear();
+            if (logged.size() >= PeerLimits.MAX_THROTTLED_LINES) {
+                logged.clear();
             }
-            return said.add(line);
+            return logged.add(line);
         }
 
         void tick() {
             ticks++;
-            if (ticks >= FORGET_AFTER_TICKS) {
+            if (ticks >= RESET_AFTER_TICKS) {
                 ticks = 0;
-                said.clear();
+                logged.clear();
             }
         }
     }

@@ -37,32 +37,32 @@ final class MemoryTransport implements Transport {
     }
 
     @Override
-    public void begin(Receiver begun) {
-        receiver = begun;
+    public void start(Receiver newReceiver) {
+        receiver = newReceiver;
     }
 
     @Override
-    public void agreed(int version) {}
+    public void versionNegotiated(int version) {}
 
     @Override
     public Future<Void> write(List<Frame> frames) {
         long bytes = FrameCodec.sizeBytes(frames);
         if (other.waitingBytes.addAndGet(bytes) <= PeerLimits.MAX_WAITING_BYTES) {
-            other.context.runOnContext(_ -> other.take(frames, bytes));
+            other.context.runOnContext(_ -> other.deliver(frames, bytes));
             return Future.succeededFuture();
         }
-        Promise<Void> taken = ((ContextInternal) context).promise();
+        Promise<Void> delivered = ((ContextInternal) context).promise();
         other.context.runOnContext(_ -> {
-            other.take(frames, bytes);
-            taken.complete();
+            other.deliver(frames, bytes);
+            delivered.complete();
         });
-        return taken.future();
+        return delivered.future();
     }
 
-    private void take(List<Frame> frames, long bytes) {
+    private void deliver(List<Frame> frames, long bytes) {
         waitingBytes.addAndGet(-bytes);
         if (receiver != null) {
-            receiver.heard();
+            receiver.bytesReceived();
         }
         for (Frame frame : frames) {
             // Looked up for each, since a receiver may close.
@@ -85,7 +85,7 @@ final class MemoryTransport implements Transport {
     }
 
     @Override
-    public Optional<String> objection(PeerIdentity said) {
+    public Optional<String> verifyIdentity(PeerIdentity said) {
         return Optional.empty();
     }
 

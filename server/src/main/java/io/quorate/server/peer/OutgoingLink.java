@@ -2,9 +2,9 @@ package io.quorate.server.peer;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.quorate.api.Bytes;
-import io.quorate.server.peer.Greeting.Hello;
-import io.quorate.server.peer.Greeting.Refusal;
-import io.quorate.server.peer.Greeting.Welcome;
+import io.quorate.server.peer.Handshake.Hello;
+import io.quorate.server.peer.Handshake.Rejection;
+import io.quorate.server.peer.Handshake.Welcome;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameQueue;
 import io.vertx.core.Future;
@@ -26,9 +26,9 @@ final class OutgoingLink {
     private sealed interface State {
         record Waiting(long attempt) implements State {}
 
-        record Dialling(long attempt) implements State {}
+        record Connecting(long attempt) implements State {}
 
-        record Greeting(PeerConnection connection, Hello sent) implements State {}
+        record Handshaking(PeerConnection connection, Hello sent) implements State {}
 
         record Up(PeerConnection connection, PeerIdentity peer) implements State {}
 
@@ -58,9 +58,9 @@ final class OutgoingLink {
         this.peerId = peerId;
         this.address = address;
         PeerSettings settings = environment.settings();
-        this.backoff = new Backoff(settings.minPauseMillis(), settings.maxPauseMillis(), random);
+        this.backoff = new Backoff(settings.minBackoffMillis(), settings.maxBackoffMillis(), random);
         this.counters = environment.counters().of(peerId);
-        dialAfterPause();
+        dialAfterBackoff();
     }
 
     HostPort address() {
@@ -84,7 +84,7 @@ final class OutgoingLink {
                 up.connection().wake();
                 yield queued;
             }
-            case State.Waiting _, State.Dialling _, State.Greeting _ -> queuedWhileDown(frame);
+            case State.Waiting _, State.Connecting _, State.Handshaking _ -> queuedWhileDown(frame);
             case State.Closed _ -> counted(false);
         };
     }
@@ -100,7 +100,7 @@ final class OutgoingLink {
 
     void tick() {
         switch (state) {
-            case State.Greeting greeting -> greeting.connection().tick();
+            case State.Handshaking handshake -> handshake.connection().tick();
             case State.Up up -> {
                 ticksUp++;
                 if (ticksUp == STABLE_AFTER_TICKS) {
@@ -108,7 +108,7 @@ final class OutgoingLink {
                 }
                 up.connection().tick();
             }
-            case State.Waiting _, State.Dialling _, State.Closed _ -> {}
+            case State.Waiting _, State.Connecting _, State.Closed _ -> {}
         }
     }
 
@@ -117,12 +117,12 @@ final class OutgoingLink {
         State before = state;
         state = new State.Closed();
         switch (before) {
-            case State.Greeting greeting -> greeting.connection().close(reason);
+            case State.Handshaking handshake -> handshake.connection().close(reason);
             case State.Up up -> {
                 up.connection().close(reason);
                 report(new LinkState.Disconnected(reason));
             }
-            case State.Waiting _, State.Dialling _, State.Closed _ -> {}
+            case State.Waiting _, State.Connecting _, State.Closed _ -> {}
         }
         counters.framesDropped += queue.clear();
     }
@@ -132,26 +132,26 @@ final class OutgoingLink {
         State before = state;
         state = new State.Closed();
         return switch (before) {
-            case State.Greeting greeting -> greeting.connection().finish();
+            case State.Handshaking handshake -> handshake.connection().finish();
             case State.Up up -> up.connection().finish();
-            case State.Waiting _, State.Dialling _, State.Closed _ -> Future.succeededFuture();
+            case State.Waiting _, State.Connecting _, State.Closed _ -> Future.succeededFuture();
         };
     }
 
     /** The peer has dialled this process, so it is there: no more waiting, and no link to what it was before. */
-    void heardFrom(PeerIdentity now) {
+    void peerConnected(PeerIdentity now) {
         switch (state) {
             case State.Waiting _ -> dialAfter(0);
             case State.Up up -> {
-                if (!up.peer().isSameStartAs(now)) {
+                if (!up.peer().isSameIncarnationAs(now)) {
                     up.connection().close("the peer has restarted");
                 }
             }
-            case State.Dialling _, State.Greeting _, State.Closed _ -> {}
+            case State.Connecting _, State.Handshaking _, State.Closed _ -> {}
         }
     }
 
-    private void dialAfterPause() {
+    private void dialAfterBackoff() {
         dialAfter(backoff.nextMillis());
     }
 
@@ -170,50 +170,50 @@ final class OutgoingLink {
         if (!state.equals(waiting)) {
             return;
         }
-        State.Dialling dialling = new State.Dialling(waiting.attempt());
+        State.Connecting dialling = new State.Connecting(waiting.attempt());
         state = dialling;
         transports
                 .open(peerId, address)
                 .onSuccess(transport -> opened(dialling, transport))
-                .onFailure(failure -> notOpened(dialling, failure));
+                .onFailure(failure -> connectFailed(dialling, failure));
     }
 
-    private void opened(State.Dialling dialling, Transport transport) {
+    private void opened(State.Connecting dialling, Transport transport) {
         if (!state.equals(dialling)) {
             transport.close();
             return;
         }
         Hello hello =
                 new Hello(environment.settings().versions(), environment.self().get(), peerId);
-        PeerConnection connection = new PeerConnection(environment, transport, queue, new Ends());
-        state = new State.Greeting(connection, hello);
-        Future<Void> _ = connection.greet(hello);
+        PeerConnection connection = new PeerConnection(environment, transport, queue, new ConnectionListener());
+        state = new State.Handshaking(connection, hello);
+        Future<Void> _ = connection.sendHandshake(hello);
     }
 
-    private void notOpened(State.Dialling dialling, Throwable failure) {
+    private void connectFailed(State.Connecting dialling, Throwable failure) {
         if (!state.equals(dialling)) {
             return;
         }
-        if (isRefusal(failure)) {
-            sayOnce("nothing listens there");
-            tryAgain(new LinkState.Refused());
+        if (isConnectionRefused(failure)) {
+            logOnce("nothing listens there");
+            retry(new LinkState.Refused());
         } else if (failure instanceof SSLException) {
-            sayOnce(PeerConnection.reason(failure));
-            tryAgain(new LinkState.Rejected(RejectReason.WRONG_TARGET, PeerConnection.reason(failure)));
+            logOnce(PeerConnection.reason(failure));
+            retry(new LinkState.Rejected(RejectReason.WRONG_TARGET, PeerConnection.reason(failure)));
         } else {
             String reason = PeerConnection.reason(failure);
-            sayOnce(reason);
-            tryAgain(new LinkState.Disconnected(reason));
+            logOnce(reason);
+            retry(new LinkState.Disconnected(reason));
         }
     }
 
     /** The JDK and Netty use this class for refused connections, Netty a subclass of it for attempts that timed out. */
-    private static boolean isRefusal(Throwable failure) {
+    private static boolean isConnectionRefused(Throwable failure) {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
-    private void sayOnce(String reason) {
-        if (environment.lines().isNew(peerId + " " + address + " " + reason)) {
+    private void logOnce(String reason) {
+        if (environment.logThrottle().isNew(peerId + " " + address + " " + reason)) {
             LOG.info("{} has no link to {} at {}: {}; trying on", self(), peerId, address, reason);
         }
     }
@@ -223,8 +223,8 @@ final class OutgoingLink {
         return environment.self().get().id();
     }
 
-    private void tryAgain(LinkState after) {
-        dialAfterPause();
+    private void retry(LinkState after) {
+        dialAfterBackoff();
         report(after);
     }
 
@@ -232,38 +232,38 @@ final class OutgoingLink {
         environment.events().linkChanged(peerId, how);
     }
 
-    private void greeted(State.Greeting greeting, Frame frame) {
-        Optional<Greeting> answer = HandshakeCodec.decode(frame);
+    private void handleHandshakeReply(State.Handshaking handshake, Frame frame) {
+        Optional<Handshake> answer = HandshakeCodec.decode(frame);
         switch (answer.orElse(null)) {
             case Welcome welcome ->
-                HandshakeRules.objection(welcome, greeting.sent())
-                        .ifPresentOrElse(refusal -> rejected(greeting, refusal), () -> up(greeting, welcome));
-            case Refusal refusal -> rejected(greeting, refusal);
-            case Hello _ -> greeting.connection().close("it answered the greeting with another greeting");
-            case null -> greeting.connection().close("its answer to the greeting was not readable");
+                HandshakeRules.validate(welcome, handshake.sent())
+                        .ifPresentOrElse(rejection -> rejected(handshake, rejection), () -> up(handshake, welcome));
+            case Rejection rejection -> rejected(handshake, rejection);
+            case Hello _ -> handshake.connection().close("it answered the greeting with another greeting");
+            case null -> handshake.connection().close("its answer to the greeting was not readable");
         }
     }
 
-    private void up(State.Greeting greeting, Welcome welcome) {
+    private void up(State.Handshaking handshake, Welcome welcome) {
         ticksUp = 0;
-        state = new State.Up(greeting.connection(), welcome.self());
-        greeting.connection().establish(welcome.version(), counters);
+        state = new State.Up(handshake.connection(), welcome.self());
+        handshake.connection().establish(welcome.version(), counters);
         LOG.info("{} is linked to {} at {}", self(), peerId, address);
         report(new LinkState.Connected(welcome.self(), welcome.version()));
     }
 
-    private void rejected(State.Greeting greeting, Refusal refusal) {
+    private void rejected(State.Handshaking handshake, Rejection rejection) {
         state = new State.Waiting(attempts);
-        greeting.connection().close(refusal.detail());
-        sayOnce(refusal.reason() + ", " + refusal.detail());
-        tryAgain(new LinkState.Rejected(refusal.reason(), refusal.detail()));
+        handshake.connection().close(rejection.detail());
+        logOnce(rejection.reason() + ", " + rejection.detail());
+        retry(new LinkState.Rejected(rejection.reason(), rejection.detail()));
     }
 
-    private final class Ends implements PeerConnection.Owner {
+    private final class ConnectionListener implements PeerConnection.Listener {
         @Override
         public void arrived(Frame frame) {
             switch (state) {
-                case State.Greeting greeting -> greeted(greeting, frame);
+                case State.Handshaking handshake -> handleHandshakeReply(handshake, frame);
                 case State.Up up -> {
                     if (frame.kind() == Frame.Kind.REPLY) {
                         environment.events().received(up.peer(), true, frame.payload());
@@ -271,22 +271,22 @@ final class OutgoingLink {
                         up.connection().close("it sent a " + frame.kind() + " where only replies belong");
                     }
                 }
-                case State.Waiting _, State.Dialling _, State.Closed _ -> {}
+                case State.Waiting _, State.Connecting _, State.Closed _ -> {}
             }
         }
 
         @Override
         public void lost(String reason) {
             switch (state) {
-                case State.Greeting _ -> {
-                    sayOnce(reason);
-                    tryAgain(new LinkState.Disconnected(reason));
+                case State.Handshaking _ -> {
+                    logOnce(reason);
+                    retry(new LinkState.Disconnected(reason));
                 }
                 case State.Up _ -> {
                     LOG.info("{} lost its link to {} at {}: {}", self(), peerId, address, reason);
-                    tryAgain(new LinkState.Disconnected(reason));
+                    retry(new LinkState.Disconnected(reason));
                 }
-                case State.Waiting _, State.Dialling _, State.Closed _ -> {}
+                case State.Waiting _, State.Connecting _, State.Closed _ -> {}
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.peer.Greeting.Refusal;
+import io.quorate.server.peer.Handshake.Rejection;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameCodec;
 import io.quorate.server.peer.frame.FrameQueue;
@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 /**
  * One open connection: its frames, its queue, its signs of life.
  *
- * <p>Before the handshake is over only {@link #greet} sends; from {@link #establish} on the queue is written, all that
+ * <p>Before the handshake is over only {@link #sendHandshake} sends; from {@link #establish} on the queue is written, all that
  * was queued in a turn of the event loop in one write, and one write at a time, so that what a slow peer does not take
  * stays in the bounded queue.
  */
 final class PeerConnection implements Transport.Receiver {
     /** The link to which a connection belongs. */
-    interface Owner {
+    interface Listener {
         /** A frame other than a ping arrived. */
         void arrived(Frame frame);
 
@@ -32,13 +32,13 @@ final class PeerConnection implements Transport.Receiver {
     /** The usual reason for an end; the peer's own log says why. */
     static final String CLOSED_BY_PEER = "the peer closed the connection";
 
-    private static final String CLOSED_HERE = "this process closed it";
+    private static final String CLOSED_LOCALLY = "this process closed it";
 
     /** What Netty writes before the system's own words. */
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
     /** How systems say that a peer has closed without reading everything. */
-    private static final Set<String> ABRUPT_ENDS =
+    private static final Set<String> CONNECTION_RESETS =
             Set.of("Connection reset by peer", "Connection reset", "Broken pipe");
 
     private static final Frame PING = new Frame(Frame.Kind.PING, Bytes.EMPTY);
@@ -46,7 +46,7 @@ final class PeerConnection implements Transport.Receiver {
     private final LinkEnvironment environment;
     private final Transport transport;
     private final FrameQueue queue;
-    private final Owner owner;
+    private final Listener listener;
     private final Promise<Void> closed = Promise.promise();
 
     private PeerCounters.Counts counters = new PeerCounters.Counts();
@@ -56,51 +56,52 @@ final class PeerConnection implements Transport.Receiver {
     private boolean flushScheduled;
     private boolean writing;
 
-    private boolean heard;
-    private boolean sent;
+    private boolean bytesReceived;
+    private boolean sentSinceTick;
     private int silentTicks;
-    private int quietTicks;
+    private int idleTicks;
     private int handshakeTicks;
 
     /** Takes over a transport that has just opened. */
-    PeerConnection(LinkEnvironment environment, Transport transport, FrameQueue queue, Owner owner) {
+    PeerConnection(LinkEnvironment environment, Transport transport, FrameQueue queue, Listener listener) {
         this.environment = environment;
         this.transport = transport;
         this.queue = queue;
-        this.owner = owner;
-        transport.begin(this);
+        this.listener = listener;
+        transport.start(this);
     }
 
     /** Why a connection failed, in words for the log. */
     static String reason(Throwable failure) {
-        String words = SYSTEM_CALL.matcher(String.valueOf(failure.getMessage())).replaceFirst("");
-        return ABRUPT_ENDS.contains(words) ? CLOSED_BY_PEER : words;
+        String message =
+                SYSTEM_CALL.matcher(String.valueOf(failure.getMessage())).replaceFirst("");
+        return CONNECTION_RESETS.contains(message) ? CLOSED_BY_PEER : message;
     }
 
     String remote() {
         return transport.remote();
     }
 
-    Optional<String> objection(PeerIdentity said) {
-        return transport.objection(said);
+    Optional<String> verifyIdentity(PeerIdentity claimed) {
+        return transport.verifyIdentity(claimed);
     }
 
     /** Sends a frame of the handshake at once; completed when it has left. */
-    Future<Void> greet(Greeting greeting) {
-        return transport.write(List.of(HandshakeCodec.encode(greeting)));
+    Future<Void> sendHandshake(Handshake handshake) {
+        return transport.write(List.of(HandshakeCodec.encode(handshake)));
     }
 
     /** Sends a refusal, the last that the peer hears. */
-    void refuse(Refusal refusal) {
-        greet(refusal).onComplete(_ -> transport.close());
-        lost(refusal.reason() + ", " + refusal.detail());
+    void reject(Rejection rejection) {
+        sendHandshake(rejection).onComplete(_ -> transport.close());
+        lost(rejection.reason() + ", " + rejection.detail());
     }
 
     /** The handshake is over: the queue is written from now on, in the agreed version. */
     void establish(int agreedVersion, PeerCounters.Counts peerCounters) {
         counters = peerCounters;
         counters.connections++;
-        transport.agreed(agreedVersion);
+        transport.versionNegotiated(agreedVersion);
         established = true;
         wake();
     }
@@ -126,7 +127,7 @@ final class PeerConnection implements Transport.Receiver {
         counters.framesSent += chunk.size();
         counters.bytesSent += FrameCodec.sizeBytes(chunk);
         counters.writes++;
-        sent = true;
+        sentSinceTick = true;
         writing = true;
         Future<Void> write = transport.write(chunk);
         write.onSuccess(_ -> written()).onFailure(failure -> close(reason(failure)));
@@ -139,8 +140,8 @@ final class PeerConnection implements Transport.Receiver {
     }
 
     @Override
-    public void heard() {
-        heard = true;
+    public void bytesReceived() {
+        bytesReceived = true;
     }
 
     @Override
@@ -154,7 +155,7 @@ final class PeerConnection implements Transport.Receiver {
             return;
         }
         try {
-            owner.arrived(frame);
+            listener.arrived(frame);
         } catch (RuntimeException bug) {
             // What follows must not look as if this frame had been taken in.
             close("a message could not be processed here: " + bug);
@@ -168,14 +169,14 @@ final class PeerConnection implements Transport.Receiver {
             tickHandshake();
             return;
         }
-        silentTicks = heard ? 0 : silentTicks + 1;
-        quietTicks = sent ? 0 : quietTicks + 1;
-        heard = false;
-        sent = false;
+        silentTicks = bytesReceived ? 0 : silentTicks + 1;
+        idleTicks = sentSinceTick ? 0 : idleTicks + 1;
+        bytesReceived = false;
+        sentSinceTick = false;
         PeerSettings settings = environment.settings();
         if (silentTicks >= settings.silentAfterTicks()) {
             close("nothing was heard for " + silentTicks * settings.tickMillis() + " ms");
-        } else if (quietTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
+        } else if (idleTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
             queue.offer(PING, PeerLimits.MAX_QUEUED_BYTES);
             wake();
         }
@@ -200,14 +201,14 @@ final class PeerConnection implements Transport.Receiver {
         finishing = true;
         finishWhenSent();
         if (open) {
-            environment.vertx().setTimer(PeerLimits.CLOSE_GRACE_MILLIS, _ -> close(CLOSED_HERE));
+            environment.vertx().setTimer(PeerLimits.CLOSE_GRACE_MILLIS, _ -> close(CLOSED_LOCALLY));
         }
         return closed.future();
     }
 
     private void finishWhenSent() {
         if (finishing && open && !writing && (queue.isEmpty() || !established)) {
-            close(CLOSED_HERE);
+            close(CLOSED_LOCALLY);
         }
     }
 
@@ -220,7 +221,7 @@ final class PeerConnection implements Transport.Receiver {
                 counters.framesDropped += queue.clear();
             }
             closed.complete();
-            owner.lost(reason);
+            listener.lost(reason);
         }
     }
 }

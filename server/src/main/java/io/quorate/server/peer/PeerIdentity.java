@@ -36,13 +36,13 @@ public record PeerIdentity(Optional<UUID> clusterUuid, String id, PeerRole role,
     }
 
     /** Whether both are the same process, not restarted in between. */
-    boolean isSameStartAs(PeerIdentity other) {
+    boolean isSameIncarnationAs(PeerIdentity other) {
         return diskUuid.equals(other.diskUuid) && incarnation == other.incarnation;
     }
 
     /** Whether a new connection of this process takes the place of an older one that {@code present} opened. */
     boolean replaces(PeerIdentity present) {
-        return isSameStartAs(present)
+        return isSameIncarnationAs(present)
                 || (diskUuid.equals(present.diskUuid) && Incarnation.isLater(incarnation, present.incarnation));
     }
 }

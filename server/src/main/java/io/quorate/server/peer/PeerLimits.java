@@ -33,7 +33,7 @@ public final class PeerLimits {
     static final int MAX_COUNTED_PEERS = 1024;
 
     /** Different log lines remembered so as not to repeat them. */
-    static final int MAX_REMEMBERED_LINES = 64;
+    static final int MAX_THROTTLED_LINES = 64;
 
     /** How long an orderly close waits for what is queued, in milliseconds. */
     static final long CLOSE_GRACE_MILLIS = 500;

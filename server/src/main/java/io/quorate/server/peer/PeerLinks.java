@@ -41,7 +41,7 @@ public interface PeerLinks {
     boolean writable(String peerId);
 
     /** Whether {@link #reply} would leave soon: connected, and little is queued. */
-    boolean answerable(String peerId);
+    boolean replyWritable(String peerId);
 
     /** The counts of every peer met so far, by process id. */
     Map<String, LinkStats> stats();

@@ -8,8 +8,8 @@ package io.quorate.server.peer;
  *
  * @param versions the protocol versions spoken
  * @param connectTimeoutMillis how long a TCP connection may take to open
- * @param minPauseMillis the pause after the first failed attempt to reach a peer; attempts after it wait longer
- * @param maxPauseMillis the longest pause between two attempts
+ * @param minBackoffMillis the pause after the first failed attempt to reach a peer; attempts after it wait longer
+ * @param maxBackoffMillis the longest pause between two attempts
  * @param tickMillis the time between two looks at all connections
  * @param pingAfterTicks ticks without anything sent before a ping is sent
  * @param silentAfterTicks ticks without anything received before a connection counts as broken
@@ -19,16 +19,16 @@ package io.quorate.server.peer;
 public record PeerSettings(
         ProtocolVersions versions,
         int connectTimeoutMillis,
-        int minPauseMillis,
-        int maxPauseMillis,
+        int minBackoffMillis,
+        int maxBackoffMillis,
         int tickMillis,
         int pingAfterTicks,
         int silentAfterTicks,
         int handshakeTicks,
         long maxQueuedBytes) {
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
-    private static final int MIN_PAUSE_MILLIS = 10;
-    private static final int MAX_PAUSE_MILLIS = 1_000;
+    private static final int MIN_BACKOFF_MILLIS = 10;
+    private static final int MAX_BACKOFF_MILLIS = 1_000;
     private static final int TICK_MILLIS = 2_000;
     private static final int PING_AFTER_TICKS = 1;
     private static final int SILENT_AFTER_TICKS = 3;
@@ -38,7 +38,7 @@ public record PeerSettings(
         if (connectTimeoutMillis <= 0 || tickMillis <= 0 || pingAfterTicks <= 0 || handshakeTicks <= 0) {
             throw new IllegalArgumentException("Every time of a peer link is positive");
         }
-        if (minPauseMillis <= 0 || maxPauseMillis < minPauseMillis) {
+        if (minBackoffMillis <= 0 || maxBackoffMillis < minBackoffMillis) {
             throw new IllegalArgumentException("Pauses between attempts are positive, the longest not the shortest");
         }
         // A ping leaves up to one tick late and its receiver looks once a tick.
@@ -52,8 +52,8 @@ public record PeerSettings(
         return new PeerSettings(
                 versions,
                 connectTimeoutMillis,
-                minPauseMillis,
-                maxPauseMillis,
+                minBackoffMillis,
+                maxBackoffMillis,
                 tickMillis,
                 pingAfterTicks,
                 silentAfterTicks,
@@ -66,8 +66,8 @@ public record PeerSettings(
         return new PeerSettings(
                 ProtocolVersions.CURRENT,
                 CONNECT_TIMEOUT_MILLIS,
-                MIN_PAUSE_MILLIS,
-                MAX_PAUSE_MILLIS,
+                MIN_BACKOFF_MILLIS,
+                MAX_BACKOFF_MILLIS,
                 TICK_MILLIS,
                 PING_AFTER_TICKS,
                 SILENT_AFTER_TICKS,

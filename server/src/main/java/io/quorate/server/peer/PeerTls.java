@@ -21,7 +21,7 @@ public interface PeerTls {
         public void accept(ChannelPipeline pipeline) {}
 
         @Override
-        public Optional<String> objection(ChannelPipeline pipeline, PeerIdentity said) {
+        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed) {
             return Optional.empty();
         }
     };
@@ -38,5 +38,5 @@ public interface PeerTls {
     void accept(ChannelPipeline pipeline);
 
     /** What is wrong with what the dialler of a connection says of itself; empty if nothing. */
-    Optional<String> objection(ChannelPipeline pipeline, PeerIdentity said);
+    Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed);
 }

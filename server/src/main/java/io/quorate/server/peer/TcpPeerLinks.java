@@ -2,7 +2,7 @@ package io.quorate.server.peer;
 
 import io.netty.channel.EventLoopGroup;
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.Beat;
+import io.quorate.core.cluster.AlignedTicks;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.VertxInternal;
@@ -19,20 +19,20 @@ import java.util.random.RandomGenerator;
 final class TcpPeerLinks implements PeerLinks {
     private final LinkEnvironment environment;
     private final Transports transports;
-    private final Dialler dialler;
+    private final OutgoingLinks outgoing;
     private final IncomingLinks incoming;
     private final Thread loop = Thread.currentThread();
 
     private Optional<NetServer> server = Optional.empty();
-    private Runnable whenClosed = () -> {};
+    private Runnable onClosed = () -> {};
     private Optional<HostPort> listeningAt = Optional.empty();
     private Optional<Future<Void>> closed = Optional.empty();
 
     TcpPeerLinks(LinkEnvironment environment, Transports transports, RandomGenerator random) {
         this.environment = environment;
         this.transports = transports;
-        this.dialler = new Dialler(environment, transports, random);
-        this.incoming = new IncomingLinks(environment, dialler::heardFrom);
+        this.outgoing = new OutgoingLinks(environment, transports, random);
+        this.incoming = new IncomingLinks(environment, outgoing::peerConnected);
         nextTick();
     }
 
@@ -41,8 +41,8 @@ final class TcpPeerLinks implements PeerLinks {
     }
 
     /** Something to do once nothing is listened to any more. */
-    void whenClosed(Runnable last) {
-        whenClosed = last;
+    void onClosed(Runnable last) {
+        onClosed = last;
     }
 
     void listens(NetServer listening, HostPort at) {
@@ -56,7 +56,7 @@ final class TcpPeerLinks implements PeerLinks {
         requireLoop();
         addresses.keySet().forEach(TcpPeerLinks::requireId);
         if (closed.isEmpty()) {
-            dialler.addresses(addresses);
+            outgoing.addresses(addresses);
         }
     }
 
@@ -64,7 +64,7 @@ final class TcpPeerLinks implements PeerLinks {
     public boolean request(String peerId, Bytes payload) {
         requireLoop();
         requireSize(payload);
-        return dialler.request(peerId, payload);
+        return outgoing.request(peerId, payload);
     }
 
     @Override
@@ -77,19 +77,19 @@ final class TcpPeerLinks implements PeerLinks {
     @Override
     public boolean writable(String peerId) {
         requireLoop();
-        return dialler.writable(peerId);
+        return outgoing.writable(peerId);
     }
 
     @Override
-    public boolean answerable(String peerId) {
+    public boolean replyWritable(String peerId) {
         requireLoop();
-        return incoming.answerable(peerId);
+        return incoming.replyWritable(peerId);
     }
 
     @Override
     public Map<String, LinkStats> stats() {
         requireLoop();
-        return environment.counters().stats(id -> dialler.queuedBytes(id) + incoming.queuedBytes(id));
+        return environment.counters().stats(id -> outgoing.queuedBytes(id) + incoming.queuedBytes(id));
     }
 
     @Override
@@ -101,20 +101,20 @@ final class TcpPeerLinks implements PeerLinks {
     public Future<Void> close() {
         requireLoop();
         if (closed.isEmpty()) {
-            listeningAt.ifPresent(transports::leave);
-            List<Future<Void>> connections = new ArrayList<>(dialler.finish());
+            listeningAt.ifPresent(transports::unlisten);
+            List<Future<Void>> connections = new ArrayList<>(outgoing.finish());
             connections.addAll(incoming.finish());
-            closed = Optional.of(environment.here(Future.join(connections)
-                    .transform(_ -> server.map(this::freed).orElse(Future.succeededFuture()))
+            closed = Optional.of(environment.onContext(Future.join(connections)
+                    .transform(_ -> server.map(this::closeServer).orElse(Future.succeededFuture()))
                     .transform(_ -> transports.close())
-                    .onComplete(_ -> whenClosed.run())
+                    .onComplete(_ -> onClosed.run())
                     .otherwiseEmpty()));
         }
         return closed.get();
     }
 
     /** Closes the server; completed when its port can be listened on again. */
-    private Future<Void> freed(NetServer listening) {
+    private Future<Void> closeServer(NetServer listening) {
         // The JDK frees the port when the accepting loop looks for events the next time, which is after the server
         // says that it is closed and before the loop turns to a task of a later time.
         EventLoopGroup accepting = ((VertxInternal) environment.vertx()).acceptorEventLoopGroup();
@@ -126,8 +126,8 @@ final class TcpPeerLinks implements PeerLinks {
     }
 
     private void nextTick() {
-        long delayMillis =
-                Beat.untilNextMillis(System.nanoTime(), environment.settings().tickMillis());
+        long delayMillis = AlignedTicks.untilNextMillis(
+                System.nanoTime(), environment.settings().tickMillis());
         environment.vertx().setTimer(delayMillis, _ -> tick());
     }
 
@@ -135,8 +135,8 @@ final class TcpPeerLinks implements PeerLinks {
         if (closed.isEmpty()) {
             // One timer after the other: a process that was stopped must not count the time it missed in one go.
             nextTick();
-            environment.lines().tick();
-            dialler.tick();
+            environment.logThrottle().tick();
+            outgoing.tick();
             incoming.tick();
         }
     }

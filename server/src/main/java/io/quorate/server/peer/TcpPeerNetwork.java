@@ -1,6 +1,6 @@
 package io.quorate.server.peer;
 
-import io.quorate.server.peer.LinkEnvironment.SaidLines;
+import io.quorate.server.peer.LinkEnvironment.LogThrottle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -47,7 +47,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
             throw new IllegalStateException("Peer links are opened on the event loop to which they shall belong");
         }
         LinkEnvironment environment =
-                new LinkEnvironment(vertx, context, settings, self, events, new PeerCounters(), new SaidLines());
+                new LinkEnvironment(vertx, context, settings, self, events, new PeerCounters(), new LogThrottle());
         TcpPeerLinks links =
                 new TcpPeerLinks(environment, new Transports(vertx, context, settings, tls, inMemory), random);
         return listen.map(address -> listen(environment, links, address)).orElse(Future.succeededFuture(links));
@@ -57,26 +57,26 @@ public final class TcpPeerNetwork implements PeerNetwork {
         if (address.port() != 0) {
             LocalMap<String, Boolean> listening = vertx.sharedData().getLocalMap(LISTENING);
             if (listening.putIfAbsent(address.toString(), true) != null) {
-                return notListening(links, address, new BindException("Address already in use"));
+                return listenFailed(links, address, new BindException("Address already in use"));
             }
-            links.whenClosed(() -> listening.remove(address.toString()));
+            links.onClosed(() -> listening.remove(address.toString()));
         }
         NetServer server = vertx.createNetServer(new NetServerOptions().setTcpNoDelay(true));
         server.connectHandler(socket -> links.accept(TcpTransport.accepted(socket, tls)));
         return environment
-                .here(server.listen(address.port(), address.host()))
+                .onContext(server.listen(address.port(), address.host()))
                 .<PeerLinks>map(listening -> {
                     links.listens(listening, new HostPort(address.host(), listening.actualPort()));
                     return links;
                 })
-                .recover(failure -> notListening(links, address, failure));
+                .recover(failure -> listenFailed(links, address, failure));
     }
 
-    private static Future<PeerLinks> notListening(TcpPeerLinks links, HostPort address, Throwable failure) {
-        IOException said = new IOException(
+    private static Future<PeerLinks> listenFailed(TcpPeerLinks links, HostPort address, Throwable failure) {
+        IOException error = new IOException(
                 "Cannot listen for peers on " + address + ": " + PeerConnection.reason(failure)
                         + ". Stop the process that has this port, or choose another one",
                 failure);
-        return links.close().transform(_ -> Future.failedFuture(said));
+        return links.close().transform(_ -> Future.failedFuture(error));
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.server.peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.peer.frame.Frame;
 import io.quorate.server.peer.frame.FrameCodec;
 import io.quorate.server.peer.frame.FrameDecoder;
@@ -22,7 +22,7 @@ final class TcpTransport implements Transport {
     private final FrameDecoder decoder = new FrameDecoder(PeerLimits.MAX_HANDSHAKE_BYTES);
     private int version = FrameCodec.HANDSHAKE_VERSION;
     private boolean open = true;
-    private String fault = PeerConnection.CLOSED_BY_PEER;
+    private String closeReason = PeerConnection.CLOSED_BY_PEER;
 
     /** Takes over a socket that has just opened. */
     TcpTransport(NetSocket socket, PeerTls tls) {
@@ -42,18 +42,18 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public void begin(Receiver receiver) {
-        socket.handler(piece -> read(piece, receiver));
-        socket.exceptionHandler(failure -> fault = PeerConnection.reason(failure));
-        socket.closeHandler(_ -> receiver.lost(fault));
+    public void start(Receiver receiver) {
+        socket.handler(chunk -> read(chunk, receiver));
+        socket.exceptionHandler(failure -> closeReason = PeerConnection.reason(failure));
+        socket.closeHandler(_ -> receiver.lost(closeReason));
     }
 
-    private void read(Buffer piece, Receiver receiver) {
-        if (!open || breaksOff()) {
+    private void read(Buffer chunk, Receiver receiver) {
+        if (!open || closeIfPartitioned()) {
             return;
         }
-        receiver.heard();
-        decoder.add(piece);
+        receiver.bytesReceived();
+        decoder.add(chunk);
         while (open) {
             switch (decoder.next()) {
                 case Decoded.Complete complete -> receiver.arrived(complete.frame());
@@ -68,8 +68,8 @@ final class TcpTransport implements Transport {
         }
     }
 
-    private boolean breaksOff() {
-        if (Staged.isCut()) {
+    private boolean closeIfPartitioned() {
+        if (InjectedFaults.isPartitioned()) {
             close();
             return true;
         }
@@ -77,14 +77,14 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public void agreed(int agreedVersion) {
+    public void versionNegotiated(int agreedVersion) {
         version = agreedVersion;
         decoder.handshakeDone(agreedVersion, PeerLimits.MAX_FRAME_BYTES);
     }
 
     @Override
     public Future<Void> write(List<Frame> frames) {
-        if (breaksOff()) {
+        if (closeIfPartitioned()) {
             return Future.succeededFuture();
         }
         ByteBuf out = socket.channelHandlerContext().alloc().directBuffer(FrameCodec.sizeBytes(frames));
@@ -100,8 +100,8 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public Optional<String> objection(PeerIdentity said) {
-        return tls.objection(pipeline(), said);
+    public Optional<String> verifyIdentity(PeerIdentity claimed) {
+        return tls.verifyIdentity(pipeline(), claimed);
     }
 
     @Override

@@ -13,7 +13,7 @@ interface Transport {
     /** The side that uses a transport, told on the event loop. */
     interface Receiver {
         /** Something arrived, if only a part of a frame. */
-        void heard();
+        void bytesReceived();
 
         /** A frame arrived. */
         void arrived(Frame frame);
@@ -23,10 +23,10 @@ interface Transport {
     }
 
     /** Begins to receive; called once, in the turn of the event loop in which the transport opened. */
-    void begin(Receiver receiver);
+    void start(Receiver receiver);
 
     /** The handshake is over: frames are of this protocol version from now on. */
-    void agreed(int version);
+    void versionNegotiated(int version);
 
     /**
      * Sends frames together.
@@ -39,7 +39,7 @@ interface Transport {
     void close();
 
     /** What is wrong with what the other end, which has dialled, says of itself; empty if nothing. */
-    Optional<String> objection(PeerIdentity said);
+    Optional<String> verifyIdentity(PeerIdentity claimed);
 
     /** The other end, for the log. */
     String remote();

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 /** The ways from one process to its peers: in memory to those within the same {@code Vertx}, over TCP to others. */
 final class Transports {
     /** The peers within this {@code Vertx}, by the address at which they are dialled. */
-    private static final String NEIGHBOURS = "quorate.peer.neighbours";
+    private static final String LOCAL_PEERS = "quorate.peer.neighbours";
 
-    private record Neighbour(Context context, Consumer<Transport> accept) implements Shareable {}
+    private record LocalPeer(Context context, Consumer<Transport> accept) implements Shareable {}
 
     private final Context context;
     private final NetClient client;
     private final PeerTls tls;
-    private final LocalMap<String, Neighbour> neighbours;
+    private final LocalMap<String, LocalPeer> localPeers;
     private final boolean inMemory;
 
     Transports(Vertx vertx, Context context, PeerSettings settings, PeerTls tls, boolean inMemory) {
@@ -33,18 +33,18 @@ final class Transports {
                 .setTcpNoDelay(true)
                 .setConnectTimeout(settings.connectTimeoutMillis())
                 .setReconnectAttempts(0));
-        this.neighbours = vertx.sharedData().getLocalMap(NEIGHBOURS);
+        this.localPeers = vertx.sharedData().getLocalMap(LOCAL_PEERS);
         this.inMemory = inMemory;
     }
 
     Future<Transport> open(String peerId, HostPort address) {
-        Neighbour neighbour = neighbours.get(address.toString());
-        if (neighbour == null) {
+        LocalPeer local = localPeers.get(address.toString());
+        if (local == null) {
             return tls.dial(peerId, address, options -> connect(address, options))
                     .map(socket -> new TcpTransport(socket, tls));
         }
-        MemoryTransport transport = new MemoryTransport(context, neighbour.context());
-        neighbour.context().runOnContext(_ -> neighbour.accept().accept(transport.other()));
+        MemoryTransport transport = new MemoryTransport(context, local.context());
+        local.context().runOnContext(_ -> local.accept().accept(transport.other()));
         return Future.succeededFuture(transport);
     }
 
@@ -59,16 +59,16 @@ final class Transports {
     /** This process listens there, also for neighbours. */
     void listen(HostPort address, Consumer<Transport> accept) {
         if (inMemory) {
-            neighbours.put(dialled(address), new Neighbour(context, accept));
+            localPeers.put(dialAddress(address), new LocalPeer(context, accept));
         }
     }
 
     /** This process listens there no longer. */
-    void leave(HostPort address) {
-        neighbours.remove(dialled(address));
+    void unlisten(HostPort address) {
+        localPeers.remove(dialAddress(address));
     }
 
-    private static String dialled(HostPort address) {
+    private static String dialAddress(HostPort address) {
         boolean everywhere = address.host().equals("0.0.0.0");
         return (everywhere ? new HostPort("127.0.0.1", address.port()) : address).toString();
     }

@@ -12,5 +12,5 @@ public interface CommandMeter {
      * @param outcome {@code ok}, or the first word of the error in small letters, for example {@code noreplicas}
      * @param nanos from the arrival of the command to its answer
      */
-    void answered(String family, String outcome, long nanos);
+    void record(String family, String outcome, long nanos);
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Pipeline {
     /** What a command has to do; it must answer exactly once. */
     interface Work {
-        void begin(Consumer<Reply> whenDone);
+        void start(Consumer<Reply> callback);
     }
 
     /**
@@ -29,7 +29,7 @@ final class Pipeline {
      *
      * @param version of the protocol that the client spoke when it sent the command
      */
-    record Answered(Reply reply, int version) {}
+    record Completed(Reply reply, int version) {}
 
     private static final class Slot {
         private final int version;
@@ -48,36 +48,36 @@ final class Pipeline {
     }
 
     private final RedisLimits limits;
-    private final BooleanSupplier mayBegin;
-    private final Consumer<Answered> out;
+    private final BooleanSupplier canStart;
+    private final Consumer<Completed> out;
     private final Deque<Slot> slots = new ArrayDeque<>();
     private final Map<Integer, Deque<Slot>> byPartition = new HashMap<>();
     private final Deque<Slot> ready = new ArrayDeque<>();
-    private @Nullable Slot alone;
-    private boolean aloneHasBegun;
+    private @Nullable Slot exclusive;
+    private boolean exclusiveStarted;
     private int running;
     private long waitingBytes;
     /** The size of the answers that wait for those before them. */
     private long heldBytes;
 
-    private boolean isGoingOn;
+    private boolean isAdvancing;
 
     /**
-     * @param mayBegin whether the client takes its answers
+     * @param canStart whether the client takes its answers
      * @param out given the answers in order
      */
-    Pipeline(RedisLimits limits, BooleanSupplier mayBegin, Consumer<Answered> out) {
+    Pipeline(RedisLimits limits, BooleanSupplier canStart, Consumer<Completed> out) {
         this.limits = limits;
-        this.mayBegin = mayBegin;
+        this.canStart = canStart;
         this.out = out;
     }
 
     /** Whether another command can be added. */
-    boolean takesMore() {
-        return alone == null
+    boolean hasCapacity() {
+        return exclusive == null
                 && slots.size() < limits.waitingCommands()
                 && waitingBytes < limits.waitingBytes()
-                && mayBegin.getAsBoolean();
+                && canStart.getAsBoolean();
     }
 
     /** How many commands have no answer yet. */
@@ -90,11 +90,11 @@ final class Pipeline {
     }
 
     /** Adds a command whose answer is known. */
-    void answer(Reply reply, int version) {
+    void addReply(Reply reply, int version) {
         Slot slot = new Slot(version, 0, Set.of(), null);
         slot.reply = Optional.of(reply);
         slots.addLast(slot);
-        goOn();
+        advance();
     }
 
     /** Adds a command about some partitions, at least one. */
@@ -110,36 +110,36 @@ final class Pipeline {
         if (slot.waitsFor == 0) {
             ready.addLast(slot);
         }
-        goOn();
+        advance();
     }
 
     /** Adds a command that runs alone: after all earlier ones, and before any later one. */
-    void addAlone(int version, int bytes, Work work) {
+    void addExclusive(int version, int bytes, Work work) {
         Slot slot = new Slot(version, bytes, Set.of(), work);
         slots.addLast(slot);
         waitingBytes += bytes;
-        alone = slot;
-        aloneHasBegun = false;
-        goOn();
+        exclusive = slot;
+        exclusiveStarted = false;
+        advance();
     }
 
     /** Answers and begins whatever has become possible. */
-    void goOn() {
-        if (isGoingOn) {
+    void advance() {
+        if (isAdvancing) {
             return;
         }
-        isGoingOn = true;
+        isAdvancing = true;
         try {
             boolean moved = true;
             while (moved) {
-                moved = answerFirst() || beginAlone() || beginNext();
+                moved = emitFirst() || startExclusive() || startNext();
             }
         } finally {
-            isGoingOn = false;
+            isAdvancing = false;
         }
     }
 
-    private boolean answerFirst() {
+    private boolean emitFirst() {
         Slot first = slots.peekFirst();
         if (first == null || first.reply.isEmpty()) {
             return false;
@@ -147,40 +147,40 @@ final class Pipeline {
         slots.removeFirst();
         heldBytes -= first.work == null ? 0 : bytes(first.reply.get());
         waitingBytes -= first.bytes;
-        if (first == alone) {
-            alone = null;
+        if (first == exclusive) {
+            exclusive = null;
         }
-        out.accept(new Answered(first.reply.get(), first.version));
+        out.accept(new Completed(first.reply.get(), first.version));
         return true;
     }
 
     private static long bytes(Reply reply) {
         return switch (reply) {
             case Reply.Bulk(var bytes) -> bytes.length();
-            case Reply.Many(var items) ->
+            case Reply.Array(var items) ->
                 items.stream().mapToLong(Pipeline::bytes).sum();
             case Reply.Simple _,
                     Reply.Failure _,
-                    Reply.Whole _,
-                    Reply.Text _,
-                    Reply.Nothing _,
-                    Reply.NoneOfThem _,
+                    Reply.Int _,
+                    Reply.Verbatim _,
+                    Reply.Null _,
+                    Reply.NullArray _,
                     Reply.Pairs _ -> 0;
         };
     }
 
-    private boolean beginAlone() {
-        Slot waiting = alone;
-        if (waiting == null || aloneHasBegun || slots.peekFirst() != waiting || !mayBegin.getAsBoolean()) {
+    private boolean startExclusive() {
+        Slot waiting = exclusive;
+        if (waiting == null || exclusiveStarted || slots.peekFirst() != waiting || !canStart.getAsBoolean()) {
             return false;
         }
-        aloneHasBegun = true;
-        begin(waiting);
+        exclusiveStarted = true;
+        start(waiting);
         return true;
     }
 
-    private boolean beginNext() {
-        if (ready.isEmpty() || running >= limits.runningCommands() || !mayBegin.getAsBoolean()) {
+    private boolean startNext() {
+        if (ready.isEmpty() || running >= limits.runningCommands() || !canStart.getAsBoolean()) {
             return false;
         }
         Slot next = ready.peekFirst();
@@ -191,15 +191,15 @@ final class Pipeline {
         if (next == null || !ready.remove(next)) {
             return false;
         }
-        begin(next);
+        start(next);
         return true;
     }
 
-    private void begin(Slot slot) {
+    private void start(Slot slot) {
         Work work = slot.work;
         if (work != null) {
             running++;
-            work.begin(reply -> done(slot, reply));
+            work.start(reply -> done(slot, reply));
         }
     }
 
@@ -213,7 +213,7 @@ final class Pipeline {
                 next(partition, queue);
             }
         }
-        goOn();
+        advance();
     }
 
     private void next(int partition, Deque<Slot> queue) {

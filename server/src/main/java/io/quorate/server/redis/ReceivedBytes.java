@@ -9,11 +9,11 @@ final class ReceivedBytes {
         this.limit = limit;
     }
 
-    void change(int more) {
+    void adjust(int more) {
         bytes += more;
     }
 
-    boolean isTooMuch() {
+    boolean exceedsLimit() {
         return bytes > limit;
     }
 }

@@ -32,7 +32,7 @@ final class RedisConnection {
     private static final int FIRST_BUFFER_BYTES = 256;
 
     /** The longest command of somebody who has yet to sign in. */
-    private static final int BYTES_BEFORE_SIGN_IN = 16 << 10;
+    private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
     /** What the connections of a worker share. */
     record Shared(
@@ -44,7 +44,7 @@ final class RedisConnection {
             ClientRegistry clients,
             ScanPositions positions,
             ReceivedBytes received,
-            Places places,
+            CommandPermits permits,
             CommandMeter meter) {}
 
     private final Shared shared;
@@ -52,17 +52,17 @@ final class RedisConnection {
     private final CommandDecoder decoder;
     private final ClientState client;
     private final Pipeline pipeline;
-    private final Conversation conversation;
+    private final CommandDispatcher dispatcher;
     private @Nullable ByteBuf out;
-    private boolean flushIsDue;
+    private boolean flushScheduled;
     private boolean writing;
-    private long untakenBytes;
+    private long unsentBytes;
     private boolean paused;
     private boolean open = true;
     private boolean closesWhenWritten;
-    private boolean takesIn;
-    private int placesTaken;
-    private boolean waitsForPlace;
+    private boolean isProcessing;
+    private int permitsHeld;
+    private boolean waitsForPermit;
     private int counted;
     private long stalledSinceNanos = System.nanoTime();
 
@@ -78,9 +78,9 @@ final class RedisConnection {
                 shared.settings(),
                 shared.positions());
         this.pipeline = new Pipeline(
-                shared.limits(), () -> open && untakenBytes < shared.limits().replyBytes(), this::answer);
-        Cluster cluster = new Cluster(shared.service(), shared.settings(), client::caller, this::after, this::broken);
-        this.conversation = new Conversation(cluster, client, pipeline, shared.meter());
+                shared.limits(), () -> open && unsentBytes < shared.limits().replyBytes(), this::writeReply);
+        Cluster cluster = new Cluster(shared.service(), shared.settings(), client::caller, this::after, this::fail);
+        this.dispatcher = new CommandDispatcher(cluster, client, pipeline, shared.meter());
         shared.clients().add(client);
         socket.handler(this::read);
         socket.exceptionHandler(failure -> LOG.debug("A Redis connection failed", failure));
@@ -91,82 +91,82 @@ final class RedisConnection {
     }
 
     /** Says why a connection is not taken, and closes it. */
-    static void turnAway(NetSocket socket, String why) {
+    static void reject(NetSocket socket, String why) {
         socket.end(Buffer.buffer("-" + why + "\r\n"));
     }
 
-    private void read(Buffer piece) {
+    private void read(Buffer chunk) {
         if (!open || closesWhenWritten) {
             return;
         }
-        decoder.add(piece.getBytes());
-        takeIn();
+        decoder.add(chunk.getBytes());
+        processInput();
     }
 
     /** Takes in commands as long as there is room for them. */
-    private void takeIn() {
-        if (takesIn) {
+    private void processInput() {
+        if (isProcessing) {
             return;
         }
-        takesIn = true;
+        isProcessing = true;
         try {
             boolean more = true;
-            while (more && open && !closesWhenWritten && pipeline.takesMore() && hasPlace()) {
+            while (more && open && !closesWhenWritten && pipeline.hasCapacity() && hasPermit()) {
                 more = step();
             }
         } catch (RuntimeException failure) {
-            broken(failure);
+            fail(failure);
         } finally {
-            takesIn = false;
+            isProcessing = false;
         }
-        afterwards();
+        applyBackpressure();
     }
 
     /** Whether there is a place for another command. If not, the connection goes on when there is. */
-    private boolean hasPlace() {
-        if (!waitsForPlace && shared.places().isFull() && decoder.keptBytes() > 0) {
-            waitsForPlace = true;
-            shared.places().await(() -> {
-                waitsForPlace = false;
-                takeIn();
+    private boolean hasPermit() {
+        if (!waitsForPermit && shared.permits().isFull() && decoder.bufferedBytes() > 0) {
+            waitsForPermit = true;
+            shared.permits().await(() -> {
+                waitsForPermit = false;
+                processInput();
             });
         }
-        return !waitsForPlace;
+        return !waitsForPermit;
     }
 
     /** Takes one place for each command without an answer. */
-    private void takePlaces() {
+    private void updatePermits() {
         int now = open ? pipeline.size() : 0;
-        shared.places().change(now - placesTaken);
-        placesTaken = now;
+        shared.permits().adjust(now - permitsHeld);
+        permitsHeld = now;
     }
 
     private boolean step() {
-        if (client.isNew() && shared.settings().access().asks()) {
+        if (client.isNew() && shared.settings().access().authenticates()) {
             shared.settings()
                     .user()
                     .apply(socket.channelHandlerContext().pipeline())
                     .ifPresent(client::certified);
         }
-        decoder.limit(client.rights().any() ? shared.limits().frameBytes() : BYTES_BEFORE_SIGN_IN);
+        decoder.limit(client.rights().allowsAnything() ? shared.limits().frameBytes() : MAX_UNAUTHENTICATED_BYTES);
         return switch (decoder.next()) {
             case Decoded.Complete(List<Bytes> words, int bytes) -> {
-                conversation.take(words, bytes);
-                takePlaces();
-                closesWhenWritten = conversation.isEnded();
+                dispatcher.dispatch(words, bytes);
+                updatePermits();
+                closesWhenWritten = dispatcher.isEnded();
                 yield true;
             }
             case Decoded.NeedsMore _ -> false;
-            case Decoded.Bad(String reason) -> {
+            case Decoded.Malformed(String reason) -> {
                 end("ERR " + reason);
                 yield false;
             }
         };
     }
 
-    private void afterwards() {
-        count();
-        boolean full = open && (waitsForPlace || !pipeline.takesMore());
+    private void applyBackpressure() {
+        accountInput();
+        boolean full = open && (waitsForPermit || !pipeline.hasCapacity());
         if (full != paused && open) {
             paused = full;
             if (full) {
@@ -178,50 +178,50 @@ final class RedisConnection {
         closeIfDone();
     }
 
-    private void count() {
-        int now = open ? decoder.keptBytes() : 0;
+    private void accountInput() {
+        int now = open ? decoder.bufferedBytes() : 0;
         if (now == 0 || now != counted) {
             stalledSinceNanos = System.nanoTime();
         }
-        shared.received().change(now - counted);
+        shared.received().adjust(now - counted);
         counted = now;
-        if (open && !closesWhenWritten && now > 0 && shared.received().isTooMuch()) {
+        if (open && !closesWhenWritten && now > 0 && shared.received().exceedsLimit()) {
             end("TRYAGAIN this worker receives more at once than it admits");
         }
     }
 
     /** Answers what was asked before, then says why it ends. */
     private void end(String why) {
-        pipeline.answer(new Reply.Failure(why), client.protocol());
+        pipeline.addReply(new Reply.Failure(why), client.protocol());
         closesWhenWritten = true;
     }
 
-    private void answer(Pipeline.Answered answered) {
+    private void writeReply(Pipeline.Completed completed) {
         if (!open) {
             return;
         }
-        takePlaces();
+        updatePermits();
         ByteBuf target = out;
         if (target == null) {
             target = socket.channelHandlerContext().alloc().buffer(FIRST_BUFFER_BYTES);
             out = target;
         }
         int before = target.writerIndex();
-        ReplyWriter.write(answered.reply(), answered.version(), target);
-        untakenBytes += target.writerIndex() - before;
-        wake();
+        ReplyWriter.write(completed.reply(), completed.version(), target);
+        unsentBytes += target.writerIndex() - before;
+        scheduleFlush();
     }
 
     /** What was answered in a turn of the event loop leaves in one write. */
-    private void wake() {
-        if (!flushIsDue && !writing && open) {
-            flushIsDue = true;
+    private void scheduleFlush() {
+        if (!flushScheduled && !writing && open) {
+            flushScheduled = true;
             shared.context().runOnContext(_ -> flush());
         }
     }
 
     private void flush() {
-        flushIsDue = false;
+        flushScheduled = false;
         ByteBuf chunk = out;
         if (!open || chunk == null) {
             return;
@@ -232,12 +232,12 @@ final class RedisConnection {
         stalledSinceNanos = System.nanoTime();
         socket.writeMessage(chunk).onComplete(_ -> {
             writing = false;
-            untakenBytes -= bytes;
+            unsentBytes -= bytes;
             if (out != null) {
-                wake();
+                scheduleFlush();
             }
-            pipeline.goOn();
-            takeIn();
+            pipeline.advance();
+            processInput();
         });
     }
 
@@ -255,23 +255,23 @@ final class RedisConnection {
         }
     }
 
-    private void broken(RuntimeException failure) {
+    private void fail(RuntimeException failure) {
         LOG.error("A command of a Redis client failed", failure);
-        cut();
+        abort();
     }
 
     /** Closes it if its client has left a command unfinished, or an answer untaken, for too long. */
     void tick(long nowNanos) {
-        boolean waitsForClient = writing || (decoder.isAmid() && !paused);
+        boolean waitsForClient = writing || (decoder.hasPartialCommand() && !paused);
         if (waitsForClient
                 && nowNanos - stalledSinceNanos
                         > TimeUnit.MILLISECONDS.toNanos(shared.limits().stalledMillis())) {
-            cut();
+            abort();
         }
     }
 
     /** Closes at once, whatever is on its way. */
-    void cut() {
+    void abort() {
         var _ = socket.channelHandlerContext().close();
     }
 
@@ -284,9 +284,9 @@ final class RedisConnection {
     private void closed() {
         if (open) {
             open = false;
-            shared.received().change(-counted);
+            shared.received().adjust(-counted);
             counted = 0;
-            takePlaces();
+            updatePermits();
             shared.clients().remove(client);
             ByteBuf left = out;
             if (left != null) {

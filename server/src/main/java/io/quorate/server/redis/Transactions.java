@@ -70,10 +70,10 @@ final class Transactions {
     /** Keeps a command for EXEC. */
     Reply queue(ClientState.Transaction transaction, CommandSpec spec, Prepared prepared, int bytes) {
         return switch (prepared) {
-            case Prepared.Immediate _, Prepared.OverKeys _ ->
+            case Prepared.Immediate _, Prepared.Keyed _ ->
                 transaction.add(prepared, bytes) ? Reply.QUEUED : full(transaction);
             case Prepared.Watch _ -> Errors.failure("ERR WATCH inside MULTI is not allowed");
-            case Prepared.Alone _, Prepared.SignIn _, Prepared.Control _ -> {
+            case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Control _ -> {
                 transaction.abort();
                 yield Errors.failure("ERR " + spec.name() + " is not possible in a transaction here: it is not about"
                         + " keys of one partition");
@@ -102,12 +102,12 @@ final class Transactions {
     private Exec exec(List<Prepared> commands, ClientState.Watched watched) {
         List<KeyOperation> operations = new ArrayList<>();
         for (Prepared each : commands) {
-            if (each instanceof Prepared.OverKeys(KeyOperation operation)) {
+            if (each instanceof Prepared.Keyed(KeyOperation operation)) {
                 operations.add(operation);
             }
         }
         if (operations.isEmpty() && watched.partition().isEmpty()) {
-            return new Exec.Known(together(commands, List.of()));
+            return new Exec.Known(combine(commands, List.of()));
         }
         Optional<Partitioning> partitioning = cluster.partitioning();
         if (partitioning.isEmpty()) {
@@ -122,44 +122,44 @@ final class Transactions {
             return new Exec.Known(Errors.failure(Errors.CROSS_SLOT));
         }
         int partition = partitions.iterator().next();
-        return new Exec.Ready(partition, whenDone -> {
+        return new Exec.Ready(partition, callback -> {
             if (watched.hasFailed()) {
-                whenDone.accept(Errors.failure(Errors.ABORTED));
+                callback.accept(Errors.failure(Errors.ABORTED));
                 return;
             }
             Map<Bytes, Revision> revisions = watched.revisions();
             if (operations.isEmpty() && revisions.isEmpty()) {
-                whenDone.accept(together(commands, List.of()));
+                callback.accept(combine(commands, List.of()));
                 return;
             }
             new Execution(
                             cluster,
                             partition,
-                            new Execution.Order(operations, revisions, new ReadBudget(), client.ledger()),
-                            result -> whenDone.accept(reply(commands, result)))
+                            new Execution.Plan(operations, revisions, new ReadBudget(), client.ackTracker()),
+                            result -> callback.accept(reply(commands, result)))
                     .start();
         });
     }
 
     private static Reply reply(List<Prepared> commands, Execution.Result result) {
         return switch (result) {
-            case Execution.Result.Done(List<Reply> replies) -> together(commands, replies);
-            case Execution.Result.WatchedKeyChanged _ -> new Reply.NoneOfThem();
+            case Execution.Result.Done(List<Reply> replies) -> combine(commands, replies);
+            case Execution.Result.WatchedKeyChanged _ -> new Reply.NullArray();
             case Execution.Result.Failed(Reply.Failure why) -> why;
         };
     }
 
-    private static Reply together(List<Prepared> commands, List<Reply> ofOperations) {
+    private static Reply combine(List<Prepared> commands, List<Reply> ofOperations) {
         Iterator<Reply> next = ofOperations.iterator();
         List<Reply> replies = new ArrayList<>();
         for (Prepared each : commands) {
             switch (each) {
                 case Prepared.Immediate(var reply) -> replies.add(reply.get());
-                case Prepared.OverKeys _ -> replies.add(next.next());
-                case Prepared.Alone _, Prepared.SignIn _, Prepared.Watch _, Prepared.Control _ ->
+                case Prepared.Keyed _ -> replies.add(next.next());
+                case Prepared.Exclusive _, Prepared.Authentication _, Prepared.Watch _, Prepared.Control _ ->
                     throw new IllegalStateException("not in a transaction");
             }
         }
-        return new Reply.Many(replies);
+        return new Reply.Array(replies);
     }
 }

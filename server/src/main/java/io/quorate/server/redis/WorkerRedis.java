@@ -1,7 +1,7 @@
 package io.quorate.server.redis;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.Beat;
+import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.port.WorkerService;
 import io.quorate.server.redis.command.ClientRegistry;
 import io.quorate.server.redis.command.PositionSource;
@@ -62,7 +62,7 @@ public final class WorkerRedis {
                 settings,
                 meter,
                 positions,
-                RedisLimits.STANDARD.withReceivingBytes(settings.receivingBytes()));
+                RedisLimits.DEFAULT.withReceivingBytes(settings.receivingBytes()));
     }
 
     WorkerRedis(
@@ -85,7 +85,7 @@ public final class WorkerRedis {
                 new ClientRegistry(),
                 new ScanPositions(System::nanoTime, positions),
                 new ReceivedBytes(limits.receivingBytes()),
-                new Places(limits.commands(), step -> context.runOnContext(_ -> step.run())),
+                new CommandPermits(limits.commands(), step -> context.runOnContext(_ -> step.run())),
                 meter);
     }
 
@@ -103,7 +103,7 @@ public final class WorkerRedis {
             server = started;
             started.listen()
                     .onSuccess(_ -> timer = vertx.setPeriodic(
-                            Beat.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
+                            AlignedTicks.untilNextMillis(System.nanoTime(), TICK_MILLIS), TICK_MILLIS, _ -> tick()))
                     .map(NetServer::actualPort)
                     .recover(cause -> Future.failedFuture(new IOException(cannotListen(cause), cause)))
                     .onComplete(bound);
@@ -126,7 +126,7 @@ public final class WorkerRedis {
         if (closing) {
             socket.close();
         } else if (connections.size() >= shared.limits().connections()) {
-            RedisConnection.turnAway(socket, "ERR max number of clients reached");
+            RedisConnection.reject(socket, "ERR max number of clients reached");
         } else {
             RedisConnection[] made = new RedisConnection[1];
             made[0] = new RedisConnection(shared, socket, () -> removed(made[0]));
@@ -172,7 +172,7 @@ public final class WorkerRedis {
     }
 
     private void closeServer(Promise<Void> closed) {
-        List.copyOf(connections).forEach(RedisConnection::cut);
+        List.copyOf(connections).forEach(RedisConnection::abort);
         (server == null ? Future.<Void>succeededFuture() : server.close()).onComplete(closed);
     }
 }

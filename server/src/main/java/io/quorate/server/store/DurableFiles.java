@@ -1,7 +1,7 @@
 package io.quorate.server.store;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,7 +22,7 @@ public final class DurableFiles {
     public static final String UNFINISHED = ".new";
 
     /** Whether the group can read a file is decided by the permissions of its folder. */
-    private static final FileAttribute<?> NOT_FOR_OTHERS = Folders.permissions("rw-r-----");
+    private static final FileAttribute<?> NOT_FOR_OTHERS = Directories.permissions("rw-r-----");
 
     private DurableFiles() {}
 
@@ -72,24 +72,24 @@ public final class DurableFiles {
     }
 
     /** Makes names that came, went or changed in the folder durable. */
-    public static void syncFolder(Path folder) throws IOException {
-        Folders.sync(folder);
+    public static void syncDirectory(Path directory) throws IOException {
+        Directories.sync(directory);
     }
 
     /** The files and folders in a folder, sorted. */
-    public static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }
 
     /** Deletes a folder with the files in it, if it is there. */
-    public static void deleteFolder(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            for (Path file : list(folder)) {
+    public static void deleteDirectory(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            for (Path file : list(directory)) {
                 Files.delete(file);
             }
-            Files.delete(folder);
+            Files.delete(directory);
         }
     }
 

@@ -17,7 +17,7 @@ import io.quorate.core.wire.MalformedException;
 public final class ReplicaStateV2 {
     static final int VERSION = 2;
 
-    private static final int BEFORE = 1;
+    private static final int PREVIOUS_VERSION = 1;
     private static final int SIZE_BYTES = 54;
 
     private ReplicaStateV2() {}
@@ -34,15 +34,15 @@ public final class ReplicaStateV2 {
         writer.fixed64(meta.applied().term());
         writer.fixed64(meta.applied().index());
         writer.fixed64(meta.logTimeMillis());
-        writer.fixed32(meta.remembered());
+        writer.fixed32(meta.idempotencyRecords());
         return Checksum.append(writer);
     }
 
     /** Reads this version and the one before; throws {@link MalformedException}. */
     public static ReplicaState decode(Bytes encoded) {
-        boolean before = !encoded.isEmpty() && encoded.at(0) == BEFORE;
+        boolean isPrevious = !encoded.isEmpty() && encoded.at(0) == PREVIOUS_VERSION;
         ByteReader reader = new ByteReader(encoded);
-        reader.version("the record of a replica", before ? BEFORE : VERSION);
+        reader.version("the record of a replica", isPrevious ? PREVIOUS_VERSION : VERSION);
         Checksum.check(encoded);
         int partition = reader.fixed32();
         int keyGeneration = reader.fixed32();
@@ -51,7 +51,7 @@ public final class ReplicaStateV2 {
         long term = reader.fixed64();
         LogPosition applied = new LogPosition(reader.fixed64(), reader.fixed64());
         long logTimeMillis = reader.fixed64();
-        int remembered = before ? 0 : reader.fixed32();
+        int remembered = isPrevious ? 0 : reader.fixed32();
         reader.fixed32();
         reader.end();
         return new ReplicaState(

@@ -20,13 +20,15 @@ public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
     public String toString() {
         return switch (space) {
             case KEYS -> "key " + key;
-            case REMEMBERED -> "idempotency key " + key;
+            case IDEMPOTENCY -> "idempotency key " + key;
         };
     }
 
     /** Says that the record here does not read back. */
-    public DamagedException damaged(Path folder, int partition, Exception why) {
+    public DamagedException damaged(Path directory, int partition, Exception why) {
         return new DamagedException(
-                partition, "the record of " + this + " in " + folder + " does not read back: " + why.getMessage(), why);
+                partition,
+                "the record of " + this + " in " + directory + " does not read back: " + why.getMessage(),
+                why);
     }
 }

@@ -12,7 +12,7 @@ public final class StoreFormat {
     public static final int CURRENT = 1;
 
     /** The current format, with some of the replicas in another store beside it; the newest that this release reads. */
-    public static final int MOVING = 2;
+    public static final int MIGRATING = 2;
 
     private static final int SIZE_BYTES = 5;
 
@@ -24,30 +24,30 @@ public final class StoreFormat {
         return Checksum.append(writer);
     }
 
-    /** Lets formats up to {@link #MOVING} pass; refuses newer ones first, whose record may look different. */
-    public static void check(Bytes encoded, Path folder) throws StoreRefusedException {
-        if (!encoded.isEmpty() && Byte.toUnsignedInt(encoded.at(0)) > MOVING) {
-            throw newer(folder, "format " + Byte.toUnsignedInt(encoded.at(0)));
+    /** Lets formats up to {@link #MIGRATING} pass; refuses newer ones first, whose record may look different. */
+    public static void check(Bytes encoded, Path directory) throws StoreOpenException {
+        if (!encoded.isEmpty() && Byte.toUnsignedInt(encoded.at(0)) > MIGRATING) {
+            throw newer(directory, "format " + Byte.toUnsignedInt(encoded.at(0)));
         }
         try {
             Checksum.check(encoded);
         } catch (MalformedException e) {
-            throw damaged(folder, "its format record", e);
+            throw damaged(directory, "its format record", e);
         }
         if (encoded.length() != SIZE_BYTES || encoded.at(0) == 0) {
-            throw damaged(folder, "its format record", null);
+            throw damaged(directory, "its format record", null);
         }
     }
 
-    public static StoreRefusedException newer(Path folder, String what) {
-        return new StoreRefusedException(
-                "the store in " + folder + " has " + what + ", this release reads up to format " + MOVING
+    public static StoreOpenException newer(Path directory, String what) {
+        return new StoreOpenException(
+                "the store in " + directory + " has " + what + ", this release reads up to format " + MIGRATING
                         + "; nothing was changed: start a release that knows it, or choose another DATA_DIR");
     }
 
-    public static StoreDamagedException damaged(Path folder, String what, @Nullable Exception cause) {
+    public static StoreDamagedException damaged(Path directory, String what, @Nullable Exception cause) {
         return new StoreDamagedException(
-                "the store in " + folder + " is damaged: " + what
+                "the store in " + directory + " is damaged: " + what
                         + (cause == null ? "" : " (" + cause.getMessage() + ")"),
                 cause);
     }

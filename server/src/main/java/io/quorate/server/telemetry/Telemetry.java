@@ -78,7 +78,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /** Takes down that a request was answered: {@code quorate_http_requests_seconds}. */
-    public void answered(String route, String method, int status, long nanos) {
+    public void recordRequest(String route, String method, int status, long nanos) {
         requests.computeIfAbsent(new Request(route, method, status), this::timer)
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
@@ -95,7 +95,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /** Takes down that a command of a Redis client was answered: {@code quorate_redis_commands_seconds}. */
-    public void commandAnswered(String family, String outcome, long nanos) {
+    public void recordCommand(String family, String outcome, long nanos) {
         commands.computeIfAbsent(new Command(family, outcome), this::timer).record(nanos, TimeUnit.NANOSECONDS);
     }
 

@@ -9,7 +9,7 @@ public final class MalformedJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 
     /** What the parser says to those who program with it. */
-    private static final Pattern FOR_PROGRAMMERS =
+    private static final Pattern PARSER_DETAILS =
             Pattern.compile("(: enable `| \\(start marker| \\(\\d+, from `|\\? \\(not recognized).*", Pattern.DOTALL);
 
     MalformedJsonException(String why) {
@@ -22,12 +22,12 @@ public final class MalformedJsonException extends Exception {
 
     /** What the parser found, in words for whoever wrote the text. */
     public static String reason(JacksonException malformed) {
-        String why = FOR_PROGRAMMERS.matcher(malformed.getOriginalMessage()).replaceFirst("");
-        TokenStreamLocation place = malformed.getLocation();
-        if (place == null) {
+        String why = PARSER_DETAILS.matcher(malformed.getOriginalMessage()).replaceFirst("");
+        TokenStreamLocation index = malformed.getLocation();
+        if (index == null) {
             return why;
         }
-        String line = place.getLineNr() > 1 ? "line " + place.getLineNr() + ", " : "";
-        return why + " at " + line + "character " + place.getColumnNr();
+        String line = index.getLineNr() > 1 ? "line " + index.getLineNr() + ", " : "";
+        return why + " at " + line + "character " + index.getColumnNr();
     }
 }

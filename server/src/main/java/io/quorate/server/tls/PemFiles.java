@@ -34,15 +34,15 @@ public final class PemFiles {
     private PemFiles() {}
 
     /** The first private key in a file: unencrypted PKCS #8, PKCS #1 (RSA) or SEC 1 (EC). */
-    public static PrivateKey privateKey(Path file) throws CertificateRefusedException {
+    public static PrivateKey privateKey(Path file) throws InvalidCertificateException {
         PemFile.Block block = read(file).blocks().stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
                 .findFirst()
-                .orElseThrow(() -> new CertificateRefusedException(
+                .orElseThrow(() -> new InvalidCertificateException(
                         file + " holds no private key: it has to have a BEGIN PRIVATE KEY, BEGIN RSA PRIVATE KEY or"
                                 + " BEGIN EC PRIVATE KEY line."));
         if (block.label().startsWith("ENCRYPTED") || block.body().contains("Proc-Type:")) {
-            throw new CertificateRefusedException(file
+            throw new InvalidCertificateException(file
                     + " holds an encrypted private key. Decrypt it with 'openssl pkey -in " + file + " -out NEW'.");
         }
         byte[] encoded = pkcs8(block);
@@ -53,7 +53,7 @@ public final class PemFiles {
                 // The encoding names its algorithm, and only that factory accepts it.
             }
         }
-        throw new CertificateRefusedException(file + " holds a damaged or unsupported key (BEGIN " + block.label()
+        throw new InvalidCertificateException(file + " holds a damaged or unsupported key (BEGIN " + block.label()
                 + "): it has to be RSA, EC with a named curve, Ed25519 or Ed448.");
     }
 
@@ -82,37 +82,37 @@ public final class PemFiles {
     }
 
     /** All certificates in a file, at least one. */
-    public static List<X509Certificate> certificates(Path file) throws CertificateRefusedException {
+    public static List<X509Certificate> certificates(Path file) throws InvalidCertificateException {
         try {
             return read(file).certificates();
         } catch (CertificateException malformed) {
-            throw new CertificateRefusedException(file + " " + malformed.getMessage() + ".");
+            throw new InvalidCertificateException(file + " " + malformed.getMessage() + ".");
         }
     }
 
     /** Trusts the certificate authorities in a file, and no others. */
-    public static X509ExtendedTrustManager trustManager(Path file) throws CertificateRefusedException {
+    public static X509ExtendedTrustManager trustManager(Path file) throws InvalidCertificateException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(read(file).trustStore());
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException malformed) {
-            throw new CertificateRefusedException(file + " " + malformed.getMessage() + ".");
+            throw new InvalidCertificateException(file + " " + malformed.getMessage() + ".");
         }
     }
 
     /** Presents the certificate chain in one file with the private key in another, or in the same one. */
-    public static X509KeyManager keyManager(Path chainFile, Path keyFile) throws CertificateRefusedException {
+    public static X509KeyManager keyManager(Path chainFile, Path keyFile) throws InvalidCertificateException {
         return keyManager(certificates(chainFile), chainFile, keyFile);
     }
 
     /** The same with a chain that was already read from its file. */
     static X509KeyManager keyManager(List<X509Certificate> chain, Path chainFile, Path keyFile)
-            throws CertificateRefusedException {
+            throws InvalidCertificateException {
         PrivateKey key = privateKey(keyFile);
-        if (!belongs(key, chain.getFirst())) {
-            throw new CertificateRefusedException(keyFile + " is not the key of the certificate in " + chainFile
-                    + (chain.stream().anyMatch(each -> belongs(key, each))
+        if (!matches(key, chain.getFirst())) {
+            throw new InvalidCertificateException(keyFile + " is not the key of the certificate in " + chainFile
+                    + (chain.stream().anyMatch(each -> matches(key, each))
                             ? " that comes first: put the key's certificate before those of its CAs."
                             : ": use the two files that were made together."));
         }
@@ -125,7 +125,7 @@ public final class PemFiles {
             factory.init(store, NO_PASSWORD);
             return (X509KeyManager) factory.getKeyManagers()[0];
         } catch (GeneralSecurityException | IOException unusable) {
-            throw new CertificateRefusedException("The certificates in " + chainFile + " cannot be used ("
+            throw new InvalidCertificateException("The certificates in " + chainFile + " cannot be used ("
                     + unusable.getMessage() + "): each has to be followed by that of its issuer.");
         }
     }
@@ -139,7 +139,7 @@ public final class PemFiles {
         };
     }
 
-    private static boolean belongs(PrivateKey key, X509Certificate certificate) {
+    private static boolean matches(PrivateKey key, X509Certificate certificate) {
         try {
             Signature signature = Signature.getInstance(signatureAlgorithm(key));
             signature.initSign(key);
@@ -153,13 +153,13 @@ public final class PemFiles {
         }
     }
 
-    private static PemFile read(Path file) throws CertificateRefusedException {
+    private static PemFile read(Path file) throws InvalidCertificateException {
         try {
             return PemFile.read(file);
         } catch (NoSuchFileException absent) {
-            throw new CertificateRefusedException(file + " does not exist: 'quorate cert' makes such files.");
+            throw new InvalidCertificateException(file + " does not exist: 'quorate cert' makes such files.");
         } catch (IOException unreadable) {
-            throw new CertificateRefusedException(
+            throw new InvalidCertificateException(
                     file + " cannot be read (" + unreadable.getMessage() + "): let this process read it.");
         }
     }

@@ -16,23 +16,23 @@ public final class BoundedWait {
     private BoundedWait() {}
 
     /**
-     * @param part what is started, for the message
+     * @param node what is started, for the message
      * @param undo run when it does not start
      */
-    public static void untilStarted(Future<?> start, String part, Runnable undo) throws StartRefusedException {
+    public static void untilStarted(Future<?> start, String node, Runnable undo) throws StartupException {
         try {
             start.toCompletionStage().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             undo.run();
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new StartRefusedException(String.valueOf(cause.getMessage()), cause);
+            throw new StartupException(String.valueOf(cause.getMessage()), cause);
         } catch (TimeoutException e) {
             undo.run();
-            throw new StartRefusedException("The " + part + " did not start within " + START_SECONDS + " s.", e);
+            throw new StartupException("The " + node + " did not start within " + START_SECONDS + " s.", e);
         } catch (InterruptedException e) {
             undo.run();
             Thread.currentThread().interrupt();
-            throw new StartRefusedException("The start was interrupted.", e);
+            throw new StartupException("The start was interrupted.", e);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.server.wiring;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
 
 /** The clocks of a process. */
 public interface Clock {
@@ -9,5 +9,5 @@ public interface Clock {
     Now now();
 
     /** The machine's clocks. */
-    Clock SYSTEM = () -> new Now(Staged.monotonicNanos(), Staged.wallMillis());
+    Clock SYSTEM = () -> new Now(InjectedFaults.monotonicNanos(), InjectedFaults.wallMillis());
 }

@@ -1,6 +1,6 @@
 package io.quorate.server.wiring;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ public final class Release {
     public static final Software SOFTWARE = new Software(
             Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
                     .orElse("development"),
-            Level.CURRENT);
+            FeatureLevel.CURRENT);
 
     private Release() {}
 }

@@ -9,17 +9,17 @@ import io.quorate.core.cluster.Software;
 import io.quorate.server.http.exchange.Certificates;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
-import io.quorate.server.http.outgoing.Dialling;
+import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.metadata.GroupTls;
 import io.quorate.server.peer.HostPort;
 import io.quorate.server.peer.PeerIdentity;
 import io.quorate.server.peer.PeerRole;
 import io.quorate.server.peer.PeerTls;
-import io.quorate.server.tls.Calls;
-import io.quorate.server.tls.CertificateRefusedException;
-import io.quorate.server.tls.Encryption;
+import io.quorate.server.tls.InvalidCertificateException;
+import io.quorate.server.tls.NodeTls;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.tls.Subject.Kind;
+import io.quorate.server.tls.TlsConnector;
 import io.vertx.core.Future;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.ClientSSLOptions;
@@ -37,15 +37,15 @@ import javax.net.ssl.SSLSession;
 
 /** How a process and the others of its cluster show each other who they are, as each adapter needs it. */
 public final class SecureLinks implements Certificates {
-    private final Optional<Encryption> encryption;
+    private final Optional<NodeTls> nodeTls;
 
-    private SecureLinks(Optional<Encryption> encryption) {
-        this.encryption = encryption;
+    private SecureLinks(Optional<NodeTls> nodeTls) {
+        this.nodeTls = nodeTls;
     }
 
-    private static final String HTTP_REFUSAL = "This port takes TLS alone: ask it with https instead of http.";
+    private static final String HTTP_REJECTION = "This port takes TLS alone: ask it with https instead of http.";
 
-    private static final Bytes REDIS_REFUSAL =
+    private static final Bytes REDIS_REJECTION =
             Bytes.utf8("-ERR this port takes TLS alone: use rediss:// or redis-cli --tls\r\n");
 
     /**
@@ -54,58 +54,58 @@ public final class SecureLinks implements Certificates {
      * @param required a file in the data folder that is there while TLS is required
      * @param strict whether it is until the cluster says otherwise
      */
-    public static SecureLinks of(Optional<Encryption> encryption, Subject self, Path required, boolean strict)
-            throws StartRefusedException {
-        if (encryption.isEmpty() && (strict || Files.exists(required))) {
-            throw new StartRefusedException("Other processes are to be reached by TLS alone: set TLS_DIR to a folder"
+    public static SecureLinks of(Optional<NodeTls> nodeTls, Subject self, Path required, boolean strict)
+            throws StartupException {
+        if (nodeTls.isEmpty() && (strict || Files.exists(required))) {
+            throw new StartupException("Other processes are to be reached by TLS alone: set TLS_DIR to a folder"
                     + " with the certificate of " + self + ", which 'quorate cert' makes"
                     + (strict
                             ? ", or CONTROLLER to an address with http."
                             : "; should that be over, remove " + required + "."));
         }
         try {
-            if (encryption.isPresent()) {
-                encryption.get().join(self, required, strict);
+            if (nodeTls.isPresent()) {
+                nodeTls.get().join(self, required, strict);
             }
-            return new SecureLinks(encryption);
-        } catch (CertificateRefusedException refused) {
-            throw new StartRefusedException(String.valueOf(refused.getMessage()), refused);
+            return new SecureLinks(nodeTls);
+        } catch (InvalidCertificateException refused) {
+            throw new StartupException(String.valueOf(refused.getMessage()), refused);
         }
     }
 
     /** Lets who opens a connection for HTTP begin with TLS. */
     public void offerHttp(ChannelPipeline pipeline) {
-        encryption.ifPresent(
-                tls -> tls.offer(pipeline, Problems.lastAnswer(ProblemException.badRequest(HTTP_REFUSAL))));
+        nodeTls.ifPresent(
+                tls -> tls.offer(pipeline, Problems.rawResponse(ProblemException.badRequest(HTTP_REJECTION))));
     }
 
     /** Lets a Redis client begin with TLS. */
     public void offerRedis(ChannelPipeline pipeline) {
-        encryption.ifPresent(tls -> tls.offer(pipeline, REDIS_REFUSAL));
+        nodeTls.ifPresent(tls -> tls.offer(pipeline, REDIS_REJECTION));
     }
 
     /** For requests to controllers. */
-    public Dialling controllers() {
+    public Dialer controllers() {
         return dialling(subject -> subject.kind() == Kind.CONTROLLER);
     }
 
     /** For requests to controllers and workers. */
-    public Dialling processes() {
+    public Dialer nodes() {
         return dialling(subject -> subject.kind() != Kind.USER);
     }
 
-    private Dialling dialling(Predicate<Subject> wanted) {
-        return encryption.<Dialling>map(tls -> tls.calls(wanted)::open).orElse(Dialling.PLAIN);
+    private Dialer dialling(Predicate<Subject> expected) {
+        return nodeTls.<Dialer>map(tls -> tls.connector(expected)::open).orElse(Dialer.PLAINTEXT);
     }
 
     /** For links to workers, and those that others open to this one. */
     public PeerTls peers() {
-        return encryption.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
+        return nodeTls.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
     }
 
     /** For the group of controllers. */
     public GroupTls group() {
-        return encryption.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
+        return nodeTls.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
     }
 
     @Override
@@ -116,25 +116,25 @@ public final class SecureLinks implements Certificates {
     }
 
     @Override
-    public boolean showsController(ChannelPipeline pipeline) {
+    public boolean isController(ChannelPipeline pipeline) {
         return Subject.at(pipeline)
                 .filter(subject -> subject.kind() == Kind.CONTROLLER)
                 .isPresent();
     }
 
     @Override
-    public boolean isProcess(ChannelPipeline pipeline) {
+    public boolean isNode(ChannelPipeline pipeline) {
         return Subject.at(pipeline).map(subject -> subject.kind() != Kind.USER).orElse(!isRequired());
     }
 
     /** Whether nobody is talked to in plain. */
     public boolean isRequired() {
-        return encryption.filter(Encryption::required).isPresent();
+        return nodeTls.filter(NodeTls::required).isPresent();
     }
 
     /** Requires TLS as long as the cluster requires a sign-in. */
     public void follow(AccessRules rules) {
-        encryption.ifPresent(tls -> tls.require(rules.security() == Security.REQUIRED));
+        nodeTls.ifPresent(tls -> tls.require(rules.security() == Security.REQUIRED));
     }
 
     /** What this process runs, as it tells others. */
@@ -142,7 +142,7 @@ public final class SecureLinks implements Certificates {
         return new Software(
                 Release.SOFTWARE.version(),
                 Release.SOFTWARE.level(),
-                encryption.filter(Encryption::ready).isPresent());
+                nodeTls.filter(NodeTls::ready).isPresent());
     }
 
     /** Whether the one at the other end may report for that worker. */
@@ -154,20 +154,20 @@ public final class SecureLinks implements Certificates {
     }
 
     @Override
-    public Optional<Instant> endsSoon() {
-        return encryption.flatMap(Encryption::endsSoon);
+    public Optional<Instant> imminentExpiry() {
+        return nodeTls.flatMap(NodeTls::expiresSoon);
     }
 
-    private record Peers(Encryption tls) implements PeerTls {
+    private record Peers(NodeTls tls) implements PeerTls {
         @Override
         public Future<NetSocket> dial(
                 String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt) {
-            Calls calls = tls.calls(new Subject(Kind.WORKER, peerId)::equals);
+            TlsConnector calls = tls.connector(new Subject(Kind.WORKER, peerId)::equals);
             return calls.open(address.toString(), attempt).compose(this::admitted);
         }
 
         private Future<NetSocket> admitted(NetSocket socket) {
-            if (socket.isSsl() || tls.allowPlain(pipeline(socket).channel())) {
+            if (socket.isSsl() || tls.allowPlaintext(pipeline(socket).channel())) {
                 return Future.succeededFuture(socket);
             }
             return socket.close().transform(_ -> Future.failedFuture("TLS is required since a moment ago"));
@@ -185,34 +185,35 @@ public final class SecureLinks implements Certificates {
         }
 
         @Override
-        public Optional<String> objection(ChannelPipeline pipeline, PeerIdentity said) {
+        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity said) {
             if (pipeline.get(SslHandler.class) == null) {
                 return tls.required() ? Optional.of("TLS is required: start it with TLS_DIR") : Optional.empty();
             }
             Subject self = new Subject(said.role() == PeerRole.WORKER ? Kind.WORKER : Kind.CONTROLLER, said.id());
-            Optional<Subject> shown = Subject.at(pipeline);
-            return shown.equals(Optional.of(self))
+            Optional<Subject> presented = Subject.at(pipeline);
+            return presented.equals(Optional.of(self))
                     ? Optional.empty()
                     : Optional.of("it says to be " + self + " and shows "
-                            + shown.map(subject -> "the certificate of " + subject)
+                            + presented
+                                    .map(subject -> "the certificate of " + subject)
                                     .orElse("no certificate"));
         }
     }
 
-    private record Group(Encryption tls) implements GroupTls {
-        private Calls to(String controllerId) {
-            return tls.calls(new Subject(Kind.CONTROLLER, controllerId)::equals);
+    private record Group(NodeTls tls) implements GroupTls {
+        private TlsConnector to(String controllerId) {
+            return tls.connector(new Subject(Kind.CONTROLLER, controllerId)::equals);
         }
 
         @Override
-        public Optional<SSLEngine> dial(String controllerId) {
+        public Optional<SSLEngine> clientEngine(String controllerId) {
             return to(controllerId).engine();
         }
 
         @Override
-        public void plainInstead(String controllerId, Throwable failure) throws ConnectException {
-            if (!to(controllerId).plainInstead("controller " + controllerId, failure)) {
-                Throwable said = Calls.said(failure);
+        public void fallBackToPlaintext(String controllerId, Throwable failure) throws ConnectException {
+            if (!to(controllerId).mayFallBackToPlaintext("controller " + controllerId, failure)) {
+                Throwable said = TlsConnector.said(failure);
                 ConnectException refused = new ConnectException(said.getMessage());
                 refused.initCause(said);
                 throw refused;
@@ -220,23 +221,23 @@ public final class SecureLinks implements Certificates {
         }
 
         @Override
-        public Optional<SSLEngine> accept() {
+        public Optional<SSLEngine> serverEngine() {
             return tls.ready() ? Optional.of(tls.engine()) : Optional.empty();
         }
 
         @Override
-        public boolean plain() {
+        public boolean allowsPlaintext() {
             return !tls.required();
         }
 
         @Override
-        public boolean proves(SSLSession session, String controllerId) {
+        public boolean authenticates(SSLSession session, String controllerId) {
             return Subject.of(session).equals(Optional.of(new Subject(Kind.CONTROLLER, controllerId)));
         }
 
         @Override
-        public void refused(SocketAddress from, Throwable failure) {
-            tls.refused(from, failure);
+        public void rejected(SocketAddress from, Throwable failure) {
+            tls.rejected(from, failure);
         }
     }
 }

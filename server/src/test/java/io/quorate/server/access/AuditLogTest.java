@@ -18,45 +18,48 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class AuditLogTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private List<String> linesAfter(String kind, AuditLog.Extent extent) throws IOException {
-        Path file = folder.resolve("audit.log");
+    private List<String> linesAfter(String kind, AuditLog.Scope extent) throws IOException {
+        Path file = directory.resolve("audit.log");
         try (AuditLog log = new AuditLog(file, extent)) {
             for (int path = 0; path < 1_000; path++) {
-                log.note(kind, Caller.nobody("10.0.0.7"), "GET /keys/" + path, "");
+                log.log(kind, Caller.anonymous("10.0.0.7"), "GET /keys/" + path, "");
             }
-            log.note("changed", new Caller("ann", "", "10.0.0.8"), "PUT /admin/users/bob", "200");
+            log.log("changed", new Caller("ann", "", "10.0.0.8"), "PUT /admin/users/bob", "200");
         }
         return Files.readAllLines(file);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ON", "ALL"})
-    void strangersDoNotPushOutWhatOthersDid(AuditLog.Extent extent) throws IOException {
+    void strangersDoNotPushOutWhatOthersDid(AuditLog.Scope extent) throws IOException {
         List<String> lines = linesAfter("refused", extent);
 
-        assertThat(lines).hasSizeBetween(AuditLog.STRANGERS_A_MINUTE, 2 * AuditLog.STRANGERS_A_MINUTE + 3);
+        assertThat(lines)
+                .hasSizeBetween(
+                        AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE, 2 * AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE + 3);
         assertThat(lines.get(lines.size() - 2)).contains("\"left-out\"");
         assertThat(lines.getLast()).contains("\"user\":\"ann\"", "\"from\":\"10.0.0.8\"", "/admin/users/bob");
     }
 
     @Test
     void whoWantsEverythingGetsIt() throws IOException {
-        assertThat(linesAfter("asked", AuditLog.Extent.ALL)).hasSize(1_001);
+        assertThat(linesAfter("asked", AuditLog.Scope.ALL)).hasSize(1_001);
     }
 
     /** The lines after a thousand events, each with another number, in a cluster with the user ann. */
-    private List<String> linesAfter(ObjIntConsumer<Entrance> event) throws IOException {
-        Path file = folder.resolve("audit.log");
-        try (AuditLog log = new AuditLog(file, AuditLog.Extent.ON)) {
+    private List<String> linesAfter(ObjIntConsumer<Authenticator> event) throws IOException {
+        Path file = directory.resolve("audit.log");
+        try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
             // No check ends, so attempts beyond the queue's limit fail at once.
-            Entrance entrance = new Entrance(new PasswordChecks(_ -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
-            entrance.become(AccessRules.NONE
+            Authenticator authenticator =
+                    new Authenticator(new PasswordVerifier(_ -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
+            authenticator.updateRules(AccessRules.NONE
                     .withUser("ann", new AccessRules.User("", List.of(AccessRules.ADMIN)))
                     .with(Security.REQUIRED));
             for (int number = 0; number < 1_000; number++) {
-                event.accept(entrance, number);
+                event.accept(authenticator, number);
             }
         }
         return Files.readAllLines(file);
@@ -64,10 +67,12 @@ class AuditLogTest {
 
     @Test
     void failedSignInsUnderAnExistingNameAreRateLimited() throws IOException {
-        List<String> lines = linesAfter(
-                (entrance, number) -> entrance.signIn(new Credentials("ann", "x"), "10.0.0." + number % 2, _ -> {}));
+        List<String> lines = linesAfter((authenticator, number) ->
+                authenticator.authenticate(new Credentials("ann", "x"), "10.0.0." + number % 2, _ -> {}));
 
-        assertThat(lines).hasSizeBetween(AuditLog.STRANGERS_A_MINUTE, 2 * AuditLog.STRANGERS_A_MINUTE + 3);
+        assertThat(lines)
+                .hasSizeBetween(
+                        AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE, 2 * AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE + 3);
         assertThat(lines.getFirst()).contains("\"event\":\"sign-in\"", "\"user\":\"ann\"");
         assertThat(lines.getLast()).contains("\"left-out\"");
     }
@@ -76,15 +81,16 @@ class AuditLogTest {
     void refusalsOfRevokedCredentialsAreRateLimited() throws IOException {
         Caller revoked = new Caller("ann", "hash of a deleted token", "10.0.0.7");
 
-        assertThat(linesAfter((entrance, number) -> entrance.refuse(revoked, "read " + number)))
-                .hasSizeBetween(AuditLog.STRANGERS_A_MINUTE, 2 * AuditLog.STRANGERS_A_MINUTE + 3);
+        assertThat(linesAfter((authenticator, number) -> authenticator.deny(revoked, "read " + number)))
+                .hasSizeBetween(
+                        AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE, 2 * AuditLog.MAX_UNAUTHENTICATED_PER_MINUTE + 3);
     }
 
     @Test
     void theRepetitionsOfAUsersEventAreNotRateLimited() throws IOException {
-        Caller ann = Caller.vouchedFor("ann", "10.0.0.7");
+        Caller ann = Caller.delegated("ann", "10.0.0.7");
 
-        List<String> lines = linesAfter((entrance, number) -> entrance.refuse(ann, "read " + number / 2));
+        List<String> lines = linesAfter((authenticator, number) -> authenticator.deny(ann, "read " + number / 2));
 
         assertThat(lines).hasSize(1_000).noneMatch(line -> line.contains("left-out"));
     }

@@ -17,14 +17,14 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.controller.backup.BackupRounds;
+import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.wire.KeyRecordsV1;
-import io.quorate.server.store.PieceSource;
+import io.quorate.server.store.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,11 +57,11 @@ final class BackedUpCluster {
     final Map<List<LogPosition>, List<KeyedRecord>> states = new HashMap<>();
 
     long wallMillis = System.currentTimeMillis();
-    BackupRounds rounds;
+    BackupScheduler rounds;
     Spool spool;
     int copies;
 
-    private final Path folder;
+    private final Path directory;
     private final long spoolBytes;
     private final Random random;
     private final BackupPlan plan = new BackupPlan("the target", EVERY_SECONDS * 1_000, 1, 0);
@@ -74,12 +74,12 @@ final class BackedUpCluster {
     private long term = 1;
     private long nanos;
 
-    BackedUpCluster(Path folder, long seed, long spoolBytes) {
-        this.folder = folder;
+    BackedUpCluster(Path directory, long seed, long spoolBytes) {
+        this.directory = directory;
         this.spoolBytes = spoolBytes;
         this.random = new Random(seed);
-        this.rounds = new BackupRounds(plan, token, PARTITIONS);
-        this.spool = new Spool(folder, BackupSecrets.NONE, spoolBytes, 0);
+        this.rounds = new BackupScheduler(plan, token, PARTITIONS);
+        this.spool = new Spool(directory, BackupSecrets.NONE, spoolBytes, 0);
         archive.claim(label());
     }
 
@@ -87,14 +87,14 @@ final class BackedUpCluster {
         return new Archive.Label(new UUID(7, 7), token, AccessRules.NONE);
     }
 
-    void failOver() {
-        rounds = new BackupRounds(plan, ++token, PARTITIONS);
+    void failover() {
+        rounds = new BackupScheduler(plan, ++token, PARTITIONS);
         writer = null;
     }
 
     /** What was in memory is gone, the spool's files stay. */
     void restartWorker() {
-        spool = new Spool(folder, BackupSecrets.NONE, spoolBytes, 0);
+        spool = new Spool(directory, BackupSecrets.NONE, spoolBytes, 0);
         stored.clear();
         term++;
     }
@@ -136,10 +136,10 @@ final class BackedUpCluster {
     }
 
     private void round(Now now) {
-        Round round = Objects.requireNonNull(rounds.ask(map(), now).get(WORKER.worker()));
+        Round round = Objects.requireNonNull(rounds.nextRound(map(), now).get(WORKER.worker()));
         round.catalogued().forEach(stored::remove);
         round.catalogued().forEach(spool::remove);
-        rounds.heard(
+        rounds.received(
                 WORKER.worker(),
                 new BackupMessage.Stored(
                         token,
@@ -148,11 +148,11 @@ final class BackedUpCluster {
                         spool.names().size() > 5,
                         problem),
                 now);
-        rounds.heard(new BackupMessage.Ends(token, nanos, Map.of(0, ends.get(0), 1, ends.get(1))), now);
+        rounds.received(new BackupMessage.CommitPositions(token, nanos, Map.of(0, ends.get(0), 1, ends.get(1))), now);
         states.put(
                 List.copyOf(ends),
                 IntStream.range(0, PARTITIONS).boxed().flatMap(this::records).toList());
-        problem = attempt(spool::cut) + attempt(() -> ship(round));
+        problem = attempt(spool::flush) + attempt(() -> upload(round));
         if (!attempt(() -> catalog(now)).isEmpty()) {
             rounds.notWritten();
         }
@@ -163,14 +163,14 @@ final class BackedUpCluster {
             work.run();
             return "";
         } catch (BackupException e) {
-            return BackupException.line(e);
+            return BackupException.describe(e);
         }
     }
 
-    private void ship(Round round) {
+    private void upload(Round round) {
         spool.names().stream()
                 .filter(name -> !stored.containsKey(name))
-                .forEach(name -> spool.ship(name, archive).ifPresent(file -> stored.put(name, file)));
+                .forEach(name -> spool.upload(name, archive).ifPresent(file -> stored.put(name, file)));
         for (int partition : round.toCopy()) {
             if (stored.values().stream()
                     .noneMatch(file -> file instanceof BackupFile.FullCopy copy && copy.partition() == partition)) {
@@ -180,7 +180,7 @@ final class BackedUpCluster {
                         partition,
                         ends.get(partition),
                         wallMillis,
-                        new PieceSource(pairs.iterator(), 0, () -> {}),
+                        new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}),
                         _ -> {});
                 stored.put(copy.name(), copy);
                 copies++;
@@ -191,7 +191,7 @@ final class BackedUpCluster {
     private void catalog(Now now) {
         if (writer == null) {
             writer = new CatalogWriter(archive, label());
-            rounds.opened(writer.found(), writer.restorable());
+            rounds.opened(writer.coverage(), writer.restorable());
         }
         CatalogPage more = rounds.unwritten();
         writer.add(more, label());
@@ -242,8 +242,9 @@ final class BackedUpCluster {
         }
 
         @Override
-        public List<String> list(String folder) {
-            return List.copyOf(unless(away).subMap(folder + "/", folder + "0").keySet());
+        public List<String> list(String directory) {
+            return List.copyOf(
+                    unless(away).subMap(directory + "/", directory + "0").keySet());
         }
 
         @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class BackupFormatV1Test {
     private static final Bytes CONTENT = Bytes.utf8("a secret");
     private static final BackupFormatV1 PLAIN = new BackupFormatV1(Optional.empty());
-    private static final BackupFormatV1 LOCKED = new BackupFormatV1(Optional.of(Bytes.utf8("key")));
+    private static final BackupFormatV1 ENCRYPTED = new BackupFormatV1(Optional.of(Bytes.utf8("key")));
     private static final Path STORED = Path.of("src/test/resources/backup-v1").toAbsolutePath();
 
     @Test
@@ -25,16 +25,16 @@ class BackupFormatV1Test {
         Archive archive = Archive.at(
                 STORED.toString(), new BackupSecrets(Optional.of(STORED.resolve("key.txt")), Optional.empty()));
         Catalog catalog = new Catalog(archive, Catalog.Check.READS_BACK);
-        Moments.Span span = new Moments(catalog).spans().getFirst();
+        RestorePoints.Span span = new RestorePoints(catalog).spans().getFirst();
         assertThat(catalog.lost()).isEmpty();
         assertThat(restored(catalog, span.first())).containsExactly("a=1", "b=2");
         assertThat(restored(catalog, span.last())).containsExactly("b=2", "c=3");
         assertThat(archive.label().access().roles()).containsKey("shop");
     }
 
-    private static List<String> restored(Catalog catalog, Moments.Moment moment) {
+    private static List<String> restored(Catalog catalog, RestorePoints.Restorable point) {
         List<String> keys = new ArrayList<>();
-        try (Replay replay = Replay.ofAll(catalog, moment.mark(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, point.point(), Bytes.EMPTY)) {
             replay.records()
                     .forEachRemaining(each ->
                             keys.add(each.key() + "=" + each.record().value().bytes()));
@@ -44,7 +44,7 @@ class BackupFormatV1Test {
 
     @Test
     void everyChangedByteEveryCutAndAnotherNameAreNoticed() {
-        for (BackupFormatV1 format : List.of(PLAIN, LOCKED)) {
+        for (BackupFormatV1 format : List.of(PLAIN, ENCRYPTED)) {
             Bytes file = format.seal("a", CONTENT.toArray());
             assertThat(format.open("a", file)).isEqualTo(CONTENT);
             assertThatThrownBy(() -> format.open("b", file)).isInstanceOf(BackupException.LostFile.class);
@@ -60,14 +60,14 @@ class BackupFormatV1Test {
 
     @Test
     void onlyItsKeyOpensAFile() {
-        Bytes file = LOCKED.seal("a", CONTENT.toArray());
+        Bytes file = ENCRYPTED.seal("a", CONTENT.toArray());
         assertThat(new String(file.toArray(), StandardCharsets.ISO_8859_1)).doesNotContain("secret");
-        assertThat(LOCKED.seal("a", CONTENT.toArray())).isNotEqualTo(file);
+        assertThat(ENCRYPTED.seal("a", CONTENT.toArray())).isNotEqualTo(file);
         assertThatThrownBy(() -> PLAIN.open("a", file)).hasMessage("the backup is encrypted: set BACKUP_KEY_FILE");
         assertThatThrownBy(() -> new BackupFormatV1(Optional.of(CONTENT)).open("a", file))
                 .hasMessageContaining("does not open");
-        assertThatThrownBy(() -> LOCKED.open("a", forged(file, 30))).hasMessageContaining("does not open");
-        assertThatThrownBy(() -> LOCKED.open("a", PLAIN.seal("a", CONTENT.toArray())))
+        assertThatThrownBy(() -> ENCRYPTED.open("a", forged(file, 30))).hasMessageContaining("does not open");
+        assertThatThrownBy(() -> ENCRYPTED.open("a", PLAIN.seal("a", CONTENT.toArray())))
                 .hasMessageContaining("not encrypted");
     }
 

@@ -3,7 +3,7 @@ package io.quorate.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,22 +15,22 @@ import org.junit.jupiter.api.io.TempDir;
 class IdleBackupTest {
     private final BackedUpCluster cluster;
 
-    IdleBackupTest(@TempDir Path folder) {
-        cluster = new BackedUpCluster(folder, 1, Long.MAX_VALUE).run(5);
+    IdleBackupTest(@TempDir Path directory) {
+        cluster = new BackedUpCluster(directory, 1, Long.MAX_VALUE).run(5);
     }
 
-    private Moments moments() {
-        return new Moments(new Catalog(cluster.archive, Catalog.Check.READS_BACK));
+    private RestorePoints restorePoints() {
+        return new RestorePoints(new Catalog(cluster.archive, Catalog.Check.READS_BACK));
     }
 
-    private Mark at(long wallMillis) {
-        return moments()
+    private RestorePoint at(long wallMillis) {
+        return restorePoints()
                 .at(Optional.of(Instant.ofEpochMilli(wallMillis)), OptionalInt.empty())
-                .mark();
+                .point();
     }
 
-    private long ageSeconds(Optional<Mark> mark) {
-        return (cluster.wallMillis - mark.orElseThrow().beganMillis()) / 1_000;
+    private long ageSeconds(Optional<RestorePoint> mark) {
+        return (cluster.wallMillis - mark.orElseThrow().startedMillis()) / 1_000;
     }
 
     @Test
@@ -41,13 +41,13 @@ class IdleBackupTest {
         long copyRounds = 3_600 / BackedUpCluster.EVERY_SECONDS;
         assertThat(cluster.storage.puts - cluster.copies).isBetween(120, (int) (150 + copyRounds));
         assertThat(cluster.storage.list(Archive.CATALOG)).hasSizeLessThan(5);
-        assertThat(moments().spans()).singleElement().matches(span -> span.marks() > 3_570);
+        assertThat(restorePoints().spans()).singleElement().matches(span -> span.pointCount() > 3_570);
     }
 
     @Test
     void aChangeWritesEveryDeferredRestorePoint() {
         long beforeMillis = cluster.idle(55).wallMillis + 1;
-        Mark idle = cluster.rounds.newest().orElseThrow();
+        RestorePoint idle = cluster.rounds.newest().orElseThrow();
 
         cluster.run(2);
 
@@ -88,12 +88,12 @@ class IdleBackupTest {
     @Test
     void restorePointsThatAControllerTookWithItLeaveNoGapIfNothingChanged() {
         long lostMillis = cluster.idle(55).wallMillis;
-        Mark idle = cluster.rounds.newest().orElseThrow();
+        RestorePoint idle = cluster.rounds.newest().orElseThrow();
 
-        cluster.failOver();
+        cluster.failover();
         cluster.idle(3);
 
-        assertThat(moments().spans()).hasSize(1);
+        assertThat(restorePoints().spans()).hasSize(1);
         assertThat(at(lostMillis)).isEqualTo(idle);
     }
 
@@ -101,7 +101,7 @@ class IdleBackupTest {
     void theyLeaveAGapIfSomethingChanged() {
         long lostMillis = cluster.idle(55).wallMillis;
 
-        cluster.failOver();
+        cluster.failover();
         cluster.run(3);
 
         assertThatThrownBy(() -> at(lostMillis)).hasMessageContaining("in a gap");

@@ -9,14 +9,14 @@ import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.CatalogPage;
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
-import io.quorate.server.store.PieceSource;
+import io.quorate.server.store.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,31 +34,31 @@ class ReplayClockTest {
     private final Archive archive =
             new Archive("target", new BackedUpCluster.MemoryStorage(), new BackupFormatV1(Optional.empty()));
 
-    private static Mark markAt(long index) {
-        return new Mark(index, index, List.of(new LogPosition(1, index)));
+    private static RestorePoint restorePointAt(long index) {
+        return new RestorePoint(index, index, List.of(new LogPosition(1, index)));
     }
 
     /** A full copy with one key at entry 1, and an entry 2 that logs another offset. */
-    private Catalog backUp(Path folder, ClockOffset atCopy, ClockOffset later) {
+    private Catalog backUp(Path directory, ClockOffset atCopy, ClockOffset later) {
         Record record = new Record(Value.json("1"), new Revision(1, 1), LOG_TIME, LOG_TIME + TTL, "");
         var records = List.of(new KeyRecordsV1.KeyRecord(Space.KEYS, KEY, record));
-        var source = new PieceSource(records.iterator(), 0, () -> {});
+        var source = new ChunkedSnapshotSource(records.iterator(), 0, () -> {});
         BackupFile copy = archive.copy(0, new LogPosition(1, 1), LOG_TIME, source, _ -> {})
                 .with(atCopy);
-        Spool spool = new Spool(folder, BackupSecrets.NONE, Long.MAX_VALUE, 0);
+        Spool spool = new Spool(directory, BackupSecrets.NONE, Long.MAX_VALUE, 0);
         spool.add(0, new Entry(1, 2, 1, LOG_TIME, later, 1, List.of(new Change.Time())));
-        spool.cut();
+        spool.flush();
         BackupFile increment =
-                spool.ship(spool.names().iterator().next(), archive).orElseThrow();
+                spool.upload(spool.names().iterator().next(), archive).orElseThrow();
         var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label)
-                .add(new CatalogPage(List.of(copy, increment), List.of(markAt(1), markAt(2))), label);
+                .add(new CatalogPage(List.of(copy, increment), List.of(restorePointAt(1), restorePointAt(2))), label);
         return new Catalog(archive, Catalog.Check.READS_BACK);
     }
 
     private static void assertReplayedAt(Catalog catalog, long index, long wallMillis) {
-        try (Replay replay = Replay.ofAll(catalog, markAt(index), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, restorePointAt(index), Bytes.EMPTY)) {
             Record record = replay.records().next().record();
             assertThat(record.modifiedMillis()).isEqualTo(wallMillis);
             assertThat(record.expiresMillis()).isEqualTo(wallMillis + TTL);
@@ -67,8 +67,8 @@ class ReplayClockTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
-    void aKeyIsReadWithWallClockTimes(long offsetMillis, @TempDir Path folder) {
-        Catalog catalog = backUp(folder, new ClockOffset(offsetMillis), new ClockOffset(2 * offsetMillis));
+    void aKeyIsReadWithWallClockTimes(long offsetMillis, @TempDir Path directory) {
+        Catalog catalog = backUp(directory, new ClockOffset(offsetMillis), new ClockOffset(2 * offsetMillis));
 
         assertReplayedAt(catalog, 1, LOG_TIME - offsetMillis);
         assertReplayedAt(catalog, 2, LOG_TIME - 2 * offsetMillis);

@@ -16,10 +16,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Which server a file chooses. No request is made. */
 class S3ProfileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private S3Profile profile(String text) throws IOException {
-        return new S3Profile(Files.writeString(folder.resolve("s3"), text));
+        return new S3Profile(Files.writeString(directory.resolve("s3"), text));
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class S3ProfileTest {
 
     @Test
     void theSdkTakesNoEndpointFromItsOwnConfiguration() throws IOException {
-        Path config = Files.writeString(folder.resolve("config"), "[default]\nendpoint_url = https://wrong.test\n");
+        Path config = Files.writeString(directory.resolve("config"), "[default]\nendpoint_url = https://wrong.test\n");
         System.setProperty("aws.configFile", config.toString());
         try (S3Client client = S3Clients.of(profile("AWS_DEFAULT_REGION=eu-west-1"), 1)) {
             assertThat(client.serviceClientConfiguration().endpointOverride()).isEmpty();

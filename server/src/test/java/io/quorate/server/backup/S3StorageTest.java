@@ -13,10 +13,10 @@ import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.server.backup.MockS3.Failure;
 import io.quorate.server.backup.MockS3.Request;
-import io.quorate.server.store.PieceSource;
-import io.quorate.server.tls.Certified;
+import io.quorate.server.store.ChunkedSnapshotSource;
 import io.quorate.server.tls.PemFiles;
 import io.quorate.server.tls.Subject;
+import io.quorate.server.tls.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +36,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class S3StorageTest {
     private static final Bytes CONTENT = Bytes.utf8("content");
 
-    private final Path folder;
+    private final Path directory;
     private final MockS3 server = new MockS3();
 
-    S3StorageTest(@TempDir Path folder) throws IOException {
-        this.folder = folder;
+    S3StorageTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
     }
 
     @AfterEach
@@ -52,7 +52,7 @@ class S3StorageTest {
 
     private S3Storage storage(String settings) throws IOException {
         Path file = Files.writeString(
-                folder.resolve("s3"), "aws_access_key_id=id\naws_secret_access_key=key\nregion=test\n" + settings);
+                directory.resolve("s3"), "aws_access_key_id=id\naws_secret_access_key=key\nregion=test\n" + settings);
         return new S3Storage("bucket", "", file);
     }
 
@@ -67,7 +67,7 @@ class S3StorageTest {
     private static FullCopy copyOfThreeParts(Archive archive) {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
-        return archive.copy(0, LogPosition.START, 0, new PieceSource(pairs.iterator(), 0, () -> {}), _ -> {});
+        return archive.copy(0, LogPosition.START, 0, new ChunkedSnapshotSource(pairs.iterator(), 0, () -> {}), _ -> {});
     }
 
     /** Fails the first attempts of each request. */
@@ -186,8 +186,8 @@ class S3StorageTest {
     @Test
     void aPrivateCaIsTrustedOnceTheFileNamesIt() throws Exception {
         Subject subject = new Subject(Subject.Kind.USER, "store");
-        Path own = new Certified(folder).folder(subject);
-        Path other = new Certified(folder).folder(subject);
+        Path own = new TestCertificates(directory).directory(subject);
+        Path other = new TestCertificates(directory).directory(subject);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {PemFiles.keyManager(own.resolve("tls.crt"), own.resolve("tls.key"))}, null, null);
 

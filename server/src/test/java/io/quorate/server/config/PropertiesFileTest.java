@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings("NullAway.Init")
 class PropertiesFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
-    private Map<Setting, String> read(String content) throws IOException, SettingsRefusedException {
-        return PropertiesFile.read(Files.writeString(folder.resolve("env"), content))
+    private Map<Setting, String> read(String content) throws IOException, InvalidSettingsException {
+        return PropertiesFile.read(Files.writeString(directory.resolve("env"), content))
                 .values();
     }
 
@@ -51,7 +51,7 @@ class PropertiesFileTest {
 
     @Test
     void aFileOfWindowsIsRead() throws Exception {
-        Path file = Files.write(folder.resolve("env"), "\uFEFFZONE=\u00FC\r\n".getBytes(StandardCharsets.UTF_16LE));
+        Path file = Files.write(directory.resolve("env"), "\uFEFFZONE=\u00FC\r\n".getBytes(StandardCharsets.UTF_16LE));
 
         assertThat(PropertiesFile.read(file).values()).isEqualTo(Map.of(Setting.ZONE, "\u00FC"));
 
@@ -75,20 +75,20 @@ class PropertiesFileTest {
             })
     void whatProgramsTakeForDifferentThingsIsRefusedWithItsLine(String line, String why) {
         assertThatThrownBy(() -> read("# first\n" + line))
-                .isInstanceOf(SettingsRefusedException.class)
+                .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContainingAll("line 2", why);
     }
 
     @Test
     void dataInAFolderNamedWithQuotesIsNotLeftBehind() throws IOException {
-        Path quoted = Files.createDirectory(folder.resolve("\"data\""));
+        Path quoted = Files.createDirectory(directory.resolve("\"data\""));
 
         assertThatThrownBy(() -> read("DATA_DIR=" + quoted + " # old"))
                 .as("a quote within")
-                .isInstanceOf(SettingsRefusedException.class);
-        Files.createDirectory(folder.resolve("data # big"));
-        assertThatThrownBy(() -> read("DATA_DIR=" + folder + "/data # big"))
-                .isInstanceOf(SettingsRefusedException.class)
+                .isInstanceOf(InvalidSettingsException.class);
+        Files.createDirectory(directory.resolve("data # big"));
+        assertThatThrownBy(() -> read("DATA_DIR=" + directory + "/data # big"))
+                .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("move that folder");
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SettingsTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Empty text stands for a place that does not have it. */
     @ParameterizedTest
@@ -79,7 +79,7 @@ class SettingsTest {
     @MethodSource("wrongValues")
     void aWrongValueIsRefusedWithOneLineThatSaysWhereItStandsAndWhatItMustBe(Role role, Setting setting, String value) {
         assertThatThrownBy(() -> Settings.of(role, Map.of(), Map.of(setting.variable(), value), PropertiesFile.NONE))
-                .isInstanceOf(SettingsRefusedException.class)
+                .isInstanceOf(InvalidSettingsException.class)
                 .message()
                 .startsWith(setting.variable() + " is '" + value + "' (from the environment): it must be ");
     }
@@ -87,7 +87,7 @@ class SettingsTest {
     @ParameterizedTest
     @EnumSource(Setting.class)
     void everyDefaultIsAValueThatItsSettingAccepts(Setting setting) {
-        assertThat(setting.fallback().isEmpty() || setting.form().accepts(setting.fallback()))
+        assertThat(setting.defaultValue().isEmpty() || setting.type().accepts(setting.defaultValue()))
                 .isTrue();
     }
 
@@ -99,7 +99,10 @@ class SettingsTest {
         "REQUEST_TIMEOUT, --request-timeout"
     })
     void aSettingIsNamedAlikeEverywhere(String variable, String flag) {
-        assertThat(Setting.named(variable)).get().extracting(Setting::flag).isEqualTo(flag);
+        assertThat(Setting.forVariable(variable))
+                .get()
+                .extracting(Setting::flag)
+                .isEqualTo(flag);
     }
 
     @Test
@@ -125,7 +128,7 @@ class SettingsTest {
     void settingsThatContradictEachOtherAreRefused(String one, String value, String other, String otherValue) {
         assertThatThrownBy(() -> Settings.of(
                         Role.CONTROLLER, Map.of(), Map.of(one, value, other, otherValue), PropertiesFile.NONE))
-                .isInstanceOf(SettingsRefusedException.class)
+                .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageNotContaining("\n");
     }
 
@@ -137,7 +140,7 @@ class SettingsTest {
 
         ControllerGroup group = ControllerGroup.of(settings).orElseThrow();
 
-        assertThat(group.written()).isEqualTo(written);
+        assertThat(group.format()).isEqualTo(written);
         assertThat(group.member("c2").orElseThrow().http()).isEqualTo("http://[::1]:8100");
     }
 
@@ -174,7 +177,8 @@ class SettingsTest {
     @Test
     void aFileServesBothKindsOfProcessAndMayWriteNamesEitherWay() throws Exception {
         Path file = Files.writeString(
-                folder.resolve("quorate.properties"), "# of all\nWRITE_QUORUM=1\ncheck-interval=0.5\nstorage=json\n");
+                directory.resolve("quorate.properties"),
+                "# of all\nWRITE_QUORUM=1\ncheck-interval=0.5\nstorage=json\n");
 
         PropertiesFile read = PropertiesFile.read(file);
 
@@ -186,17 +190,17 @@ class SettingsTest {
 
     @Test
     void anUnknownNameInTheFileIsRefused() throws Exception {
-        Path file = Files.writeString(folder.resolve("quorate.properties"), "WRITE_QUORUMM=1\n");
+        Path file = Files.writeString(directory.resolve("quorate.properties"), "WRITE_QUORUMM=1\n");
 
         assertThatThrownBy(() -> PropertiesFile.read(file))
-                .isInstanceOf(SettingsRefusedException.class)
+                .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("'WRITE_QUORUMM', which is no setting");
     }
 
     @Test
     void aFileThatIsNotThereIsRefused() {
-        assertThatThrownBy(() -> PropertiesFile.read(folder.resolve("none")))
-                .isInstanceOf(SettingsRefusedException.class)
+        assertThatThrownBy(() -> PropertiesFile.read(directory.resolve("none")))
+                .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("--config");
     }
 }

@@ -3,14 +3,14 @@ package io.quorate.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelPipeline;
-import io.quorate.core.access.Access;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
+import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Denial;
 import io.quorate.core.access.Grant;
-import io.quorate.core.access.Refusal;
-import io.quorate.core.access.Rights;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.AccessService;
@@ -50,7 +50,7 @@ class AccessHttpTest {
             .with(Security.REQUIRED);
 
     /** What a path needs beyond a sign-in; the others are for everybody, or look at keys. */
-    private static final Map<String, String> NEEDS = Map.ofEntries(
+    private static final Map<String, String> PERMISSIONS = Map.ofEntries(
             Map.entry("/metrics", "monitor"),
             Map.entry("/workers", "monitor"),
             Map.entry("/partitions", "monitor"),
@@ -89,17 +89,17 @@ class AccessHttpTest {
         }
 
         @Override
-        public boolean showsController(ChannelPipeline pipeline) {
+        public boolean isController(ChannelPipeline pipeline) {
             return isController;
         }
 
         @Override
-        public boolean isProcess(ChannelPipeline pipeline) {
+        public boolean isNode(ChannelPipeline pipeline) {
             return isProcess;
         }
 
         @Override
-        public Optional<Instant> endsSoon() {
+        public Optional<Instant> imminentExpiry() {
             return Optional.of(Instant.EPOCH);
         }
     };
@@ -107,10 +107,10 @@ class AccessHttpTest {
     private volatile Optional<String> certifiedUser = Optional.empty();
     private volatile boolean isController;
     private volatile boolean isProcess;
-    private volatile boolean notesEverything;
+    private volatile boolean auditsAllRequests;
     private final List<String> sources = new CopyOnWriteArrayList<>();
-    private final List<String> noted = new CopyOnWriteArrayList<>();
-    private final Access access = new Access();
+    private final List<String> audited = new CopyOnWriteArrayList<>();
+    private final Authorizer access = new Authorizer();
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controllerService = new FakeControllerService();
     private final FakeWorkerService workerService = new FakeWorkerService("w1");
@@ -120,39 +120,39 @@ class AccessHttpTest {
     /** Passwords are kept as they are here. */
     private final class Plain implements AccessService {
         @Override
-        public boolean asks() {
+        public boolean authenticates() {
             return true;
         }
 
         @Override
-        public Rights of(Caller caller) {
-            return access.of(caller, 0);
+        public Permissions of(Caller caller) {
+            return access.permissionsOf(caller, 0);
         }
 
         @Override
-        public void note(String event, Caller caller, String what, String outcome) {
-            noted.add(String.join(" ", event, caller.user(), what, outcome));
+        public void audit(String event, Caller caller, String what, String outcome) {
+            audited.add(String.join(" ", event, caller.user(), what, outcome));
         }
 
         @Override
-        public Refusal refuse(Caller caller, String what) {
-            note("refused", caller, what, caller.refusal().problem().type());
-            return caller.refusal();
+        public Denial deny(Caller caller, String what) {
+            audit("refused", caller, what, caller.denial().problem().type());
+            return caller.denial();
         }
 
         @Override
-        public boolean notesEverything() {
-            return notesEverything;
+        public boolean auditsAllRequests() {
+            return auditsAllRequests;
         }
 
         @Override
-        public void signIn(Credentials credentials, String source, Consumer<SignIn> whenKnown) {
+        public void authenticate(Credentials credentials, String source, Consumer<AuthResult> callback) {
             sources.add(source);
             User user = access.rules().users().get(credentials.user());
-            whenKnown.accept(
+            callback.accept(
                     user != null && user.password().equals(credentials.secret())
-                            ? new SignIn.Known(new Caller(credentials.user(), user.password(), source))
-                            : new SignIn.Wrong());
+                            ? new AuthResult.Authenticated(new Caller(credentials.user(), user.password(), source))
+                            : new AuthResult.InvalidCredentials());
         }
     }
 
@@ -192,11 +192,11 @@ class AccessHttpTest {
 
     @Test
     void everyPathAsksForWhatItsDocumentSays() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         for (int port : List.of(worker, controller)) {
             for (Map.Entry<String, Boolean> operation : operations(port).entrySet()) {
                 String what = operation.getKey();
-                String need = NEEDS.getOrDefault(what, NEEDS.getOrDefault(what.replaceAll(" .*", ""), ""));
+                String need = PERMISSIONS.getOrDefault(what, PERMISSIONS.getOrDefault(what.replaceAll(" .*", ""), ""));
                 boolean guarded = operation.getValue();
                 if (need.equals("process")) {
                     assertThat(status(port, what, basic("root", "secret")))
@@ -231,9 +231,9 @@ class AccessHttpTest {
     @Test
     void theCookieOfAnotherClusterIsNobodys() throws IOException {
         String cookie = "Cookie: quorate-session=unknown";
-        access.become(RULES);
+        access.update(RULES);
         assertThat(status(controller, "/ui/api/whoami get", cookie)).isEqualTo(401);
-        access.become(RULES.with(Security.OPTIONAL));
+        access.update(RULES.with(Security.OPTIONAL));
         assertThat(status(controller, "/ui/api/whoami get", cookie)).isEqualTo(200);
         assertThat(status(controller, "/ui/api/whoami get", "Authorization: Bearer unknown"))
                 .isEqualTo(401);
@@ -242,7 +242,7 @@ class AccessHttpTest {
     @Test
     void aControllerIsBelievedForWhomItAsks() throws IOException {
         String sender = "Quorate-Sender: tls 10.0.0.7 root";
-        access.become(RULES);
+        access.update(RULES);
         assertThat(status(controller, "/admin/access get", sender)).isEqualTo(401);
 
         isController = true;
@@ -253,7 +253,7 @@ class AccessHttpTest {
 
     @Test
     void itIsNotedWhatSomebodyChangesButNoSecret() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         controllerService.rules = RULES;
         String json = "Content-Type: application/json";
         HttpFixture.sendBody(
@@ -266,7 +266,7 @@ class AccessHttpTest {
         HttpFixture.sendBody(
                 controller, "POST", "/admin/settings", "{\"security\":\"optional\"}", basic("root", "secret"), json);
 
-        assertThat(noted)
+        assertThat(audited)
                 .containsExactly(
                         "changed root PUT /admin/users/bob password, roles [reader] 200",
                         "changed root POST /admin/settings {\"security\":\"optional\"} 200");
@@ -274,16 +274,16 @@ class AccessHttpTest {
 
     @Test
     void aListOfKeysThatSomebodyMayNotSeeIsRefusedBeforeAWorkerIsAsked() throws IOException {
-        access.become(RULES.withRole("reader", List.of(new Grant(Grant.Kind.READ, "app/"))));
+        access.update(RULES.withRole("reader", List.of(new Grant(Grant.Kind.READ, "app/"))));
 
         assertThat(status(controller, "/ui/api/keys get", basic("ann", "secret")))
                 .isEqualTo(403);
-        assertThat(noted).containsExactly("refused ann GET /ui/api/keys forbidden");
+        assertThat(audited).containsExactly("refused ann GET /ui/api/keys forbidden");
     }
 
     @Test
     void thePageHearsWhatItsUserMayDo() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         controllerService.rules = RULES;
         assertThat(HttpFixture.send(controller, "GET", "/ui/api/whoami", basic("mo", "secret"))
                         .text())
@@ -293,14 +293,14 @@ class AccessHttpTest {
 
     @Test
     void aCertificateThatEndsIsSaidAndTheProcessStaysReady() throws IOException {
-        ReceivedAnswer ready = HttpFixture.send(controller, "GET", "/readyz?verbose");
+        ReceivedResponse ready = HttpFixture.send(controller, "GET", "/readyz?verbose");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.text()).contains("certificate lasts until 1970-01-01T00:00:00Z");
     }
 
     @Test
     void aForwardedPasswordCountsForTheClientsAddress() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         isController = true;
 
         status(worker, "/keys get", "Quorate-Sender: tls 10.0.0.7 ", basic("ann", "wrong"));
@@ -310,7 +310,7 @@ class AccessHttpTest {
 
     @Test
     void aChangeIsNotedWhenItsClientHasDisconnected() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         controllerService.rules = RULES;
         CompletableFuture<Runnable> decision = new CompletableFuture<>();
         controllerService.decisions = step -> {
@@ -325,24 +325,24 @@ class AccessHttpTest {
 
         decision.join().run();
 
-        Waiting.until(() -> !noted.isEmpty());
-        assertThat(noted).containsExactly("changed root DELETE /admin/users/ann 200");
+        Waiting.until(() -> !audited.isEmpty());
+        assertThat(audited).containsExactly("changed root DELETE /admin/users/ann 200");
     }
 
     @Test
     void aHeadRequestIsNoChange() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
 
         assertThat(status(controller, "/admin/access head", basic("root", "secret")))
                 .isEqualTo(200);
         assertThat(status(controller, "/admin/access get", basic("root", "secret")))
                 .isEqualTo(200);
-        assertThat(noted).isEmpty();
+        assertThat(audited).isEmpty();
     }
 
     @Test
     void rightsAreCheckedAgainWhenTheBodyHasArrived() throws IOException {
-        access.become(RULES.with(Security.OPTIONAL));
+        access.update(RULES.with(Security.OPTIONAL));
         controllerService.rules = RULES;
         String body = "{\"user\":\"root\"}";
         String head = HttpFixture.head(
@@ -352,11 +352,11 @@ class AccessHttpTest {
                 "Expect: 100-continue",
                 "Content-Length: " + body.length());
         try (RawConnection connection = new RawConnection(controller)) {
-            assertThat(connection.send(head + "\r\n").answer().status()).isEqualTo(100);
+            assertThat(connection.send(head + "\r\n").response().status()).isEqualTo(100);
 
-            access.become(RULES);
+            access.update(RULES);
 
-            assertThat(connection.send(body).answer().status()).isEqualTo(401);
+            assertThat(connection.send(body).response().status()).isEqualTo(401);
         }
         assertThat(controllerService.rules.tokens()).isEmpty();
     }
@@ -370,28 +370,28 @@ class AccessHttpTest {
 
         HttpFixture.sendBody(controller, "POST", "/heartbeat", heartbeat, "Content-Type: application/json");
 
-        assertThat(noted).containsExactly("refused  POST /heartbeat stranger forbidden");
+        assertThat(audited).containsExactly("refused  POST /heartbeat stranger forbidden");
     }
 
     @Test
     void aSignInByCertificateIsNotedOncePerConnection() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         certifiedUser = Optional.of("ann");
         try (RawConnection connection = new RawConnection(worker)) {
             for (int request = 0; request < 2; request++) {
                 assertThat(connection
                                 .send(HttpFixture.head("GET", "/keys") + "\r\n")
-                                .answer()
+                                .response()
                                 .status())
                         .isEqualTo(200);
             }
         }
-        assertThat(noted).containsExactly("sign-in ann certificate right");
+        assertThat(audited).containsExactly("sign-in ann certificate right");
     }
 
     @Test
     void theConsoleWatchesAsTheUserOfACertificateUntilTheRightEnds() throws IOException {
-        access.become(RULES);
+        access.update(RULES);
         certifiedUser = Optional.of("ann");
         workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
         Certificates ofController = new Certificates() {
@@ -401,12 +401,12 @@ class AccessHttpTest {
             }
 
             @Override
-            public boolean showsController(ChannelPipeline pipeline) {
+            public boolean isController(ChannelPipeline pipeline) {
                 return true;
             }
 
             @Override
-            public boolean isProcess(ChannelPipeline pipeline) {
+            public boolean isNode(ChannelPipeline pipeline) {
                 return true;
             }
         };
@@ -416,16 +416,16 @@ class AccessHttpTest {
             connection.send(HttpFixture.head("GET", "/ui/api/watch") + "\r\n");
             Waiting.until(() -> !workerService.watches.isEmpty());
 
-            fixture.onWorkerLoop(() -> access.become(RULES.withoutUser("ann")));
+            fixture.onWorkerLoop(() -> access.update(RULES.withoutUser("ann")));
 
-            Waiting.until(() -> noted.contains("refused ann GET /watch forbidden"));
+            Waiting.until(() -> audited.contains("refused ann GET /watch forbidden"));
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"p\\ufffdss", "p\\ud800ss", "p\\u0000ss"})
     void aPasswordThatWasDecodedWronglyCannotBeSet(String password) throws IOException {
-        ReceivedAnswer refused =
+        ReceivedResponse refused =
                 HttpFixture.putJson(controller, "/admin/users/bob", "{\"password\":\"" + password + "\"}");
 
         assertThat(refused.status()).isEqualTo(400);
@@ -435,12 +435,12 @@ class AccessHttpTest {
 
     @Test
     void aListOfAWorkersKeysIsNotedLikeOtherReads() throws IOException {
-        access.become(RULES);
-        notesEverything = true;
+        access.update(RULES);
+        auditsAllRequests = true;
 
         assertThat(status(worker, "/keys?prefix=app/ get", basic("ann", "secret")))
                 .isEqualTo(200);
 
-        assertThat(noted).containsExactly("asked ann list app/ served");
+        assertThat(audited).containsExactly("asked ann list app/ served");
     }
 }

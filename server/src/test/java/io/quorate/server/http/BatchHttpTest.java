@@ -38,7 +38,7 @@ class BatchHttpTest {
         fixture.close();
     }
 
-    private ReceivedAnswer batch(String body, String... headers) throws IOException {
+    private ReceivedResponse batch(String body, String... headers) throws IOException {
         String[] all = Arrays.copyOf(headers, headers.length + 1);
         all[headers.length] = "Content-Type: application/json";
         return sendBody(port, "POST", "/batch", body, all);
@@ -48,7 +48,7 @@ class BatchHttpTest {
     void everyItemHasAnOutcomeOfItsOwn() throws IOException {
         putJson(port, "/kv/old", "{\"value\":\"o\"}");
         putJson(port, "/kv/kept", "{\"value\":\"v\"}");
-        ReceivedAnswer answer = batch("""
+        ReceivedResponse answer = batch("""
                 {"items":[
                   {"op":"put","key":"new","value":"n","ttl":"30s"},
                   {"op":"put","key":"old","value":{"a":1.0},"ifNoneMatch":"*"},
@@ -74,7 +74,7 @@ class BatchHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"-0.0", "7e-09", "4e7777777777", "{\"b\": 1, \"a\": \"\\u00fc\"}"})
     void aValueThatIsNoStringIsStoredAsItStandsThere(String value) throws IOException {
-        ReceivedAnswer answer = batch("{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":" + value + "}]}");
+        ReceivedResponse answer = batch("{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":" + value + "}]}");
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(worker.requests.getLast().commands())
@@ -90,7 +90,7 @@ class BatchHttpTest {
                 "\"op\":\"put\",\"value\":1,\"expiresMillis\":9223372036854775807"
             })
     void aNumberWithoutEndIsRefused(String members) throws IOException {
-        ReceivedAnswer answer = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
+        ReceivedResponse answer = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("outcome").stringValue()).isEqualTo("not_applied");
@@ -124,7 +124,7 @@ class BatchHttpTest {
 
     @Test
     void anAtomicBatchIsOneWrite() throws IOException {
-        ReceivedAnswer answer = batch("""
+        ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"add","key":"{u}/n","add":2},
@@ -142,14 +142,14 @@ class BatchHttpTest {
 
     @Test
     void anAtomicBatchOfOneItemIsAnswered() throws IOException {
-        ReceivedAnswer answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"add\",\"key\":\"n\",\"add\":2}]}");
+        ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"add\",\"key\":\"n\",\"add\":2}]}");
         assertThat(answer.json().path("items").get(0).path("value").stringValue())
                 .isEqualTo("2");
     }
 
     @Test
     void anAtomicBatchTellsWhatItsGetsFind() throws IOException {
-        ReceivedAnswer answer = batch("""
+        ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"get","key":"{u}/a"},
@@ -161,7 +161,7 @@ class BatchHttpTest {
         assertThat(found.path("existed").booleanValue()).isTrue();
         assertThat(answer.json().path("items").get(2).path("existed").booleanValue())
                 .isFalse();
-        ReceivedAnswer alone =
+        ReceivedResponse alone =
                 batch("{\"atomic\":true,\"items\":[{\"op\":\"get\",\"key\":\"{u}/a\",\"ifMatch\":\"*\"}]}");
         assertThat(alone.json().path("items").get(0).path("value").stringValue())
                 .isEqualTo("1");
@@ -169,7 +169,7 @@ class BatchHttpTest {
 
     @Test
     void anAtomicBatchThatIsRefusedSaysForWhichItem() throws IOException {
-        ReceivedAnswer answer = batch("""
+        ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
                   {"op":"put","key":"{u}/b","value":"1","ifMatch":"*"}]}""");
@@ -202,7 +202,7 @@ class BatchHttpTest {
                 "{\"items\":[{\"op\":\"get\",\"key\":\"a\"}]"
             })
     void whatIsNotUnderstoodIsRefusedAsAWhole(String body) throws IOException {
-        ReceivedAnswer answer = batch(body);
+        ReceivedResponse answer = batch(body);
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
         assertThat(worker.commands).isEmpty();
@@ -210,7 +210,7 @@ class BatchHttpTest {
 
     @Test
     void keysOfSeveralPartitionsAreNotAtomic() throws IOException {
-        ReceivedAnswer answer = batch("""
+        ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[{"op":"delete","key":"a"},{"op":"delete","key":"b"},{"op":"delete","key":"user:7"}]}""");
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("detail").stringValue()).contains("{user:7}");
@@ -229,7 +229,7 @@ class BatchHttpTest {
     @Test
     void valuesOfAnAtomicBatchMayBeLongerTogetherThanOneAlone() throws IOException {
         String large = "{\"op\":\"put\",\"key\":\"{a}%d\",\"value\":\"" + "x".repeat(3_000) + "\"}";
-        ReceivedAnswer together =
+        ReceivedResponse together =
                 batch("{\"atomic\":true,\"items\":[" + large.formatted(1) + "," + large.formatted(2) + "]}");
         assertThat(together.status()).isEqualTo(200);
     }
@@ -266,7 +266,7 @@ class BatchHttpTest {
     @Test
     void whatIsRefusedIsSaid() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "no quorum"));
-        ReceivedAnswer answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
+        ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().path("outcome").stringValue()).isEqualTo("not_applied");
     }

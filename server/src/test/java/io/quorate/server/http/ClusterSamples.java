@@ -113,6 +113,6 @@ final class ClusterSamples {
                 .withUser("ann", new AccessRules.User("hash", List.of(AccessRules.ADMIN)))
                 .withToken("t1", new AccessRules.Token("ann", "digest", 99), 0)
                 .with(Security.REQUIRED)
-                .after(AccessRules.NONE);
+                .succeeding(AccessRules.NONE);
     }
 }

@@ -75,7 +75,7 @@ class ControllerHttpTest {
 
     @Test
     void theMapNamesPrimaryAndReplicas() throws IOException {
-        ReceivedAnswer map = send(port, "GET", "/map?key=demo-key");
+        ReceivedResponse map = send(port, "GET", "/map?key=demo-key");
         assertThat(map.json().path("primary").stringValue()).isEqualTo("http://127.0.0.1:8002");
         assertThat(map.json().path("replicas").size()).isEqualTo(2);
         assertThat(send(port, "GET", "/map")
@@ -90,7 +90,7 @@ class ControllerHttpTest {
     @Test
     void workersAreListedWithTheirStanding() throws IOException {
         controller.workers.set(1, ClusterSamples.worker("w2", "http://127.0.0.1:8002", WorkerView.Status.SUSPECTED));
-        ReceivedAnswer workers = send(port, "GET", "/workers");
+        ReceivedResponse workers = send(port, "GET", "/workers");
         assertThat(workers.text())
                 .startsWith("{\"workers\":[{\"id\":\"w1\",\"address\":\"http://127.0.0.1:8001\",\"status\":\"up\","
                         + "\"lastHeartbeatMillisAgo\":120,");
@@ -128,7 +128,7 @@ class ControllerHttpTest {
 
     @Test
     void partitionsAreListedWithTheSums() throws IOException {
-        ReceivedAnswer partitions = send(port, "GET", "/partitions");
+        ReceivedResponse partitions = send(port, "GET", "/partitions");
         assertThat(partitions.json().path("summary").toString())
                 .isEqualTo("{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
                         + "\"moving\":1,\"mapVersion\":9,"
@@ -157,8 +157,8 @@ class ControllerHttpTest {
                         .status())
                 .isEqualTo(200);
         assertThat(controller.changes).containsExactly(new SettingChange(Optional.empty(), Optional.of(3)));
-        controller.refusalOfSettings = Optional.of("WRITE_QUORUM cannot be greater than REPLICAS");
-        ReceivedAnswer refused = sendBody(port, "POST", "/admin/settings", "{\"writeQuorum\":7}", JSON);
+        controller.rejection = Optional.of("WRITE_QUORUM cannot be greater than REPLICAS");
+        ReceivedResponse refused = sendBody(port, "POST", "/admin/settings", "{\"writeQuorum\":7}", JSON);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.json().path("detail").stringValue()).contains("greater than REPLICAS");
     }
@@ -211,7 +211,7 @@ class ControllerHttpTest {
 
     @Test
     void aKeyIsNotServedHereAndThePathSaysWhere() throws IOException {
-        ReceivedAnswer missing = send(port, "GET", "/kv/k");
+        ReceivedResponse missing = send(port, "GET", "/kv/k");
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.json().path("detail").stringValue()).contains("served by the workers under /kv/{key}");
         assertThat(send(port, "POST", "/").status()).isEqualTo(405);
@@ -236,7 +236,7 @@ class ControllerHttpTest {
                     .isEqualTo(send(port, "GET", path).text().replaceAll(clock, ""));
         }
         assertThat(send(other, "HEAD", "/workers").status()).isEqualTo(200);
-        ReceivedAnswer tagged = send(other, "GET", "/ui/api/cluster");
+        ReceivedResponse tagged = send(other, "GET", "/ui/api/cluster");
         assertThat(send(
                                 other,
                                 "GET",
@@ -259,7 +259,7 @@ class ControllerHttpTest {
         int other = fixture.controller(standby);
         standby.activeController = Optional.of("http://127.0.0.1:" + port);
         controller.activeController = Optional.of("http://127.0.0.1:" + other);
-        ReceivedAnswer misdirected = send(other, "GET", "/workers");
+        ReceivedResponse misdirected = send(other, "GET", "/workers");
         assertThat(misdirected.status()).isEqualTo(421);
         assertThat(misdirected.json().path("activeController").stringValue()).isEqualTo("http://127.0.0.1:" + other);
         assertThat(send(other, "GET", "/health").json().path("active").booleanValue())

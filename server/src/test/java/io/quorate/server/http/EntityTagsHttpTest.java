@@ -52,7 +52,7 @@ class EntityTagsHttpTest {
                 .isEqualTo("hi");
         assertThat(send(port, "GET", path, OBJECT, "If-None-Match: " + object).status())
                 .isEqualTo(304);
-        ReceivedAnswer unchanged = send(port, "HEAD", path, BYTES, "If-None-Match: " + object + ", W/" + bytes);
+        ReceivedResponse unchanged = send(port, "HEAD", path, BYTES, "If-None-Match: " + object + ", W/" + bytes);
         assertThat(unchanged.status()).isEqualTo(304);
         assertThat(unchanged.headers())
                 .containsEntry("etag", bytes)
@@ -87,7 +87,7 @@ class EntityTagsHttpTest {
             assertThat(send(port, "GET", "/kv/json", "If-Match: " + tag).status())
                     .isEqualTo(200);
         }
-        ReceivedAnswer other = send(port, "GET", "/kv/json", "If-Match: \"3-40\"");
+        ReceivedResponse other = send(port, "GET", "/kv/json", "If-Match: \"3-40\"");
         assertThat(other.status()).isEqualTo(412);
         assertThat(other.header("ETag")).contains("\"3-41\"");
         assertThat(send(port, "GET", "/kv/none", "If-Match: *").status()).isEqualTo(404);

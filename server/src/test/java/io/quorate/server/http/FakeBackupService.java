@@ -1,6 +1,6 @@
 package io.quorate.server.http;
 
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.port.BackupService;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -8,27 +8,27 @@ import java.util.function.Consumer;
 /** Agrees to everything, and does nothing. */
 final class FakeBackupService implements BackupService {
     @Override
-    public Standing standing() {
-        return Standing.NONE;
+    public Status status() {
+        return Status.NONE;
     }
 
     @Override
-    public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> whenDone) {
-        stop(whenDone);
+    public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback) {
+        stop(callback);
     }
 
     @Override
-    public void stop(Consumer<Optional<String>> whenDone) {
-        whenDone.accept(Optional.empty());
+    public void stop(Consumer<Optional<String>> callback) {
+        callback.accept(Optional.empty());
     }
 
     @Override
-    public void restore(String target, Mark.Place mark, Consumer<Optional<String>> whenDone) {
-        stop(whenDone);
+    public void restore(String target, RestorePoint.Location mark, Consumer<Optional<String>> callback) {
+        stop(callback);
     }
 
     @Override
-    public void restoreUsers(String target, Consumer<Optional<String>> whenDone) {
-        stop(whenDone);
+    public void restoreUsers(String target, Consumer<Optional<String>> callback) {
+        stop(callback);
     }
 }

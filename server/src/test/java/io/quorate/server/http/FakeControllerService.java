@@ -2,13 +2,13 @@ package io.quorate.server.http;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.ClusterMap;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
-import io.quorate.core.port.ControllerService.Upkeep;
+import io.quorate.core.port.ControllerService.Maintenance;
 import io.quorate.core.port.SalvagePlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,9 +27,9 @@ final class FakeControllerService implements ControllerService {
     final List<SettingChange> changes = new ArrayList<>();
     final SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
     final List<WorkerView> workers = new ArrayList<>();
-    HeartbeatAnswer answer =
-            new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0);
-    Optional<String> refusalOfSettings = Optional.empty();
+    HeartbeatResponse answer =
+            new HeartbeatResponse.Accepted(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0);
+    Optional<String> rejection = Optional.empty();
     boolean active = true;
     Optional<String> activeController = Optional.empty();
     ClusterMap map = ClusterMap.EMPTY;
@@ -41,9 +41,9 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenDone) {
+    public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
         heartbeats.add(heartbeat);
-        whenDone.accept(answer);
+        callback.accept(answer);
     }
 
     @Override
@@ -67,14 +67,14 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public void configure(SettingChange change, Consumer<Optional<String>> whenDone) {
+    public void configure(SettingChange change, Consumer<Optional<String>> callback) {
         changes.add(change);
-        whenDone.accept(refusalOfSettings);
+        callback.accept(rejection);
     }
 
     @Override
-    public void forget(List<String> ids, Consumer<Optional<String>> whenDone) {
-        whenDone.accept(refusalOfSettings);
+    public void forget(List<String> ids, Consumer<Optional<String>> callback) {
+        callback.accept(rejection);
     }
 
     AccessRules rules = AccessRules.NONE;
@@ -83,8 +83,8 @@ final class FakeControllerService implements ControllerService {
     volatile Executor decisions = Runnable::run;
 
     @Override
-    public void drain(List<String> ids, boolean leave, Consumer<Optional<String>> whenDone) {
-        whenDone.accept(refusalOfSettings);
+    public void drain(List<String> ids, boolean leave, Consumer<Optional<String>> callback) {
+        callback.accept(rejection);
     }
 
     @Override
@@ -93,18 +93,18 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> whenDone) {
+    public void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback) {
         AccessRules next = change.apply(rules);
         Optional<String> problem = next.problem();
         if (problem.isEmpty()) {
             rules = next;
         }
-        decisions.execute(() -> whenDone.accept(problem));
+        decisions.execute(() -> callback.accept(problem));
     }
 
     @Override
-    public void hash(String password, Consumer<String> whenDone) {
-        whenDone.accept("hash of " + password);
+    public void hash(String password, Consumer<String> callback) {
+        callback.accept("hash of " + password);
     }
 
     @Override
@@ -132,24 +132,24 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public ChangePlan plan(ChangePlan.Question question) {
+    public ChangePlan plan(ChangePlan.Change question) {
         return new ChangePlan(Optional.of("asked " + question), List.of());
     }
 
     @Override
     public SalvagePlan salvagePlan() {
         return new SalvagePlan(
-                SalvageMark.Kind.REPLICAS, Optional.of("nothing is lost"), List.of(), List.of(), List.of());
+                SalvageRecord.Kind.REPLICAS, Optional.of("nothing is lost"), List.of(), List.of(), List.of());
     }
 
     @Override
-    public void salvage(List<String> gone, Consumer<Optional<String>> whenDone) {
-        whenDone.accept(salvagePlan().problem());
+    public void salvage(List<String> gone, Consumer<Optional<String>> callback) {
+        callback.accept(salvagePlan().problem());
     }
 
     @Override
-    public Upkeep upkeep() {
-        return Upkeep.NONE;
+    public Maintenance maintenance() {
+        return Maintenance.NONE;
     }
 
     @Override

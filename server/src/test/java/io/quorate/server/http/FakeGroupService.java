@@ -23,12 +23,12 @@ final class FakeGroupService implements GroupService {
     }
 
     @Override
-    public void add(String address, Consumer<Optional<Obstacle>> whenDone) {
-        whenDone.accept(Optional.of(new Obstacle(Problem.DEADLINE, "not seen through")));
+    public void add(String address, Consumer<Optional<Failure>> callback) {
+        callback.accept(Optional.of(new Failure(Problem.DEADLINE, "not seen through")));
     }
 
     @Override
-    public void remove(String id, Consumer<Optional<Obstacle>> whenDone) {
-        whenDone.accept(Optional.of(new Obstacle(Problem.BAD_REQUEST, "the last one")));
+    public void remove(String id, Consumer<Optional<Failure>> callback) {
+        callback.accept(Optional.of(new Failure(Problem.BAD_REQUEST, "the last one")));
     }
 }

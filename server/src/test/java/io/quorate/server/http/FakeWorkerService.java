@@ -52,7 +52,7 @@ final class FakeWorkerService implements WorkerService {
     final List<Watch> watches = new CopyOnWriteArrayList<>();
 
     /** A watch whose answer is still awaited. */
-    record Watch(WatchRequest request, Consumer<WatchOutcome> whenDone) {}
+    record Watch(WatchRequest request, Consumer<WatchOutcome> callback) {}
 
     Optional<RuntimeException> nextFailure = Optional.empty();
     /** When set, gets the answers of writes instead of their clients. */
@@ -72,14 +72,14 @@ final class FakeWorkerService implements WorkerService {
     }
 
     @Override
-    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> whenDone) {
+    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
         nextFailure.ifPresent(failure -> {
             throw failure;
         });
         requests.add(request);
         commands.addAll(request.commands());
         Outcome outcome = nextWrite.orElseGet(() -> request.isAtomic() ? together(request) : apply(request.command()));
-        held.ifPresentOrElse(hold -> hold.accept(() -> whenDone.accept(outcome)), () -> whenDone.accept(outcome));
+        held.ifPresentOrElse(hold -> hold.accept(() -> callback.accept(outcome)), () -> callback.accept(outcome));
     }
 
     private Outcome together(WriteRequest request) {
@@ -158,20 +158,20 @@ final class FakeWorkerService implements WorkerService {
     }
 
     @Override
-    public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> whenDone) {
+    public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
         reads.add(request);
         readTimeouts.add(timeoutMillis);
         duringRead.run();
         Bytes key = request.key();
         ReadOutcome.Served served =
                 new ReadOutcome.Served(id, role, request.consistency(), new Revision(3, index), staleness);
-        whenDone.accept(nextRead.orElseGet(() -> Optional.ofNullable(records.get(key))
+        callback.accept(nextRead.orElseGet(() -> Optional.ofNullable(records.get(key))
                 .<ReadOutcome>map(record -> new ReadOutcome.Found(record, served))
                 .orElseGet(() -> new ReadOutcome.Missing(served))));
     }
 
     @Override
-    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> whenDone) {
+    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
         scans.add(request);
         List<KeyedRecord> wanted = records.tailMap(request.start(), true).entrySet().stream()
                 .filter(each -> each.getKey().startsWith(request.prefix()))
@@ -182,7 +182,7 @@ final class FakeWorkerService implements WorkerService {
         boolean more = wanted.size() > request.limit();
         List<KeyedRecord> page = more ? wanted.subList(0, request.limit()) : wanted;
         ReadOutcome.Served served = new ReadOutcome.Served(id, role, Consistency.LINEARIZABLE, new Revision(3, index));
-        whenDone.accept(nextScan.orElseGet(() -> new ScanOutcome.Page(
+        callback.accept(nextScan.orElseGet(() -> new ScanOutcome.Page(
                 request.detail() == ScanDetail.COUNT ? List.of() : page,
                 page.size(),
                 more ? Optional.of(wanted.getLast().key()) : Optional.empty(),
@@ -190,8 +190,8 @@ final class FakeWorkerService implements WorkerService {
     }
 
     @Override
-    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> whenDone) {
-        watches.add(new Watch(request, whenDone));
+    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
+        watches.add(new Watch(request, callback));
     }
 
     private int partitionOf(Bytes key) {
@@ -199,7 +199,7 @@ final class FakeWorkerService implements WorkerService {
     }
 
     @Override
-    public void keys(KeyQuery query, Consumer<KeyPage> whenDone) {
+    public void keys(KeyQuery query, Consumer<KeyPage> callback) {
         List<Bytes> matching = records.keySet().stream()
                 .filter(key -> key.startsWith(query.prefix()))
                 .filter(key ->
@@ -207,12 +207,12 @@ final class FakeWorkerService implements WorkerService {
                 .limit(query.limit() + 1L)
                 .toList();
         boolean more = matching.size() > query.limit();
-        whenDone.accept(new KeyPage(more ? matching.subList(0, query.limit()) : matching, more));
+        callback.accept(new KeyPage(more ? matching.subList(0, query.limit()) : matching, more));
     }
 
     @Override
-    public void pull(Consumer<PullReport> whenDone) {
-        whenDone.accept(new PullReport(64, 1, 2, 2, 4_096, 17));
+    public void pull(Consumer<PullReport> callback) {
+        callback.accept(new PullReport(64, 1, 2, 2, 4_096, 17));
     }
 
     @Override

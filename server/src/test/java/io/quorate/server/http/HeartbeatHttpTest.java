@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
-import io.quorate.core.message.HeartbeatAnswer.Refused;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.HeartbeatResponse.Rejected;
 import io.quorate.core.message.PartitionReport;
-import io.quorate.server.http.outgoing.Dialling;
+import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.quorate.server.http.outgoing.HeartbeatJson;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Heartbeats as JSON, over HTTP, and from the worker's side. */
 class HeartbeatHttpTest {
     private static final String JSON = "Content-Type: application/json";
-    private static final HeartbeatAnswer HEARD = new HeartbeatAnswer.Heard(
+    private static final HeartbeatResponse HEARD = new HeartbeatResponse.Accepted(
             FakeWorkerService.CLUSTER,
             41,
             true,
@@ -51,7 +51,7 @@ class HeartbeatHttpTest {
     @Test
     void whoMayNotReportForAWorkerIsRefused() throws IOException {
         controller.answer = HEARD;
-        ReceivedAnswer refused =
+        ReceivedResponse refused =
                 sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat(HttpFixture.STRANGER)), JSON);
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.json().path("detail").stringValue()).contains("Only worker stranger itself");
@@ -104,12 +104,12 @@ class HeartbeatHttpTest {
                         + "{\"kind\":\"ADMIN\",\"prefix\":\"\"}]},\"users\":{\"ann\":{\"password\":\"hash\","
                         + "\"roles\":[\"admin\"]}},\"tokens\":{\"t1\":{\"user\":\"ann\",\"hash\":\"digest\","
                         + "\"endsMillis\":99}}},\"level\":4}");
-        assertThat(HeartbeatJson.write(new HeartbeatAnswer.NotActive(Optional.of("http://c2:8000"))))
+        assertThat(HeartbeatJson.write(new HeartbeatResponse.NotActive(Optional.of("http://c2:8000"))))
                 .isEqualTo(
                         Bytes.utf8("{\"version\":1,\"answer\":\"notActive\",\"activeController\":\"http://c2:8000\"}"));
-        assertThat(HeartbeatJson.write(new HeartbeatAnswer.NotYet("wait")))
+        assertThat(HeartbeatJson.write(new HeartbeatResponse.NotReady("wait")))
                 .isEqualTo(Bytes.utf8("{\"version\":1,\"answer\":\"notYet\",\"reason\":\"wait\"}"));
-        assertThat(HeartbeatJson.write(new Refused(Refused.Kind.OLD_COPY, "copy")))
+        assertThat(HeartbeatJson.write(new Rejected(Rejected.Kind.OLD_COPY, "copy")))
                 .isEqualTo(
                         Bytes.utf8("{\"version\":1,\"answer\":\"refused\",\"kind\":\"OLD_COPY\",\"detail\":\"copy\"}"));
     }
@@ -118,12 +118,13 @@ class HeartbeatHttpTest {
     void whatIsWrittenIsReadAgain() {
         Heartbeat heartbeat = ClusterSamples.heartbeat("w1");
         assertThat(HeartbeatJson.readHeartbeat(HeartbeatJson.write(heartbeat))).contains(heartbeat);
-        for (HeartbeatAnswer answer : List.of(
+        for (HeartbeatResponse answer : List.of(
                 HEARD,
-                new HeartbeatAnswer.Heard(FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
-                new HeartbeatAnswer.NotActive(Optional.empty()),
-                new HeartbeatAnswer.NotYet("wait"),
-                new Refused(Refused.Kind.OTHER_SETTINGS, "no"))) {
+                new HeartbeatResponse.Accepted(
+                        FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 0),
+                new HeartbeatResponse.NotActive(Optional.empty()),
+                new HeartbeatResponse.NotReady("wait"),
+                new Rejected(Rejected.Kind.OTHER_SETTINGS, "no"))) {
             assertThat(HeartbeatJson.readAnswer(HeartbeatJson.write(answer))).contains(answer);
         }
     }
@@ -131,30 +132,30 @@ class HeartbeatHttpTest {
     @Test
     void aHeartbeatReachesTheController() throws IOException {
         controller.answer = HEARD;
-        ReceivedAnswer answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        ReceivedResponse answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(answer.status()).isEqualTo(200);
         assertThat(HeartbeatJson.readAnswer(Bytes.wrap(answer.body()))).contains(HEARD);
         assertThat(controller.heartbeats).containsExactly(ClusterSamples.heartbeat("w1"));
     }
 
     @ParameterizedTest
-    @EnumSource(Refused.Kind.class)
-    void aRefusalIsAProblemForPeopleAndAnAnswerForTheWorker(Refused.Kind kind) throws IOException {
-        controller.answer = new Refused(kind, "w1 is alive at http://a:1 and http://b:2");
-        ReceivedAnswer answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
-        assertThat(answer.status()).isEqualTo(kind == Refused.Kind.DUPLICATE_ID ? 409 : 400);
+    @EnumSource(Rejected.Kind.class)
+    void aRefusalIsAProblemForPeopleAndAnAnswerForTheWorker(Rejected.Kind kind) throws IOException {
+        controller.answer = new Rejected(kind, "w1 is alive at http://a:1 and http://b:2");
+        ReceivedResponse answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        assertThat(answer.status()).isEqualTo(kind == Rejected.Kind.DUPLICATE_ID ? 409 : 400);
         assertThat(answer.json().path("detail").stringValue()).contains("http://a:1 and http://b:2");
         assertThat(HeartbeatJson.readAnswer(Bytes.wrap(answer.body()))).contains(controller.answer);
     }
 
     @Test
     void aWorkerIsToldToWaitOrWhereToGo() throws IOException {
-        controller.answer = new HeartbeatAnswer.NotYet("the metadata log is not open yet");
-        ReceivedAnswer notYet = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        controller.answer = new HeartbeatResponse.NotReady("the metadata log is not open yet");
+        ReceivedResponse notYet = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(notYet.status()).isEqualTo(503);
         assertThat(notYet.header("Retry-After")).isPresent();
-        controller.answer = new HeartbeatAnswer.NotActive(Optional.of("http://127.0.0.1:8100"));
-        ReceivedAnswer notActive = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
+        controller.answer = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:8100"));
+        ReceivedResponse notActive = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(notActive.status()).isEqualTo(421);
         assertThat(notActive.json().path("activeController").stringValue()).isEqualTo("http://127.0.0.1:8100");
     }
@@ -188,7 +189,7 @@ class HeartbeatHttpTest {
         String[] parts = damage.split("~", -1);
         String good = json(ClusterSamples.heartbeat("w1"));
         assertThat(good).contains(parts[0]);
-        ReceivedAnswer refused = sendBody(port, "POST", "/heartbeat", good.replace(parts[0], parts[1]), JSON);
+        ReceivedResponse refused = sendBody(port, "POST", "/heartbeat", good.replace(parts[0], parts[1]), JSON);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(controller.heartbeats).isEmpty();
     }
@@ -203,13 +204,13 @@ class HeartbeatHttpTest {
     @Test
     void theClientFindsTheActiveControllerAndStaysWithIt() {
         FakeControllerService standby = new FakeControllerService();
-        standby.answer = new HeartbeatAnswer.NotActive(Optional.of("http://127.0.0.1:" + port));
+        standby.answer = new HeartbeatResponse.NotActive(Optional.of("http://127.0.0.1:" + port));
         int other = fixture.controller(standby);
         controller.answer = HEARD;
         HeartbeatClient client = new HeartbeatClient(
-                fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:1", "http://127.0.0.1:" + other), 10_000);
+                fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:" + other), 10_000);
         for (int i = 0; i < 3; i++) {
-            assertThat(beat(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+            assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
         }
         assertThat(standby.heartbeats).hasSize(1);
         assertThat(controller.heartbeats).hasSize(3);
@@ -221,10 +222,10 @@ class HeartbeatHttpTest {
         controller.answer = HEARD;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx,
-                Dialling.PLAIN,
+                Dialer.PLAINTEXT,
                 List.of("http://127.0.0.1:1", "nonsense", "http://127.0.0.1:" + port),
                 10_000);
-        assertThat(beat(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
         HttpFixture.await(client.close());
     }
 
@@ -232,11 +233,11 @@ class HeartbeatHttpTest {
     void theClientGoesWhereTheControllersAreNowAndKeepsItsFirstContacts() {
         controller.answer = HEARD;
         HeartbeatClient client =
-                new HeartbeatClient(fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:1"), 10_000);
-        client.moved(List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"));
-        assertThat(beat(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
-        client.moved(List.of("http://127.0.0.1:2"));
-        assertThat(((HeartbeatClient.Reply.Unanswered) beat(client)).detail())
+                new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 10_000);
+        client.updateControllers(List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"));
+        assertThat(send(client)).isEqualTo(new HeartbeatClient.Reply.Answered("http://127.0.0.1:" + port, HEARD));
+        client.updateControllers(List.of("http://127.0.0.1:2"));
+        assertThat(((HeartbeatClient.Reply.Unanswered) send(client)).detail())
                 .contains("http://127.0.0.1:2: ", "http://127.0.0.1:1: ");
         HttpFixture.await(client.close());
     }
@@ -244,16 +245,16 @@ class HeartbeatHttpTest {
     @Test
     void theClientSaysWhatEachControllerDid() {
         HeartbeatClient gone = new HeartbeatClient(
-                fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Unanswered) beat(gone)).detail())
+                fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
+        assertThat(((HeartbeatClient.Reply.Unanswered) send(gone)).detail())
                 .contains("http://127.0.0.1:1: ", "http://127.0.0.1:2: ");
-        HeartbeatClient late = new HeartbeatClient(fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:1"), 0);
-        assertThat(((HeartbeatClient.Reply.Unanswered) beat(late)).detail()).startsWith("http://127.0.0.1:1: ");
+        HeartbeatClient late = new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 0);
+        assertThat(((HeartbeatClient.Reply.Unanswered) send(late)).detail()).startsWith("http://127.0.0.1:1: ");
         HttpFixture.await(late.close());
-        controller.answer = new HeartbeatAnswer.NotActive(Optional.empty());
+        controller.answer = new HeartbeatResponse.NotActive(Optional.empty());
         HeartbeatClient leaderless = new HeartbeatClient(
-                fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"), 5_000);
-        assertThat(((HeartbeatClient.Reply.Answered) beat(leaderless)).answer()).isEqualTo(controller.answer);
+                fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port, "http://127.0.0.1:2"), 5_000);
+        assertThat(((HeartbeatClient.Reply.Answered) send(leaderless)).answer()).isEqualTo(controller.answer);
         HttpFixture.await(gone.close());
         HttpFixture.await(leaderless.close());
     }
@@ -261,7 +262,7 @@ class HeartbeatHttpTest {
     @Test
     void aHeartbeatUnderWayEndsWithItsClient() {
         HeartbeatClient client = new HeartbeatClient(
-                fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
+                fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();
         fixture.vertx.runOnContext(_ -> {
             client.send(ClusterSamples.heartbeat("w1"), reply::complete);
@@ -276,7 +277,7 @@ class HeartbeatHttpTest {
     @Test
     void oneHeartbeatIsUnderWayAtATime() {
         HeartbeatClient client =
-                new HeartbeatClient(fixture.vertx, Dialling.PLAIN, List.of("http://127.0.0.1:" + port), 5_000);
+                new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port), 5_000);
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();
         CompletableFuture<Boolean> second = new CompletableFuture<>();
         fixture.vertx.runOnContext(nothing -> {
@@ -289,7 +290,7 @@ class HeartbeatHttpTest {
         HttpFixture.await(client.close());
     }
 
-    private HeartbeatClient.Reply beat(HeartbeatClient client) {
+    private HeartbeatClient.Reply send(HeartbeatClient client) {
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();
         fixture.vertx.runOnContext(nothing -> client.send(ClusterSamples.heartbeat("w1"), reply::complete));
         return reply.orTimeout(20, TimeUnit.SECONDS).join();

@@ -3,7 +3,7 @@ package io.quorate.server.http;
 import io.quorate.server.http.controller.ControllerHttp;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestMeter;
-import io.quorate.server.http.outgoing.Dialling;
+import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.http.worker.WorkerHttp;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -78,7 +78,7 @@ final class HttpFixture implements AutoCloseable {
                 fake,
                 group,
                 new FakeBackupService(),
-                Dialling.PLAIN,
+                Dialer.PLAINTEXT,
                 (_, worker) -> !worker.equals(STRANGER),
                 settings,
                 () -> "quorate_up 1\n",
@@ -123,24 +123,24 @@ final class HttpFixture implements AutoCloseable {
         }
     }
 
-    static ReceivedAnswer send(int port, String request) throws IOException {
+    static ReceivedResponse send(int port, String request) throws IOException {
         try (RawConnection connection = new RawConnection(port)) {
-            return connection.send(request).answer(request.startsWith("HEAD "));
+            return connection.send(request).response(request.startsWith("HEAD "));
         }
     }
 
     /** A request without a body; header lines may follow the target. */
-    static ReceivedAnswer send(int port, String method, String target, String... headers) throws IOException {
+    static ReceivedResponse send(int port, String method, String target, String... headers) throws IOException {
         return send(port, head(method, target, headers) + "\r\n");
     }
 
     /** A request with a body of characters up to U+00FF, each a byte. */
-    static ReceivedAnswer sendBody(int port, String method, String target, String body, String... headers)
+    static ReceivedResponse sendBody(int port, String method, String target, String body, String... headers)
             throws IOException {
         return send(port, head(method, target, headers) + "Content-Length: " + body.length() + "\r\n\r\n" + body);
     }
 
-    static ReceivedAnswer putJson(int port, String target, String body) throws IOException {
+    static ReceivedResponse putJson(int port, String target, String body) throws IOException {
         return sendBody(port, "PUT", target, body, "Content-Type: application/json");
     }
 

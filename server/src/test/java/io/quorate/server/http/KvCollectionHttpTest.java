@@ -60,7 +60,7 @@ class KvCollectionHttpTest {
         String cursor = "";
         int pages = 0;
         do {
-            ReceivedAnswer answer = send(port, "GET", "/kv?prefix=user:&limit=10" + cursor);
+            ReceivedResponse answer = send(port, "GET", "/kv?prefix=user:&limit=10" + cursor);
             assertThat(answer.status()).isEqualTo(200);
             assertThat(answer.header("Quorate-Consistency")).contains("linearizable");
             found.addAll(keys(answer.json()));
@@ -143,7 +143,7 @@ class KvCollectionHttpTest {
                 "/kv?after=x"
             })
     void whatIsNotUnderstoodIsRefused(String target) throws IOException {
-        ReceivedAnswer answer = send(port, "GET", target);
+        ReceivedResponse answer = send(port, "GET", target);
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
     }
@@ -159,7 +159,7 @@ class KvCollectionHttpTest {
     void aPrefixIsNoLongerThanAKey(String request) throws IOException {
         String[] words = request.split(" ", 2);
         assertThat(send(port, words[0], words[1] + "p".repeat(4_096)).status()).isEqualTo(200);
-        ReceivedAnswer answer = send(port, words[0], words[1] + "p".repeat(4_097));
+        ReceivedResponse answer = send(port, words[0], words[1] + "p".repeat(4_097));
         assertThat(answer.status()).isEqualTo(414);
         assertThat(answer.json().path("type").stringValue()).endsWith(":key-too-large");
     }
@@ -168,7 +168,7 @@ class KvCollectionHttpTest {
     void aPartitionThatCannotBeReadIsSaid() throws IOException {
         worker.nextScan = Optional.of(new ScanOutcome.NotServed(Problem.NO_LEADER, "no leader of partition 3"));
         for (String target : List.of("/kv", "/kv?count=true")) {
-            ReceivedAnswer answer = send(port, "GET", target);
+            ReceivedResponse answer = send(port, "GET", target);
             assertThat(answer.status()).isEqualTo(503);
             assertThat(answer.json().path("detail").stringValue()).isEqualTo("no leader of partition 3");
         }
@@ -200,7 +200,7 @@ class KvCollectionHttpTest {
     void aDeletionOfManyHasToBeMeant() throws IOException {
         fill(2);
         for (String target : List.of("/kv?prefix=user:", "/kv", "/kv?confirm=no")) {
-            ReceivedAnswer answer = send(port, "DELETE", target);
+            ReceivedResponse answer = send(port, "DELETE", target);
             assertThat(answer.status()).isEqualTo(400);
             assertThat(answer.json().path("detail").stringValue()).contains("confirm=yes", "Nothing was deleted");
         }
@@ -211,19 +211,19 @@ class KvCollectionHttpTest {
     void aDeletionThatCannotGoOnSaysWhy() throws IOException {
         fill(3);
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "no quorum"));
-        ReceivedAnswer none = send(port, "DELETE", "/kv?confirm=yes");
+        ReceivedResponse none = send(port, "DELETE", "/kv?confirm=yes");
         assertThat(none.status()).isEqualTo(503);
         assertThat(none.json().path("outcome").stringValue()).isEqualTo("not_applied");
 
         worker.nextWrite = Optional.of(new Outcome.Unknown("too late"));
-        ReceivedAnswer unknown = send(port, "DELETE", "/kv?confirm=yes");
+        ReceivedResponse unknown = send(port, "DELETE", "/kv?confirm=yes");
         assertThat(unknown.status()).isEqualTo(504);
         assertThat(unknown.json().path("outcome").stringValue()).isEqualTo("unknown");
     }
 
     @Test
     void otherMethodsAreRefused() throws IOException {
-        ReceivedAnswer answer = send(port, "POST", "/kv");
+        ReceivedResponse answer = send(port, "POST", "/kv");
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.header("Allow")).contains("GET, HEAD, DELETE");
     }

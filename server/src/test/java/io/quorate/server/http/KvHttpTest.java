@@ -38,7 +38,7 @@ class KvHttpTest {
 
     @Test
     void aKeyThatIsNewIsCreatedAndOneThatIsThereReplaced() throws IOException {
-        ReceivedAnswer created = putJson(port, "/kv/mykey", "{\"value\":\"hello\"}");
+        ReceivedResponse created = putJson(port, "/kv/mykey", "{\"value\":\"hello\"}");
         assertThat(created.status()).isEqualTo(201);
         assertThat(created.text())
                 .isEqualTo("{\"key\":\"mykey\",\"revision\":\"3-41\",\"acks\":2,\"replicas\":3,\"quorum\":2}");
@@ -52,7 +52,7 @@ class KvHttpTest {
     @Test
     void aReadAnswersTheValueItsRevisionAndWhoServedIt() throws IOException {
         putJson(port, "/kv/mykey", "{\"value\":\"hello\"}");
-        ReceivedAnswer read = send(port, "GET", "/kv/mykey?consistency=local");
+        ReceivedResponse read = send(port, "GET", "/kv/mykey?consistency=local");
         assertThat(read.status()).isEqualTo(200);
         assertThat(read.text()).isEqualTo("{\"key\":\"mykey\",\"value\":\"hello\",\"revision\":\"3-41\"}");
         assertThat(read.headers())
@@ -73,14 +73,14 @@ class KvHttpTest {
         assertThat(send(port, "GET", "/kv/none").header("Quorate-Consistency")).contains("linearizable");
         assertThat(send(port, "GET", "/kv/none?consistency=linearizable").status())
                 .isEqualTo(404);
-        ReceivedAnswer bounded = send(port, "GET", "/kv/none?consistency=strong");
+        ReceivedResponse bounded = send(port, "GET", "/kv/none?consistency=strong");
         assertThat(bounded.status()).isEqualTo(400);
         assertThat(bounded.json().path("detail").stringValue()).contains("linearizable, bounded, local");
     }
 
     @Test
     void aMissingKeyIsAProblemThatSaysSo() throws IOException {
-        ReceivedAnswer missing = send(port, "GET", "/kv/none");
+        ReceivedResponse missing = send(port, "GET", "/kv/none");
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.header("Content-Type")).contains("application/problem+json");
         assertThat(missing.text())
@@ -91,8 +91,8 @@ class KvHttpTest {
     @Test
     void headAnswersWhatGetDoesWithoutTheBody() throws IOException {
         putJson(port, "/kv/k", "{\"value\":\"hello\"}");
-        ReceivedAnswer get = send(port, "GET", "/kv/k");
-        ReceivedAnswer head = send(port, "HEAD", "/kv/k");
+        ReceivedResponse get = send(port, "GET", "/kv/k");
+        ReceivedResponse head = send(port, "HEAD", "/kv/k");
         assertThat(head.status()).isEqualTo(200);
         Map<String, String> expected = new HashMap<>(get.headers());
         expected.put("date", head.header("Date").orElseThrow());
@@ -106,7 +106,7 @@ class KvHttpTest {
         assertThat(send(port, "DELETE", "/kv/k").headers())
                 .containsEntry("quorate-existed", "true")
                 .containsEntry("quorate-outcome", "applied");
-        ReceivedAnswer again = send(port, "DELETE", "/kv/k");
+        ReceivedResponse again = send(port, "DELETE", "/kv/k");
         assertThat(again.status()).isEqualTo(204);
         assertThat(again.header("Quorate-Existed")).contains("false");
         assertThat(send(port, "GET", "/kv/k").status()).isEqualTo(404);
@@ -143,7 +143,7 @@ class KvHttpTest {
 
     @Test
     void aKeyOfAnyBytesIsAnsweredInBase64() throws IOException {
-        ReceivedAnswer put = putJson(port, "/kv/%00%ff", "{\"value\":\"v\"}");
+        ReceivedResponse put = putJson(port, "/kv/%00%ff", "{\"value\":\"v\"}");
         assertThat(put.json().path("keyBase64").stringValue()).isEqualTo("AP8=");
         assertThat(worker.records.firstKey()).isEqualTo(Bytes.wrap(new byte[] {0, -1}));
         assertThat(send(port, "GET", "/kv/%00%ff").json().path("keyBase64").stringValue())
@@ -164,7 +164,7 @@ class KvHttpTest {
         String longest = "%41".repeat(4_096);
         assertThat(putJson(port, "/kv/" + longest, "{\"value\":\"v\"}").status())
                 .isEqualTo(201);
-        ReceivedAnswer longer = putJson(port, "/kv/" + longest + "A", "{\"value\":\"v\"}");
+        ReceivedResponse longer = putJson(port, "/kv/" + longest + "A", "{\"value\":\"v\"}");
         assertThat(longer.status()).isEqualTo(414);
         assertThat(longer.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:key-too-large");
         assertThat(longer.json().path("detail").stringValue()).contains("4096");
@@ -175,7 +175,7 @@ class KvHttpTest {
     @EnumSource(Problem.class)
     void aWriteThatWasNotAppliedAnswersTheTablesStatus(Problem problem) throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(problem, "because"));
-        ReceivedAnswer refused = putJson(port, "/kv/k", "{\"value\":\"v\"}");
+        ReceivedResponse refused = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(refused.status()).isEqualTo(problem.httpStatus());
         assertThat(refused.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:" + problem.type());
         assertThat(refused.json().path("detail").stringValue()).isEqualTo("because");
@@ -189,7 +189,7 @@ class KvHttpTest {
     @Test
     void aWriteOfUnknownFateIsNeverReportedAsAFailure() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Unknown("2 s passed"));
-        ReceivedAnswer unknown = putJson(port, "/kv/k", "{\"value\":\"v\"}");
+        ReceivedResponse unknown = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(unknown.status()).isEqualTo(504);
         assertThat(unknown.json().path("outcome").stringValue()).isEqualTo("unknown");
         assertThat(unknown.header("Quorate-Outcome")).contains("unknown");
@@ -198,7 +198,7 @@ class KvHttpTest {
     @Test
     void aFailedConditionNamesTheCurrentRevision() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.ConditionFailed(new Revision(2, 9)));
-        ReceivedAnswer failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
+        ReceivedResponse failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(failed.status()).isEqualTo(412);
         assertThat(failed.header("ETag")).contains("\"2-9\"");
         worker.nextWrite = Optional.of(new Outcome.ConditionFailed(Revision.NONE));
@@ -209,7 +209,7 @@ class KvHttpTest {
     @EnumSource(Problem.class)
     void aReadThatWasNotServedAnswersTheTablesStatus(Problem problem) throws IOException {
         worker.nextRead = Optional.of(new ReadOutcome.NotServed(problem, "ask w2 at http://127.0.0.1:8002"));
-        ReceivedAnswer refused = send(port, "GET", "/kv/k?consistency=local");
+        ReceivedResponse refused = send(port, "GET", "/kv/k?consistency=local");
         assertThat(refused.status()).isEqualTo(problem.httpStatus());
         assertThat(refused.json().path("detail").stringValue()).contains("http://127.0.0.1:8002");
     }
@@ -218,7 +218,7 @@ class KvHttpTest {
     void ifNoneMatchSparesTheBody() throws IOException {
         putJson(port, "/kv/k", "{\"value\":\"v\"}");
         for (String tags : new String[] {"\"3-41\"", "*", "W/\"3-41\"", "\"1-1\", \"3-41\""}) {
-            ReceivedAnswer unchanged = send(port, "GET", "/kv/k", "If-None-Match: " + tags);
+            ReceivedResponse unchanged = send(port, "GET", "/kv/k", "If-None-Match: " + tags);
             assertThat(unchanged.status()).isEqualTo(304);
             assertThat(unchanged.header("ETag")).contains("\"3-41\"");
             assertThat(unchanged.body()).isEmpty();
@@ -240,7 +240,7 @@ class KvHttpTest {
                 "Content-Encoding: gzip",
             })
     void aConditionThatIsNotKeptIsRefusedRatherThanIgnored(String header) throws IOException {
-        ReceivedAnswer refused =
+        ReceivedResponse refused =
                 sendBody(port, "PUT", "/kv/k", "{\"value\":\"v\"}", "Content-Type: application/json", header);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.json().path("detail").stringValue()).contains(header.split(":", 2)[0]);
@@ -266,7 +266,7 @@ class KvHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"ttl=0", "ttl=5x", "explain=maybe", "consistency=local", "raw=maybe", "raw&raw", "a=%"})
     void aParameterThatIsNotKnownIsRefused(String query) throws IOException {
-        ReceivedAnswer refused = putJson(port, "/kv/k?" + query, "{\"value\":\"v\"}");
+        ReceivedResponse refused = putJson(port, "/kv/k?" + query, "{\"value\":\"v\"}");
         assertThat(refused.status()).isEqualTo(400);
         assertThat(send(port, "DELETE", "/kv/k?" + query).status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
@@ -275,7 +275,7 @@ class KvHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"OPTIONS", "TRACE", "BREW"})
     void otherMethodsAreNotAllowed(String method) throws IOException {
-        ReceivedAnswer refused = send(port, method, "/kv/k");
+        ReceivedResponse refused = send(port, method, "/kv/k");
         assertThat(refused.status()).isEqualTo(405);
         assertThat(refused.header("Allow")).contains("GET, HEAD, PUT, POST, PATCH, DELETE");
     }
@@ -283,7 +283,7 @@ class KvHttpTest {
     @Test
     void aFailureOfTheWorkerIsAnsweredWithoutItsTrace() throws IOException {
         worker.nextFailure = Optional.of(new IllegalStateException("secret"));
-        ReceivedAnswer failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
+        ReceivedResponse failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(failed.status()).isEqualTo(500);
         assertThat(failed.json().path("outcome").stringValue()).isEqualTo("unknown");
         assertThat(failed.text()).doesNotContain("secret", "Exception", "at io.");

@@ -47,7 +47,7 @@ class MalformedRequestsTest {
             })
     void whatIsNoRequestIsRefusedAsOne(String request) throws IOException {
         int port = port();
-        ReceivedAnswer refused = send(port, request);
+        ReceivedResponse refused = send(port, request);
         assertThat(refused.status()).isBetween(400, 499);
         assertThat(refused.header("Content-Type")).contains("application/problem+json");
         assertThat(send(port, "GET", "/health").status()).isEqualTo(200);
@@ -96,7 +96,7 @@ class MalformedRequestsTest {
 
     @Test
     void anUpgradeIsNotTaken() throws IOException {
-        ReceivedAnswer answer = send(port(), "GET", "/health", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c");
+        ReceivedResponse answer = send(port(), "GET", "/health", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(send(port(), "GET", "/kv/k", "Connection: Upgrade", "Upgrade: websocket")
                         .status())

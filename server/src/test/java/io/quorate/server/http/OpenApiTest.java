@@ -65,8 +65,8 @@ class OpenApiTest {
 
     @Test
     void whoAsksForAnUnknownPathIsToldTheDocumentedOnes() throws IOException {
-        assertThat(told(worker)).isEqualTo(documented(worker));
-        assertThat(told(controller))
+        assertThat(listed(worker)).isEqualTo(documented(worker));
+        assertThat(listed(controller))
                 .isEqualTo(documented(controller).stream()
                         .filter(path -> !path.startsWith("/ui/"))
                         .collect(Collectors.toCollection(TreeSet::new)));
@@ -101,7 +101,7 @@ class OpenApiTest {
         return new TreeSet<>(document(port).path("paths").propertyNames());
     }
 
-    private static Set<String> told(int port) throws IOException {
+    private static Set<String> listed(int port) throws IOException {
         String detail =
                 HttpFixture.send(port, "GET", "/nowhere").json().path("detail").asString("");
         return LISTED.matcher(detail)

@@ -50,7 +50,7 @@ class OriginHttpTest {
             })
     void anotherNameIsRefusedOnEveryPath(String host) throws IOException {
         for (String path : new String[] {"/health", "/kv/k", "/nothing"}) {
-            ReceivedAnswer refused = send(port, "GET", path, "Host: " + host);
+            ReceivedResponse refused = send(port, "GET", path, "Host: " + host);
             assertThat(refused.status()).isEqualTo(400);
             assertThat(refused.json().path("detail").stringValue()).contains("not a name of this server");
         }

@@ -42,16 +42,16 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** The next answer; to a HEAD request it has no body. */
-    ReceivedAnswer answer(boolean head) throws IOException {
+    ReceivedResponse response(boolean head) throws IOException {
         return next(head).orElseThrow(() -> new IOException("the connection was closed instead of an answer"));
     }
 
-    ReceivedAnswer answer() throws IOException {
-        return answer(false);
+    ReceivedResponse response() throws IOException {
+        return response(false);
     }
 
     /** The next answer, or empty when the connection is closed. */
-    Optional<ReceivedAnswer> next(boolean head) throws IOException {
+    Optional<ReceivedResponse> next(boolean head) throws IOException {
         String statusLine = line();
         if (statusLine.isEmpty()) {
             return Optional.empty();
@@ -65,12 +65,12 @@ final class RawConnection implements AutoCloseable {
                     line.substring(colon + 1).strip());
         }
         if (status == 100) {
-            return Optional.of(new ReceivedAnswer(status, headers, new byte[0]));
+            return Optional.of(new ReceivedResponse(status, headers, new byte[0]));
         }
         int length = head || status == 204 || status == 304
                 ? 0
                 : Integer.parseInt(headers.getOrDefault("content-length", "0"));
-        return Optional.of(new ReceivedAnswer(status, headers, in.readNBytes(length)));
+        return Optional.of(new ReceivedResponse(status, headers, in.readNBytes(length)));
     }
 
     /** Everything that arrives until the other side closes the connection. */

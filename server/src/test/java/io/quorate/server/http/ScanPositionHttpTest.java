@@ -4,7 +4,7 @@ import static io.quorate.server.http.HttpFixture.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.http.outgoing.Dialling;
+import io.quorate.server.http.outgoing.Dialer;
 import io.quorate.server.http.outgoing.ScanPositionClient;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -21,7 +21,7 @@ class ScanPositionHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final int port = fixture.worker(new FakeWorkerService("w1"));
     private final Vertx vertx = Vertx.vertx();
-    private final ScanPositionClient client = new ScanPositionClient(vertx, Dialling.PLAIN, 2_000);
+    private final ScanPositionClient client = new ScanPositionClient(vertx, Dialer.PLAINTEXT, 2_000);
 
     @AfterEach
     void close() {
@@ -30,23 +30,23 @@ class ScanPositionHttpTest {
         fixture.close();
     }
 
-    private ScanPositionClient.Answer ask(String address, long cursor) throws Exception {
-        CompletableFuture<ScanPositionClient.Answer> answer = new CompletableFuture<>();
-        vertx.runOnContext(_ -> client.ask(address, cursor, answer::complete));
+    private ScanPositionClient.Result ask(String address, long cursor) throws Exception {
+        CompletableFuture<ScanPositionClient.Result> answer = new CompletableFuture<>();
+        vertx.runOnContext(_ -> client.fetch(address, cursor, answer::complete));
         return answer.get(10, TimeUnit.SECONDS);
     }
 
     @Test
     void oneWorkerAsksAnother() throws Exception {
         String address = "http://127.0.0.1:" + port;
-        assertThat(ask(address, 7)).isEqualTo(new ScanPositionClient.Answer.Known(Optional.of(Bytes.utf8("0000key"))));
-        assertThat(ask(address, 8)).isEqualTo(new ScanPositionClient.Answer.Known(Optional.empty()));
-        assertThat(ask("http://127.0.0.1:1", 7)).isEqualTo(new ScanPositionClient.Answer.NotReached());
+        assertThat(ask(address, 7)).isEqualTo(new ScanPositionClient.Result.Known(Optional.of(Bytes.utf8("0000key"))));
+        assertThat(ask(address, 8)).isEqualTo(new ScanPositionClient.Result.Known(Optional.empty()));
+        assertThat(ask("http://127.0.0.1:1", 7)).isEqualTo(new ScanPositionClient.Result.NotReached());
     }
 
     @Test
     void whatIsNotKeptIsGone() throws IOException {
-        ReceivedAnswer answer = send(port, "GET", "/scan-position?cursor=8");
+        ReceivedResponse answer = send(port, "GET", "/scan-position?cursor=8");
         assertThat(answer.status()).isEqualTo(410);
         assertThat(answer.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:position-gone");
     }

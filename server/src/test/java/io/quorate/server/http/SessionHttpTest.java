@@ -49,7 +49,7 @@ class SessionHttpTest {
 
     @Test
     void aSessionIsOpenedForTheKeysPartition() throws IOException {
-        ReceivedAnswer opened = send(port, "POST", "/sessions?key=a%2Fb");
+        ReceivedResponse opened = send(port, "POST", "/sessions?key=a%2Fb");
 
         int partition = new Partitioning(worker.map().partitions()).of(Bytes.utf8("a/b"));
         assertThat(opened.status()).isEqualTo(201);
@@ -128,12 +128,12 @@ class SessionHttpTest {
     @Test
     void thatASessionHasEndedOrForgottenIsGone() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.SESSION_ENDED, "ended"));
-        ReceivedAnswer ended = sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
+        ReceivedResponse ended = sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
         assertThat(ended.status()).isEqualTo(410);
         assertThat(ended.header("Quorate-Outcome")).contains("not_applied");
 
         worker.nextWrite = Optional.of(new Outcome.Unknown("forgotten", true));
-        ReceivedAnswer forgotten = sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
+        ReceivedResponse forgotten = sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
         assertThat(forgotten.status()).isEqualTo(410);
         assertThat(forgotten.json().path("type").stringValue()).endsWith(":session-ended");
         assertThat(forgotten.json().path("outcome").stringValue()).isEqualTo("unknown");

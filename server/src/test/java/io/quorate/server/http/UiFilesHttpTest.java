@@ -24,7 +24,7 @@ class UiFilesHttpTest {
 
     @Test
     void thePageIsServedWithAPolicyThatAllowsOnlyItsOwnFiles() throws IOException {
-        ReceivedAnswer page = send(port, "GET", "/");
+        ReceivedResponse page = send(port, "GET", "/");
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.header("Content-Type")).contains("text/html; charset=utf-8");
         assertThat(page.header("Content-Security-Policy").orElseThrow())
@@ -47,7 +47,7 @@ class UiFilesHttpTest {
     void everyFileOfTheListIsServedWithItsTypeAndNothingElseIs() throws IOException {
         String list = resource("files.txt");
         for (String name : list.lines().toList()) {
-            ReceivedAnswer file = send(port, "GET", "/ui/" + name);
+            ReceivedResponse file = send(port, "GET", "/ui/" + name);
             assertThat(file.status()).as(name).isEqualTo(200);
             assertThat(file.header("X-Content-Type-Options")).contains("nosniff");
             if (name.endsWith(".js")) {

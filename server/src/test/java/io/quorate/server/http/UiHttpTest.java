@@ -54,7 +54,7 @@ class UiHttpTest {
 
     @Test
     void aWriteGoesToTheWorkerThatIsNamed() throws IOException {
-        ReceivedAnswer written = sendBody(port, "PUT", "/ui/api/kv/a%2Fb%20c?worker=w2", "{\"value\":\"v\"}", JSON);
+        ReceivedResponse written = sendBody(port, "PUT", "/ui/api/kv/a%2Fb%20c?worker=w2", "{\"value\":\"v\"}", JSON);
         assertThat(written.status()).isEqualTo(201);
         assertThat(written.json().path("key").stringValue()).isEqualTo("a/b c");
         assertThat(written.header("Quorate-Asked")).contains("w2");
@@ -67,7 +67,7 @@ class UiHttpTest {
     void aReadTellsWhoAnswered() throws IOException {
         second.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
         second.role = "follower";
-        ReceivedAnswer read = send(port, "GET", "/ui/api/kv/k?worker=w2&consistency=local");
+        ReceivedResponse read = send(port, "GET", "/ui/api/kv/k?worker=w2&consistency=local");
         assertThat(read.text()).isEqualTo("{\"key\":\"k\",\"value\":\"v\",\"revision\":\"3-7\"}");
         assertThat(read.headers())
                 .containsEntry("quorate-asked", "w2")
@@ -80,7 +80,7 @@ class UiHttpTest {
     @Test
     void bytesAreAnsweredAsJsonToThePage() throws IOException {
         first.store(Bytes.utf8("k"), Value.raw(Bytes.utf8("<script>"), "text/html"), new Revision(3, 7));
-        ReceivedAnswer read = send(port, "GET", "/ui/api/kv/k?worker=w1");
+        ReceivedResponse read = send(port, "GET", "/ui/api/kv/k?worker=w1");
         assertThat(read.header("Content-Type")).contains("application/json");
         assertThat(read.json().path("value").stringValue()).isEqualTo("<script>");
         assertThat(read.header("Quorate-Content-Type")).contains("text/html");
@@ -89,7 +89,7 @@ class UiHttpTest {
     @Test
     void aDeleteIsPassedOn() throws IOException {
         first.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
-        ReceivedAnswer deleted = send(port, "DELETE", "/ui/api/kv/k?worker=w1", JSON);
+        ReceivedResponse deleted = send(port, "DELETE", "/ui/api/kv/k?worker=w1", JSON);
         assertThat(deleted.status()).isEqualTo(204);
         assertThat(deleted.header("Quorate-Existed")).contains("true");
         assertThat(first.records).isEmpty();
@@ -98,7 +98,7 @@ class UiHttpTest {
     @Test
     void theWorkersProblemIsThePages() throws IOException {
         first.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "1 of 3 replicas is there"));
-        ReceivedAnswer refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
+        ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Retry-After")).isPresent();
         assertThat(refused.json().path("detail").stringValue()).isEqualTo("1 of 3 replicas is there");
@@ -113,7 +113,7 @@ class UiHttpTest {
     @Test
     void withoutAWorkersNameOneThatIsReachedIsAsked() throws IOException {
         lose(0, WorkerView.Status.UP);
-        ReceivedAnswer written = sendBody(port, "PUT", "/ui/api/kv/k", "{\"value\":\"v\"}", JSON);
+        ReceivedResponse written = sendBody(port, "PUT", "/ui/api/kv/k", "{\"value\":\"v\"}", JSON);
         assertThat(written.status()).isEqualTo(201);
         assertThat(written.header("Quorate-Asked")).contains("w2");
         lose(1, WorkerView.Status.DOWN);
@@ -124,11 +124,11 @@ class UiHttpTest {
     @Test
     void aWorkerThatIsNotReachedIsNamedAndNothingWasWritten() throws IOException {
         lose(0, WorkerView.Status.DOWN);
-        ReceivedAnswer refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
+        ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.json().path("outcome").stringValue()).isEqualTo("not_applied");
         assertThat(refused.json().path("detail").stringValue()).contains("w1", "choose another worker");
-        ReceivedAnswer unknown = send(port, "GET", "/ui/api/kv/k?worker=http://evil.example");
+        ReceivedResponse unknown = send(port, "GET", "/ui/api/kv/k?worker=http://evil.example");
         assertThat(unknown.status()).isEqualTo(400);
     }
 
@@ -142,7 +142,7 @@ class UiHttpTest {
                 ClusterSamples.worker("w1", "http://127.0.0.1:" + fixture.worker(mute), WorkerView.Status.UP));
         other.workers.add(controller.workers.get(1));
         int otherPort = fixture.controller(other, impatient);
-        ReceivedAnswer lost = sendBody(otherPort, "PUT", "/ui/api/kv/k", "{\"value\":\"v\"}", JSON);
+        ReceivedResponse lost = sendBody(otherPort, "PUT", "/ui/api/kv/k", "{\"value\":\"v\"}", JSON);
         assertThat(lost.status()).isEqualTo(504);
         assertThat(lost.json().path("outcome").stringValue()).isEqualTo("unknown");
         assertThat(second.commands).isEmpty();
@@ -193,7 +193,7 @@ class UiHttpTest {
         java.util.Set<String> seen = new java.util.LinkedHashSet<>();
         String cursor = "";
         do {
-            ReceivedAnswer page = send(port, "GET", "/ui/api/keys?limit=7" + cursor);
+            ReceivedResponse page = send(port, "GET", "/ui/api/keys?limit=7" + cursor);
             page.json()
                     .path("keys")
                     .forEach(key -> assertThat(seen.add(key.toString())).isTrue());
@@ -215,7 +215,7 @@ class UiHttpTest {
     void aListNamesWhoseKeysAreMissing() throws IOException {
         second.store(Bytes.utf8("k"), Value.json("v"), new Revision(1, 1));
         lose(0, WorkerView.Status.UP);
-        ReceivedAnswer partial = send(port, "GET", "/ui/api/keys");
+        ReceivedResponse partial = send(port, "GET", "/ui/api/keys");
         assertThat(partial.text()).isEqualTo("{\"keys\":[\"k\"],\"count\":1,\"withoutAnswerOf\":[\"w1\"]}");
         assertThat(send(port, "GET", "/ui/api/keys?worker=w1").status()).isEqualTo(503);
 
@@ -225,7 +225,7 @@ class UiHttpTest {
 
     @Test
     void theClustersDocumentKeepsItsTagWhileNothingWorthShowingChanges() throws IOException {
-        ReceivedAnswer document = send(port, "GET", "/ui/api/cluster");
+        ReceivedResponse document = send(port, "GET", "/ui/api/cluster");
         assertThat(document.json().path("summary").path("workersUp").intValue()).isEqualTo(2);
         String tag = "If-None-Match: " + document.header("ETag").orElseThrow();
         lose(0, WorkerView.Status.UP);

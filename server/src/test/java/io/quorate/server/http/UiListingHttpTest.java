@@ -50,7 +50,7 @@ class UiListingHttpTest {
         List<String> pages = new ArrayList<>();
         String cursor = "";
         do {
-            ReceivedAnswer page = send(port, "GET", "/ui/api/kv?prefix=k&limit=2&values=true" + cursor);
+            ReceivedResponse page = send(port, "GET", "/ui/api/kv?prefix=k&limit=2&values=true" + cursor);
             assertThat(page.status()).isEqualTo(200);
             assertThat(page.header("Quorate-Asked")).contains("w1");
             pages.add(page.json().path("items").toString());

@@ -13,7 +13,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.ControllerService.WorkerView;
-import io.quorate.server.http.controller.StreamRelay;
+import io.quorate.server.http.controller.StreamProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -81,7 +81,7 @@ class UiWatchHttpTest {
         worker.watches.remove(watch);
         fixture.onWorkerLoop(
                 Objects.requireNonNull(ports.get(worker)),
-                () -> watch.whenDone().accept(outcome));
+                () -> watch.callback().accept(outcome));
     }
 
     private static Optional<FakeWorkerService.Watch> waits(FakeWorkerService worker, int partition) {
@@ -161,7 +161,7 @@ class UiWatchHttpTest {
         assertThat(first.watches).isEmpty();
         assertThat(second.watches).isEmpty();
         var gone = watch(port, WATCH);
-        FakeWorkerService asked = asked();
+        FakeWorkerService asked = polledWorker();
         answer(asked, 0, new WatchOutcome.NotServed(Problem.POSITION_GONE, "so it is"));
         assertThat(gone.join().statusCode()).isEqualTo(410);
         assertThat(gone.join().body().findFirst().orElseThrow()).contains("urn:quorate:problem:position-gone");
@@ -169,7 +169,7 @@ class UiWatchHttpTest {
         assertThat(send(port, "GET", WATCH).status()).isEqualTo(503);
     }
 
-    private FakeWorkerService asked() {
+    private FakeWorkerService polledWorker() {
         Waiting.until(() -> !first.watches.isEmpty() || !second.watches.isEmpty());
         return first.watches.isEmpty() ? second : first;
     }
@@ -177,7 +177,7 @@ class UiWatchHttpTest {
     @Test
     void aWorkerThatDoesNotBeginInTimeIsNotWaitedFor() throws IOException {
         int impatient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(300));
-        ReceivedAnswer late = send(impatient, "GET", WATCH);
+        ReceivedResponse late = send(impatient, "GET", WATCH);
         assertThat(late.status()).isEqualTo(504);
         assertThat(late.json().path("detail").asString("")).contains("w1");
     }
@@ -194,7 +194,7 @@ class UiWatchHttpTest {
         try (RawConnection connection = new RawConnection(port)) {
             connection.send(HttpFixture.head("GET", WATCH) + "\r\n");
             begin(first);
-            assertThat(connection.answer().status()).isEqualTo(200);
+            assertThat(connection.response().status()).isEqualTo(200);
             assertThat(fixture.openWatches()).isEqualTo(1);
         }
         Waiting.until(() -> fixture.openWatches() == 0);
@@ -207,7 +207,7 @@ class UiWatchHttpTest {
         try (InputStream unread = answer.join().body()) {
             String large = "v".repeat(1_000_000);
             int taken = 0;
-            for (long index = 11; index < 90 && isAskedAgain(); index++, taken++) {
+            for (long index = 11; index < 90 && isPolledAgain(); index++, taken++) {
                 answer(first, 0, changes(index, put("k", large, index)));
             }
             assertThat(taken)
@@ -219,7 +219,7 @@ class UiWatchHttpTest {
     }
 
     /** Whether the first partition is asked for more within a while. */
-    private boolean isAskedAgain() {
+    private boolean isPolledAgain() {
         long end = System.nanoTime() + 1_000_000_000L;
         while (System.nanoTime() < end) {
             if (waits(first, 0).isPresent()) {
@@ -235,11 +235,11 @@ class UiWatchHttpTest {
         int patient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(20_000));
         List<RawConnection> connections = new ArrayList<>();
         try {
-            for (int i = 0; i < StreamRelay.MAX_STREAMS; i++) {
+            for (int i = 0; i < StreamProxy.MAX_STREAMS; i++) {
                 connections.add(new RawConnection(patient).send(HttpFixture.head("GET", WATCH) + "\r\n"));
             }
-            Waiting.until(() -> fixture.openWatches() == StreamRelay.MAX_STREAMS);
-            ReceivedAnswer refused = send(patient, "GET", WATCH);
+            Waiting.until(() -> fixture.openWatches() == StreamProxy.MAX_STREAMS);
+            ReceivedResponse refused = send(patient, "GET", WATCH);
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isPresent();
             assertThat(refused.json().path("type").asString("")).isEqualTo("urn:quorate:problem:overloaded");

@@ -95,7 +95,7 @@ class ValueFormsHttpTest {
                 "{\"value\":[\"\u00ff\"]}",
             })
     void aMalformedBodyIsRefused(String body) throws IOException {
-        ReceivedAnswer refused = putJson(port, "/kv/k", body);
+        ReceivedResponse refused = putJson(port, "/kv/k", body);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.header("Content-Type")).contains("application/problem+json");
         assertThat(worker.commands).isEmpty();
@@ -107,7 +107,7 @@ class ValueFormsHttpTest {
                 .contains("to store a document itself add ?raw=true");
         assertThat(putJson(port, "/kv/k?raw=true", "{\"a\":1}").status()).isEqualTo(201);
         assertThat(stored()).isEqualTo(Value.raw(Bytes.utf8("{\"a\":1}"), "application/json"));
-        ReceivedAnswer read = send(port, "GET", "/kv/k");
+        ReceivedResponse read = send(port, "GET", "/kv/k");
         assertThat(read.text()).isEqualTo("{\"a\":1}");
         assertThat(read.header("Content-Type")).contains("application/json");
     }
@@ -140,7 +140,7 @@ class ValueFormsHttpTest {
                 .isEqualTo(201);
         byte[] bytes = "a=1&b\0\u00ff".getBytes(StandardCharsets.ISO_8859_1);
         assertThat(stored()).isEqualTo(Value.raw(Bytes.wrap(bytes), type));
-        ReceivedAnswer read = send(port, "GET", "/kv/k");
+        ReceivedResponse read = send(port, "GET", "/kv/k");
         assertThat(read.body()).isEqualTo(bytes);
         assertThat(read.header("Content-Type")).contains(type);
         assertThat(read.header("X-Content-Type-Options")).contains("nosniff");
@@ -163,7 +163,7 @@ class ValueFormsHttpTest {
                 .isEqualTo("{\"key\":\"text\",\"value\":\"hi\",\"revision\":\"3-41\"}");
         assertThat(send(port, "GET", "/kv/bytes", "Accept: application/json").text())
                 .isEqualTo("{\"key\":\"bytes\",\"valueBase64\":\"/w==\",\"revision\":\"3-42\"}");
-        ReceivedAnswer bytes = send(port, "GET", "/kv/json", "Accept: application/octet-stream");
+        ReceivedResponse bytes = send(port, "GET", "/kv/json", "Accept: application/octet-stream");
         assertThat(bytes.text()).isEqualTo("hi");
         assertThat(bytes.header("Content-Type")).contains("application/octet-stream");
     }
@@ -211,7 +211,7 @@ class ValueFormsHttpTest {
         assertThat(putJson(port, "/kv/escaped", "{\"value\":\"" + "\\u0001".repeat(4_096) + "\"}")
                         .status())
                 .isEqualTo(201);
-        for (ReceivedAnswer longer : new ReceivedAnswer[] {
+        for (ReceivedResponse longer : new ReceivedResponse[] {
             sendBody(port, "PUT", "/kv/raw", longest + "x"),
             putJson(port, "/kv/json", "{\"value\":\"" + longest + "x\"}")
         }) {

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for something to hold, with a bound. */
 final class Waiting {
-    private static final long BOUND_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -16,7 +16,7 @@ final class Waiting {
     }
 
     static void until(Condition condition) {
-        long end = System.nanoTime() + BOUND_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         try {
             while (!condition.holds()) {
                 if (System.nanoTime() - end > 0) {

@@ -64,7 +64,7 @@ class WatchHttpTest {
     }
 
     private static void done(FakeWorkerService.Watch watch, List<KeyChange> changes, long upTo) {
-        watch.whenDone().accept(new WatchOutcome.Changes(changes, new Revision(3, upTo), "w1"));
+        watch.callback().accept(new WatchOutcome.Changes(changes, new Revision(3, upTo), "w1"));
     }
 
     /** Answers the watch that waits for the partition, on the event loop. */
@@ -79,7 +79,7 @@ class WatchHttpTest {
         Waiting.until(() -> waits(partition).isPresent());
         FakeWorkerService.Watch watch = waits(partition).orElseThrow();
         worker.watches.remove(watch);
-        onLoop(() -> watch.whenDone().accept(new WatchOutcome.NotServed(problem, "so it is")));
+        onLoop(() -> watch.callback().accept(new WatchOutcome.NotServed(problem, "so it is")));
     }
 
     private Optional<FakeWorkerService.Watch> waits(int partition) {

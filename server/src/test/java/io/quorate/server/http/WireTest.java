@@ -49,8 +49,9 @@ class WireTest {
         try (RawConnection connection = new RawConnection(port())) {
             Thread.startVirtualThread(() -> sendQuietly(connection, all.toString()));
             for (int i = 0; i < requests; i++) {
-                assertThat(connection.answer().json().path("key").stringValue()).isEqualTo("k" + i);
-                assertThat(connection.answer().text()).isEqualTo("abc");
+                assertThat(connection.response().json().path("key").stringValue())
+                        .isEqualTo("k" + i);
+                assertThat(connection.response().text()).isEqualTo("abc");
             }
         }
     }
@@ -73,8 +74,8 @@ class WireTest {
             assertThat(send(port, "GET", "/health").status()).isEqualTo(200);
             Waiting.until(() -> !held.isEmpty());
             held.remove().run();
-            assertThat(waiting.answer().status()).isEqualTo(201);
-            assertThat(waiting.answer().text()).isEqualTo("x");
+            assertThat(waiting.response().status()).isEqualTo(201);
+            assertThat(waiting.response().text()).isEqualTo("x");
         }
     }
 
@@ -96,9 +97,9 @@ class WireTest {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(
                     head("PUT", "/kv/k") + "Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n");
-            assertThat(connection.answer().status()).isEqualTo(201);
+            assertThat(connection.response().status()).isEqualTo(201);
             connection.send(head("GET", "/kv/k") + "\r\n");
-            assertThat(connection.answer().text()).isEqualTo("abcde");
+            assertThat(connection.response().text()).isEqualTo("abcde");
         }
     }
 
@@ -106,15 +107,15 @@ class WireTest {
     void aBodyThatIsTooLongIsRefusedBeforeItArrivedAndTheConnectionGoesOn() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(head("PUT", "/kv/k") + "Content-Length: 100000\r\n\r\n");
-            assertThat(connection.answer().status()).isEqualTo(413);
+            assertThat(connection.response().status()).isEqualTo(413);
             connection.send("x".repeat(100_000) + head("GET", "/health") + "\r\n");
-            assertThat(connection.answer().status()).isEqualTo(200);
+            assertThat(connection.response().status()).isEqualTo(200);
             connection.send(head("PUT", "/kv/k") + "Transfer-Encoding: chunked\r\n\r\n");
             String chunk = "400\r\n" + "x".repeat(1_024) + "\r\n";
             connection.send(chunk.repeat(5));
-            assertThat(connection.answer().status()).isEqualTo(413);
+            assertThat(connection.response().status()).isEqualTo(413);
             connection.send(chunk.repeat(20) + "0\r\n\r\n" + head("GET", "/health") + "\r\n");
-            assertThat(connection.answer().status()).isEqualTo(200);
+            assertThat(connection.response().status()).isEqualTo(200);
         }
         assertThat(worker.commands).isEmpty();
     }
@@ -123,11 +124,11 @@ class WireTest {
     void aClientThatAsksBeforeItSendsIsToldToGoOnOrNotTo() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(head("PUT", "/kv/k", "Expect: 100-continue") + "Content-Length: 3\r\n\r\n");
-            assertThat(connection.answer().status()).isEqualTo(100);
+            assertThat(connection.response().status()).isEqualTo(100);
             connection.send("abc");
-            assertThat(connection.answer().status()).isEqualTo(201);
+            assertThat(connection.response().status()).isEqualTo(201);
             connection.send(head("PUT", "/kv/k", "Expect: 100-continue") + "Content-Length: 5000\r\n\r\n");
-            assertThat(connection.answer().status()).isEqualTo(413);
+            assertThat(connection.response().status()).isEqualTo(413);
         }
     }
 
@@ -140,7 +141,7 @@ class WireTest {
             Waiting.until(
                     () -> sendBody(port, "PUT", "/kv/b", "x".repeat(4_000)).status() == 503);
             first.send("x");
-            assertThat(first.answer().status()).isEqualTo(201);
+            assertThat(first.response().status()).isEqualTo(201);
         }
         assertThat(sendBody(port, "PUT", "/kv/b", "x".repeat(4_000)).status()).isEqualTo(201);
     }
@@ -162,7 +163,7 @@ class WireTest {
     void anOldClientIsServedAndItsConnectionClosed() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send("GET /health HTTP/1.0\r\n\r\n");
-            assertThat(connection.answer().status()).isEqualTo(200);
+            assertThat(connection.response().status()).isEqualTo(200);
             assertThat(connection.isClosed()).isTrue();
         }
     }
@@ -208,7 +209,7 @@ class WireTest {
         List<RawConnection> open = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             RawConnection connection = new RawConnection(port).send(head("GET", "/health") + "\r\n");
-            assertThat(connection.answer().status()).isEqualTo(200);
+            assertThat(connection.response().status()).isEqualTo(200);
             open.add(connection);
         }
         try (RawConnection third = new RawConnection(port)) {
@@ -255,7 +256,7 @@ class WireTest {
             Waiting.until(() -> !held.isEmpty());
             var closed = http.close(Duration.ofSeconds(10));
             held.remove().run();
-            assertThat(connection.answer().status()).isEqualTo(201);
+            assertThat(connection.response().status()).isEqualTo(201);
             assertThat(connection.isClosed()).isTrue();
             HttpFixture.await(closed);
         }

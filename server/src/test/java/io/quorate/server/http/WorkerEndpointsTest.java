@@ -38,9 +38,9 @@ class WorkerEndpointsTest {
         }
         assertThat(send(port, "GET", "/keys").text())
                 .isEqualTo("{\"keys\":[\"a\",\"b\",\"c/d\",{\"keyBase64\":\"/w==\"}],\"count\":4}");
-        ReceivedAnswer first = send(port, "GET", "/keys?limit=3");
+        ReceivedResponse first = send(port, "GET", "/keys?limit=3");
         assertThat(first.json().path("keys").toString()).isEqualTo("[\"a\",\"b\",\"c/d\"]");
-        ReceivedAnswer second = send(
+        ReceivedResponse second = send(
                 port,
                 "GET",
                 "/keys?limit=3&cursor=" + first.json().path("cursor").stringValue());
@@ -58,7 +58,7 @@ class WorkerEndpointsTest {
         int seen = 0;
         String cursor = "";
         do {
-            ReceivedAnswer page = send(port, "GET", "/keys?limit=10000" + cursor);
+            ReceivedResponse page = send(port, "GET", "/keys?limit=10000" + cursor);
             assertThat(page.body().length).isLessThan(5 << 20);
             seen += page.json().path("count").intValue();
             cursor = page.json().has("cursor")
@@ -77,7 +77,7 @@ class WorkerEndpointsTest {
 
     @Test
     void replicatePassesTheRecordAndItsTimeOn() throws IOException {
-        ReceivedAnswer written = sendBody(
+        ReceivedResponse written = sendBody(
                 port,
                 "POST",
                 "/replicate/a%2Fb",
@@ -103,7 +103,8 @@ class WorkerEndpointsTest {
     @Test
     void anOlderRecordIsNoErrorAndWhatIsHereStays() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.ConditionFailed(new Revision(2, 9)));
-        ReceivedAnswer kept = sendBody(port, "POST", "/replicate/k", "{\"value\":\"v\",\"originTimeMillis\":1}", JSON);
+        ReceivedResponse kept =
+                sendBody(port, "POST", "/replicate/k", "{\"value\":\"v\",\"originTimeMillis\":1}", JSON);
         assertThat(kept.status()).isEqualTo(200);
         assertThat(kept.json().path("written").booleanValue()).isFalse();
         assertThat(kept.json().path("revision").stringValue()).isEqualTo("2-9");
@@ -169,7 +170,7 @@ class WorkerEndpointsTest {
 
     @Test
     void healthNamesTheWorker() throws IOException {
-        ReceivedAnswer health = send(port, "GET", "/health");
+        ReceivedResponse health = send(port, "GET", "/health");
         assertThat(health.text()).startsWith("{\"status\":\"worker up\",\"id\":\"w1\",");
         assertThat(health.json().path("partitionsLed").intValue()).isEqualTo(16);
     }
@@ -180,7 +181,7 @@ class WorkerEndpointsTest {
         assertThat(send(port, "GET", "/readyz").text()).isEqualTo("{\"status\":\"ready\"}");
         worker.checks.put("registered", false);
         assertThat(send(port, "GET", "/livez").status()).isEqualTo(200);
-        ReceivedAnswer notReady = send(port, "GET", "/readyz?verbose");
+        ReceivedResponse notReady = send(port, "GET", "/readyz?verbose");
         assertThat(notReady.status()).isEqualTo(503);
         assertThat(notReady.json().path("detail").stringValue()).contains("registered");
         assertThat(notReady.json().path("checks").toString()).isEqualTo("{\"log is open\":true,\"registered\":false}");
@@ -189,7 +190,7 @@ class WorkerEndpointsTest {
 
     @Test
     void metricsAreThoseOfTheSupplier() throws IOException {
-        ReceivedAnswer metrics = send(port, "GET", "/metrics");
+        ReceivedResponse metrics = send(port, "GET", "/metrics");
         assertThat(metrics.text()).isEqualTo("quorate_up 1\n");
         assertThat(metrics.header("Content-Type").orElseThrow()).startsWith("text/plain; version=0.0.4");
     }
@@ -198,13 +199,13 @@ class WorkerEndpointsTest {
     void theMapNamesWhoLeadsAKeyAndWhoElseKeepsIt() throws IOException {
         assertThat(send(port, "GET", "/map?key=demo-key").status()).isEqualTo(503);
         worker.map = ClusterSamples.map();
-        ReceivedAnswer map = send(port, "GET", "/map?key=demo-key");
+        ReceivedResponse map = send(port, "GET", "/map?key=demo-key");
         assertThat(map.text())
                 .startsWith("{\"key\":\"demo-key\",\"partition\":0,\"primary\":\"http://127.0.0.1:8002\","
                         + "\"replicas\":[\"http://127.0.0.1:8001\",\"http://127.0.0.1:8003\"],\"term\":5,");
         assertThat(send(port, "GET", "/map?key=").status()).isEqualTo(400);
         assertThat(send(port, "GET", "/map?key=" + "a".repeat(4_097)).status()).isEqualTo(414);
-        ReceivedAnswer whole = send(port, "GET", "/map");
+        ReceivedResponse whole = send(port, "GET", "/map");
         assertThat(whole.json().path("version").longValue()).isEqualTo(9);
         assertThat(whole.json().path("workers").path("w1").path("http").stringValue())
                 .isEqualTo("http://127.0.0.1:8001");
@@ -213,7 +214,7 @@ class WorkerEndpointsTest {
     @Test
     void aPartitionWithoutLeaderHasNoPrimaryAndOneWithoutReplicasIsNotReady() throws IOException {
         worker.map = ClusterSamples.map(Optional.empty());
-        ReceivedAnswer leaderless = send(port, "GET", "/map?key=demo-key");
+        ReceivedResponse leaderless = send(port, "GET", "/map?key=demo-key");
         assertThat(leaderless.status()).isEqualTo(200);
         assertThat(leaderless.json().path("primary").isNull()).isTrue();
         assertThat(leaderless.json().path("replicas").size()).isEqualTo(3);
@@ -237,7 +238,7 @@ class WorkerEndpointsTest {
                 "nonsense"
             })
     void aPathThatIsNotThereIsNamed(String target) throws IOException {
-        ReceivedAnswer missing = send(port, "GET", target);
+        ReceivedResponse missing = send(port, "GET", target);
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:no-such-path");
     }
@@ -246,7 +247,7 @@ class WorkerEndpointsTest {
     @ValueSource(strings = {"/keys", "/map", "/health", "/livez", "/readyz", "/metrics"})
     void whatIsReadTakesGetAndHeadOnly(String path) throws IOException {
         assertThat(send(port, "HEAD", path).status()).isEqualTo(200);
-        ReceivedAnswer refused = send(port, "POST", path);
+        ReceivedResponse refused = send(port, "POST", path);
         assertThat(refused.status()).isEqualTo(405);
         assertThat(refused.header("Allow")).contains("GET, HEAD");
     }

@@ -21,17 +21,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiskLogTest {
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final TreeMap<Long, Bytes> read = new TreeMap<>();
-    private Path folder = Path.of("target");
+    private Path directory = Path.of("target");
 
     @BeforeEach
-    void makeFolder() throws IOException {
+    void makeDirectory() throws IOException {
         Path target = Files.createDirectories(Path.of("target"));
-        folder = Files.createTempDirectory(target, "log");
+        directory = Files.createTempDirectory(target, "log");
     }
 
     @AfterEach
-    void removeFolder() throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
+    void removeDirectory() throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.sorted((a, b) -> b.compareTo(a)).toList()) {
                 Files.delete(path);
             }
@@ -63,7 +63,7 @@ class DiskLogTest {
         LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20).withDirectWrites(writes);
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
-            log.append(LogRig.record(sequence, SharedLog.MAX_RECORD_BYTES));
+            log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES));
             log.write();
             await(log, sequence);
             log.release(sequence - 1);
@@ -76,7 +76,7 @@ class DiskLogTest {
 
         assertThat(read.firstKey()).isGreaterThan(1);
         read.forEach((sequence, record) ->
-                assertThat(record).isEqualTo(LogRig.record(sequence, SharedLog.MAX_RECORD_BYTES)));
+                assertThat(record).isEqualTo(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES)));
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ class DiskLogTest {
 
     private SharedLog open(LogSettings settings, long expectedLast) throws IOException {
         read.clear();
-        RecoveredLog recovered = LogOpening.open(folder, settings, read::put, new LogListener() {
+        RecoveredLog recovered = LogOpener.open(directory, settings, read::put, new LogListener() {
             @Override
             public void durable(long sequence) {}
 
@@ -118,6 +118,6 @@ class DiskLogTest {
     }
 
     private static Bytes record(long sequence) {
-        return LogRig.record(sequence, 1 + (int) (sequence * 31 % 900));
+        return LogHarness.record(sequence, 1 + (int) (sequence * 31 % 900));
     }
 }

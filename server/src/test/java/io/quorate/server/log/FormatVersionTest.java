@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FormatVersionTest {
     private final FaultyLogFiles files = new FaultyLogFiles();
-    private final LogRig rig = new LogRig(files);
+    private final LogHarness harness = new LogHarness(files);
 
     @Test
     void aLogOfAnotherVersionIsRefusedWithOneLineAndNotTouched() throws IOException {
@@ -22,10 +22,10 @@ class FormatVersionTest {
             files.replace(SegmentNames.segment(5), content);
             long before = files.operations();
 
-            RecoveredLog recovered = rig.open();
+            RecoveredLog recovered = harness.open();
 
             assertThat(recovered)
-                    .isEqualTo(new RecoveredLog.Refused(
+                    .isEqualTo(new RecoveredLog.UnsupportedVersion(
                             SegmentNames.segment(5),
                             version,
                             "segment-0000000000000005.log is of log format version " + version
@@ -37,12 +37,12 @@ class FormatVersionTest {
 
     @Test
     void whatAnotherVersionLeftInARecycledFileDoesNotCount() throws IOException {
-        rig.openClean();
-        rig.write(Bytes.utf8("a"));
-        byte[] content = new byte[LogRig.SMALL.segmentBytes()];
+        harness.openClean();
+        harness.write(Bytes.utf8("a"));
+        byte[] content = new byte[LogHarness.SMALL.segmentBytes()];
         new BlockPrefix(2, 1).write(ByteBuffer.wrap(content), 0);
         files.replace(SegmentNames.segment(9), content);
 
-        assertThat(rig.openClean().lastSequence()).isEqualTo(1);
+        assertThat(harness.openClean().lastSequence()).isEqualTo(1);
     }
 }

@@ -34,20 +34,20 @@ class GroupCommitTest {
         };
         LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20);
         RecoveredLog recovered =
-                new LogOpening(files, settings, listener, () -> 1).open((sequence, record) -> {}, SharedLog::start);
+                new LogOpener(files, settings, listener, () -> 1).open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();
 
         files.waiting.drainPermits();
-        files.gate.drainPermits();
+        files.guard.drainPermits();
         log.append(Bytes.utf8("first"));
         log.write();
         assertThat(files.waiting.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
         for (int i = 0; i < 1_000; i++) {
-            log.append(LogRig.record(i, 100));
+            log.append(LogHarness.record(i, 100));
             log.write();
         }
         assertThat(log.durableSequence()).isZero();
-        files.gate.release(Integer.MAX_VALUE / 2);
+        files.guard.release(Integer.MAX_VALUE / 2);
 
         assertThat(all.await(10, TimeUnit.SECONDS)).isTrue();
         LogStats stats = log.stats();
@@ -61,11 +61,12 @@ class GroupCommitTest {
     @Test
     void recordsBeforeOneCallOfTheWriterShareABlock() throws Exception {
         GatedFiles files = new GatedFiles();
-        RecoveredLog recovered = new LogOpening(files, LogRig.SMALL, new LogRig(files), () -> LogRig.IDENTITY)
+        RecoveredLog recovered = new LogOpener(
+                        files, LogHarness.SMALL, new LogHarness(files), () -> LogHarness.IDENTITY)
                 .open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();
         for (int i = 1; i <= 20; i++) {
-            log.append(LogRig.record(i, 10));
+            log.append(LogHarness.record(i, 10));
         }
         log.write();
         log.close();
@@ -79,26 +80,26 @@ class GroupCommitTest {
     @Test
     void closingWritesWhatIsPending() throws Exception {
         GatedFiles files = new GatedFiles();
-        LogRig rig = new LogRig(files);
-        RecoveredLog recovered = new LogOpening(files, LogRig.SMALL, rig, () -> LogRig.IDENTITY)
+        LogHarness harness = new LogHarness(files);
+        RecoveredLog recovered = new LogOpener(files, LogHarness.SMALL, harness, () -> LogHarness.IDENTITY)
                 .open((sequence, record) -> {}, SharedLog::start);
         SharedLog log = ((RecoveredLog.Clean) recovered).log();
         for (int i = 1; i <= 500; i++) {
-            log.append(LogRig.record(i, 1_000));
+            log.append(LogHarness.record(i, 1_000));
         }
         log.close();
 
         assertThat(log.durableSequence()).isEqualTo(500);
-        assertThat(rig.durable()).isEqualTo(500);
-        assertThat(rig.failures()).isEmpty();
-        rig.openClean();
-        assertThat(rig.read()).hasSize(500);
-        rig.read().forEach((sequence, record) -> assertThat(record).isEqualTo(LogRig.record(sequence, 1_000)));
+        assertThat(harness.durable()).isEqualTo(500);
+        assertThat(harness.failures()).isEmpty();
+        harness.openClean();
+        assertThat(harness.read()).hasSize(500);
+        harness.read().forEach((sequence, record) -> assertThat(record).isEqualTo(LogHarness.record(sequence, 1_000)));
     }
 
     /** Files whose syncs wait until they may go on. */
     private static final class GatedFiles implements LogFiles {
-        final Semaphore gate = new Semaphore(1 << 20);
+        final Semaphore guard = new Semaphore(1 << 20);
         final Semaphore waiting = new Semaphore(0);
         private final MemoryLogFiles files = new MemoryLogFiles();
 
@@ -160,7 +161,7 @@ class GroupCommitTest {
             @Override
             public void sync() throws IOException {
                 waiting.release();
-                gate.acquireUninterruptibly();
+                guard.acquireUninterruptibly();
                 file.sync();
             }
 

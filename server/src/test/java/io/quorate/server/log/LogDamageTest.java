@@ -16,42 +16,42 @@ class LogDamageTest {
     private static final int RECORDS = 30;
 
     private final FaultyLogFiles files = new FaultyLogFiles();
-    private final LogRig rig = new LogRig(files);
+    private final LogHarness harness = new LogHarness(files);
 
     @Test
     void aFlippedBitInAnyBlockButTheLastIsDamage() throws IOException {
         writeRecords();
-        List<SegmentInfo> segments = rig.log().segments();
+        List<SegmentInfo> segments = harness.log().segments();
         for (SegmentInfo segment : segments) {
             long blocks = blocksIn(segment);
             for (long block = 0; block < blocks; block++) {
                 boolean last = segment.equals(segments.getLast()) && block == blocks - 1;
                 if (!last) {
-                    flipAndOpen(SegmentNames.segment(segment.use()), block);
+                    flipAndOpen(SegmentNames.segment(segment.segmentId()), block);
                 }
             }
         }
-        assertThat(rig.openClean().lastSequence()).isEqualTo(RECORDS);
+        assertThat(harness.openClean().lastSequence()).isEqualTo(RECORDS);
     }
 
     @Test
     void aFlippedBitInTheLastBlockIsCutLikeATornOne() throws IOException {
         writeRecords();
-        SegmentInfo last = rig.log().segments().getLast();
-        files.flip(SegmentNames.segment(last.use()), (blocksIn(last) - 1) * 4_096 + 500, 3);
+        SegmentInfo last = harness.log().segments().getLast();
+        files.flip(SegmentNames.segment(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
 
-        RecoveredLog.Clean clean = rig.openClean();
+        RecoveredLog.Clean clean = harness.openClean();
 
         assertThat(clean.lastSequence()).isEqualTo(RECORDS - 1);
-        assertThat(clean.tornBytesCut()).isEqualTo(4_096);
+        assertThat(clean.truncatedBytes()).isEqualTo(4_096);
     }
 
     @Test
     void afterAnOrderlyCloseEvenTheLastRecordsBlockCannotBeTakenForTorn() throws IOException {
         writeRecords();
-        SegmentInfo last = rig.log().segments().getLast();
-        rig.log().writeEnd();
-        files.flip(SegmentNames.segment(last.use()), (blocksIn(last) - 1) * 4_096 + 500, 3);
+        SegmentInfo last = harness.log().segments().getLast();
+        harness.log().writeEnd();
+        files.flip(SegmentNames.segment(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
 
         assertThat(corrupt().lastSequence()).isEqualTo(RECORDS - 1);
     }
@@ -59,8 +59,8 @@ class LogDamageTest {
     @Test
     void damageBehindALostLastBlockIsFoundByItsHeaderAlone() throws IOException {
         writeRecords();
-        SegmentInfo last = rig.log().segments().getLast();
-        String name = SegmentNames.segment(last.use());
+        SegmentInfo last = harness.log().segments().getLast();
+        String name = SegmentNames.segment(last.segmentId());
         files.flip(name, (blocksIn(last) - 1) * 4_096 + 500, 3);
         files.flip(name, (blocksIn(last) - 2) * 4_096 + 500, 3);
 
@@ -73,8 +73,8 @@ class LogDamageTest {
     @Test
     void aMissingSegmentInTheMiddleIsDamage() throws IOException {
         writeRecords();
-        SegmentInfo middle = rig.log().segments().get(1);
-        files.remove(SegmentNames.segment(middle.use()));
+        SegmentInfo middle = harness.log().segments().get(1);
+        files.remove(SegmentNames.segment(middle.segmentId()));
 
         RecoveredLog.Corrupt corrupt = corrupt();
 
@@ -96,7 +96,7 @@ class LogDamageTest {
     @Test
     void aSegmentOfAnotherLogIsDamageEvenIfItWouldFit() throws IOException {
         FaultyLogFiles others = new FaultyLogFiles();
-        LogRig other = new LogRig(others, LogRig.SMALL, 77);
+        LogHarness other = new LogHarness(others, LogHarness.SMALL, 77);
         writeRecords(other);
         writeRecords();
         String name = SegmentNames.segment(1);
@@ -121,15 +121,16 @@ class LogDamageTest {
     @Test
     void anUnreadableSectorIsDamage() throws IOException {
         writeRecords();
-        files.failReadsOf(SegmentNames.segment(rig.log().segments().getLast().use()));
+        files.failReadsOf(
+                SegmentNames.segment(harness.log().segments().getLast().segmentId()));
 
         assertThat(corrupt().reason()).contains("cannot be read: Input/output error");
     }
 
     @Test
     void aLogWhoseOnlySegmentHasLostItsBeginningIsNotTakenForANewOne() throws IOException {
-        rig.openClean();
-        rig.write(LogRig.record(1, RECORD_BYTES));
+        harness.openClean();
+        harness.write(LogHarness.record(1, RECORD_BYTES));
         files.flip(SegmentNames.segment(1), 30, 1);
 
         assertThat(corrupt().lastSequence()).isZero();
@@ -153,7 +154,7 @@ class LogDamageTest {
         int[] offsets = isEmpty ? new int[] {0, 25, 66} : new int[] {0, 5, 12, 18, 25, 45, 66, 100, USED_BYTES - 1};
         for (int offset : offsets) {
             files.flip(name, block * 4_096 + offset, offset % 8);
-            RecoveredLog recovered = rig.open();
+            RecoveredLog recovered = harness.open();
             assertThat(recovered)
                     .as("%s block %d byte %d", name, block, offset)
                     .isInstanceOf(RecoveredLog.Corrupt.class);
@@ -162,24 +163,24 @@ class LogDamageTest {
     }
 
     private RecoveredLog.Corrupt corrupt() throws IOException {
-        RecoveredLog recovered = rig.open();
+        RecoveredLog recovered = harness.open();
         assertThat(recovered).isInstanceOf(RecoveredLog.Corrupt.class);
         return (RecoveredLog.Corrupt) recovered;
     }
 
     private long blocksIn(SegmentInfo segment) {
-        boolean first = segment.use() == 1;
+        boolean first = segment.segmentId() == 1;
         return segment.lastSequence() - segment.firstSequence() + 1 + (first ? 1 : 0);
     }
 
     private void writeRecords() throws IOException {
-        writeRecords(rig);
+        writeRecords(harness);
     }
 
-    private static void writeRecords(LogRig rig) throws IOException {
-        rig.openClean();
+    private static void writeRecords(LogHarness harness) throws IOException {
+        harness.openClean();
         for (int i = 1; i <= RECORDS; i++) {
-            rig.write(LogRig.record(i, RECORD_BYTES));
+            harness.write(LogHarness.record(i, RECORD_BYTES));
         }
     }
 }

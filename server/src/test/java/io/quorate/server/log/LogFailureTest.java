@@ -54,9 +54,9 @@ class LogFailureTest {
     }
 
     private static SharedLog opened(LogFiles files, LogListener listener) throws IOException {
-        LogOpening opening = new LogOpening(files, LogRig.SMALL, listener, () -> 1);
+        LogOpener opening = new LogOpener(files, LogHarness.SMALL, listener, () -> 1);
         return ((RecoveredLog.Clean) opening.open((sequence, record) -> {}, log -> {
-                    log.tidyOnce();
+                    log.maintainOnce();
                     log.start();
                 }))
                 .log();

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 /** A log on a disk that forgets, beside what it must not forget. */
 final class LogModel {
     private final FaultyLogFiles files = new FaultyLogFiles();
-    private final LogRig rig = new LogRig(files);
+    private final LogHarness harness = new LogHarness(files);
     private final TreeMap<Long, Bytes> appended = new TreeMap<>();
-    private long promised;
+    private long acknowledged;
     private long released;
     private int opened;
 
@@ -20,8 +20,8 @@ final class LogModel {
         return files;
     }
 
-    LogRig rig() {
-        return rig;
+    LogHarness harness() {
+        return harness;
     }
 
     int timesOpened() {
@@ -30,48 +30,49 @@ final class LogModel {
 
     /** Opens the log, which must be whole, and compares what was read with what was promised. */
     void open() throws IOException {
-        RecoveredLog recovered = rig.open();
+        RecoveredLog recovered = harness.open();
         assertThat(recovered).isInstanceOf(RecoveredLog.Clean.class);
         RecoveredLog.Clean clean = (RecoveredLog.Clean) recovered;
         opened++;
         long last = clean.lastSequence();
-        assertThat(last).as("durable records are there").isGreaterThanOrEqualTo(promised());
+        assertThat(last).as("durable records are there").isGreaterThanOrEqualTo(acknowledged());
         assertThat(clean.firstSequence())
                 .as("no record is gone that was not released")
                 .isLessThanOrEqualTo(Math.max(1, released));
         long next = clean.firstSequence();
-        for (var read : rig.read().entrySet()) {
+        for (var read : harness.read().entrySet()) {
             assertThat(read.getKey()).as("no gap").isEqualTo(next++);
             assertThat(read.getValue()).as("record %d", read.getKey()).isEqualTo(appended.get(read.getKey()));
         }
         assertThat(next).isEqualTo(last + 1);
         appended.tailMap(last, false).clear();
-        promised = last;
-        assertThat(rig.log().durableSequence()).isEqualTo(last);
+        acknowledged = last;
+        assertThat(harness.log().durableSequence()).isEqualTo(last);
     }
 
     void append(Bytes record) {
-        long sequence = rig.log().append(record);
+        long sequence = harness.log().append(record);
         assertThat(appended.put(sequence, record)).isNull();
         assertThat(sequence).isEqualTo(appended.size() == 1 ? sequence : appended.lowerKey(sequence) + 1);
     }
 
     /** Writes as much as can be written. */
     void flush() throws IOException {
-        LogWriter.Step step = rig.log().writeOnce();
+        LogWriter.Step step = harness.log().writeOnce();
         while (step == LogWriter.Step.WROTE
-                || (step == LogWriter.Step.STARVED && rig.log().tidyOnce() == Housekeeping.Chore.DONE)) {
-            step = rig.log().writeOnce();
+                || (step == LogWriter.Step.STARVED
+                        && harness.log().maintainOnce() == SegmentMaintenance.Result.PROGRESSED)) {
+            step = harness.log().writeOnce();
         }
     }
 
     void release(long below) {
-        rig.log().release(below);
+        harness.log().release(below);
         released = Math.max(released, below);
     }
 
     /** The last record that was reported durable or read. */
-    long promised() {
-        return Math.max(promised, rig.durable());
+    long acknowledged() {
+        return Math.max(acknowledged, harness.durable());
     }
 }

@@ -36,7 +36,7 @@ class RandomLogTest {
             try {
                 act(model, random);
             } catch (PowerLoss lost) {
-                comeBack(model, random);
+                recover(model, random);
             }
         }
         model.files().losePowerAfter(Long.MAX_VALUE);
@@ -47,11 +47,11 @@ class RandomLogTest {
 
     private static void act(LogModel model, SplittableRandom random) throws IOException {
         switch (random.nextInt(8)) {
-            case 0, 1, 2 -> model.append(LogRig.record(random.nextInt(), recordBytes(random)));
-            case 3 -> model.rig().log().writeOnce();
+            case 0, 1, 2 -> model.append(LogHarness.record(random.nextInt(), recordBytes(random)));
+            case 3 -> model.harness().log().writeOnce();
             case 4 -> model.flush();
-            case 5 -> model.rig().tidy();
-            case 6 -> model.release(1 + random.nextLong(model.promised() + 1));
+            case 5 -> model.harness().maintain();
+            case 6 -> model.release(1 + random.nextLong(model.acknowledged() + 1));
             default -> rarely(model, random);
         }
     }
@@ -60,8 +60,8 @@ class RandomLogTest {
         switch (random.nextInt(4)) {
             case 0 -> {
                 model.flush();
-                if (model.rig().log().writeOnce() == LogWriter.Step.IDLE) {
-                    model.rig().log().writeEnd();
+                if (model.harness().log().writeOnce() == LogWriter.Step.IDLE) {
+                    model.harness().log().writeEnd();
                 }
                 reopen(model);
             }
@@ -81,7 +81,7 @@ class RandomLogTest {
         }
     }
 
-    private static void comeBack(LogModel model, SplittableRandom random) throws IOException {
+    private static void recover(LogModel model, SplittableRandom random) throws IOException {
         model.files().limitTo(Long.MAX_VALUE);
         for (int attempt = 0; ; attempt++) {
             if (random.nextInt(4) == 0) {

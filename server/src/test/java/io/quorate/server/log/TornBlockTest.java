@@ -55,32 +55,32 @@ class TornBlockTest {
     void theCutIsReportedInBytes() throws IOException {
         FaultyLogFiles files = tornLog(Tear.prefix(4_096));
 
-        assertThat(new LogRig(files).openClean().tornBytesCut()).isEqualTo(BLOCK_BYTES);
+        assertThat(new LogHarness(files).openClean().truncatedBytes()).isEqualTo(BLOCK_BYTES);
     }
 
     private static void survivesTear(Tear tear, long expectedLast) throws IOException {
         FaultyLogFiles files = tornLog(tear);
-        LogRig after = new LogRig(files);
+        LogHarness after = new LogHarness(files);
 
         assertThat(after.openClean().lastSequence()).isEqualTo(expectedLast);
-        assertThat(after.write(LogRig.record(99, RECORD_BYTES))).isEqualTo(expectedLast + 1);
+        assertThat(after.write(LogHarness.record(99, RECORD_BYTES))).isEqualTo(expectedLast + 1);
 
         RecoveredLog.Clean again = after.openClean();
-        assertThat(again.tornBytesCut()).isZero();
+        assertThat(again.truncatedBytes()).isZero();
         assertThat(again.lastSequence()).isEqualTo(expectedLast + 1);
-        assertThat(after.read().get(1L)).isEqualTo(LogRig.record(1, RECORD_BYTES));
-        assertThat(after.read().get(2L)).isEqualTo(LogRig.record(2, RECORD_BYTES));
-        assertThat(after.read().get(expectedLast + 1)).isEqualTo(LogRig.record(99, RECORD_BYTES));
+        assertThat(after.read().get(1L)).isEqualTo(LogHarness.record(1, RECORD_BYTES));
+        assertThat(after.read().get(2L)).isEqualTo(LogHarness.record(2, RECORD_BYTES));
+        assertThat(after.read().get(expectedLast + 1)).isEqualTo(LogHarness.record(99, RECORD_BYTES));
     }
 
     /** Cuts a block, goes on with another one in its place which is torn too, and puts the first one's bytes back. */
     private static void cutTwice(Tear firstTear, Tear secondTear) throws IOException {
         FaultyLogFiles files = tornLog(firstTear);
-        LogRig rig = new LogRig(files);
-        rig.openClean();
+        LogHarness harness = new LogHarness(files);
+        harness.openClean();
         files.losePowerAfter(0);
-        rig.log().append(LogRig.record(50, RECORD_BYTES));
-        assertThatThrownBy(rig::flush).isInstanceOf(PowerLoss.class);
+        harness.log().append(LogHarness.record(50, RECORD_BYTES));
+        assertThatThrownBy(harness::flush).isInstanceOf(PowerLoss.class);
         files.powerOn(secondTear, RandomGenerator.of("L64X128MixRandom"));
         FaultyLogFiles whole = tornLog(Tear.everything());
         String segment = SegmentNames.segment(1);
@@ -88,12 +88,12 @@ class TornBlockTest {
             files.replace(segment, whole.content(segment));
         }
 
-        long last = rig.openClean().lastSequence();
+        long last = harness.openClean().lastSequence();
 
-        assertThat(rig.read().get(1L)).isEqualTo(LogRig.record(1, RECORD_BYTES));
-        assertThat(rig.read().get(2L)).isEqualTo(LogRig.record(2, RECORD_BYTES));
+        assertThat(harness.read().get(1L)).isEqualTo(LogHarness.record(1, RECORD_BYTES));
+        assertThat(harness.read().get(2L)).isEqualTo(LogHarness.record(2, RECORD_BYTES));
         if (last == 3) {
-            assertThat(rig.read().get(3L)).isEqualTo(LogRig.record(50, RECORD_BYTES));
+            assertThat(harness.read().get(3L)).isEqualTo(LogHarness.record(50, RECORD_BYTES));
         } else {
             assertThat(last).isEqualTo(2);
         }
@@ -102,14 +102,14 @@ class TornBlockTest {
     /** Two durable records, and a third whose writing was interrupted by a power failure. */
     private static FaultyLogFiles tornLog(Tear tear) throws IOException {
         FaultyLogFiles files = new FaultyLogFiles();
-        LogRig rig = new LogRig(files);
-        rig.openClean();
-        rig.write(LogRig.record(1, RECORD_BYTES));
-        rig.write(LogRig.record(2, RECORD_BYTES));
-        rig.log().append(LogRig.record(3, RECORD_BYTES));
+        LogHarness harness = new LogHarness(files);
+        harness.openClean();
+        harness.write(LogHarness.record(1, RECORD_BYTES));
+        harness.write(LogHarness.record(2, RECORD_BYTES));
+        harness.log().append(LogHarness.record(3, RECORD_BYTES));
         files.losePowerAfter(1);
-        assertThatThrownBy(rig::flush).isInstanceOf(PowerLoss.class);
-        assertThat(rig.durable()).isEqualTo(2);
+        assertThatThrownBy(harness::flush).isInstanceOf(PowerLoss.class);
+        assertThat(harness.durable()).isEqualTo(2);
         files.powerOn(tear, RandomGenerator.of("L64X128MixRandom"));
         return files;
     }

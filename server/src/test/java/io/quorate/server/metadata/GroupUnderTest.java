@@ -82,7 +82,7 @@ final class GroupUnderTest implements AutoCloseable {
     }
 
     /** A controller that is not active. */
-    String passive() {
+    String standby() {
         String active = active();
         return running().stream().filter(id -> !id.equals(active)).findFirst().orElseThrow();
     }

@@ -3,7 +3,7 @@ package io.quorate.server.metadata;
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Committed;
-import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
+import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,16 +51,16 @@ final class InMemoryMetadataLog implements MetadataLog {
     }
 
     @Override
-    public void propose(Bytes command, Consumer<ProposalOutcome> whenDecided) {
+    public void propose(Bytes command, Consumer<ProposalOutcome> callback) {
         if (closed) {
-            whenDecided.accept(new Refused(Refusal.CLOSED, Optional.empty()));
+            callback.accept(new Rejected(RejectReason.CLOSED, Optional.empty()));
         } else if (command.length() > MetadataLogLimits.MAX_COMMAND_BYTES) {
-            whenDecided.accept(new Refused(Refusal.TOO_LARGE, activity.activeControllerId()));
+            callback.accept(new Rejected(RejectReason.TOO_LARGE, activity.activeControllerId()));
         } else {
             Optional<Committed> committed = activity.active() ? group.commit(id, command) : Optional.empty();
             committed.ifPresentOrElse(
-                    outcome -> later(() -> whenDecided.accept(outcome)),
-                    () -> whenDecided.accept(new Refused(Refusal.NOT_ACTIVE, activity.activeControllerId())));
+                    outcome -> later(() -> callback.accept(outcome)),
+                    () -> callback.accept(new Rejected(RejectReason.NOT_ACTIVE, activity.activeControllerId())));
         }
     }
 

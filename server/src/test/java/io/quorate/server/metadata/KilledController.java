@@ -23,9 +23,9 @@ final class KilledController {
         return number + "-" + "x".repeat(PADDING_BYTES);
     }
 
-    static MetadataLogSettings settings(Path folder, int port) {
+    static MetadataLogSettings settings(Path directory, int port) {
         List<ControllerPeer> peers = List.of(new ControllerPeer("c1", "127.0.0.1", port));
-        return RatisGroups.settings(folder, "c1", peers, SNAPSHOT_EVERY_ENTRIES);
+        return RatisGroups.settings(directory, "c1", peers, SNAPSHOT_EVERY_ENTRIES);
     }
 
     /** Arguments: the log's folder, its port, and the file to note the numbers of committed commands in. */

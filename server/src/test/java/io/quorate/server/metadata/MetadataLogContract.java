@@ -9,8 +9,8 @@ import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Committed;
-import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
-import io.quorate.core.controller.MetadataLog.Refusal;
+import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
+import io.quorate.core.controller.MetadataLog.RejectReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ abstract class MetadataLogContract {
             CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
             Bytes command = Bytes.wrap(new byte[MetadataLogLimits.MAX_COMMAND_BYTES + 1]);
             group.log(active).propose(command, outcome::complete);
-            assertThat(outcome).isCompletedWithValue(new Refused(Refusal.TOO_LARGE, Optional.of("c1")));
+            assertThat(outcome).isCompletedWithValue(new Rejected(RejectReason.TOO_LARGE, Optional.of("c1")));
         }
     }
 
@@ -112,7 +112,8 @@ abstract class MetadataLogContract {
     }
 
     private static boolean isRefusedAsClosed(ProposalOutcome outcome) {
-        return outcome instanceof Refused(Refusal refusal, Optional<String> _) && refusal == Refusal.CLOSED;
+        return outcome instanceof Rejected(RejectReason rejection, Optional<String> _)
+                && rejection == RejectReason.CLOSED;
     }
 
     @Test
@@ -155,7 +156,7 @@ abstract class MetadataLogContract {
     void aControllerThatHasCaughtUpWasToldWhatWasCommittedBeforeItsStart() {
         try (GroupUnderTest group = group(3)) {
             group.commit("a", 5);
-            String late = group.passive();
+            String late = group.standby();
             group.stop(late);
             group.commit("b", 20);
             List<String> before = new ArrayList<>(numbered("a", 5));
@@ -179,8 +180,8 @@ abstract class MetadataLogContract {
     void aPassiveControllerRefusesAndNamesTheActiveOne() {
         try (GroupUnderTest group = group(3)) {
             String active = group.active();
-            CompletableFuture<ProposalOutcome> outcome = group.propose(group.passive(), "x");
-            assertThat(outcome).isCompletedWithValue(new Refused(Refusal.NOT_ACTIVE, Optional.of(active)));
+            CompletableFuture<ProposalOutcome> outcome = group.propose(group.standby(), "x");
+            assertThat(outcome).isCompletedWithValue(new Rejected(RejectReason.NOT_ACTIVE, Optional.of(active)));
         }
     }
 
@@ -206,7 +207,7 @@ abstract class MetadataLogContract {
     void aControllerThatFellBehindTheLogIsGivenASnapshot() {
         try (GroupUnderTest group = group(3, 10)) {
             group.commit("a", 5);
-            String behind = group.passive();
+            String behind = group.standby();
             group.stop(behind);
             String large = "b".repeat(40_000);
             group.commit(large, 60);

@@ -18,13 +18,13 @@ class MovedControllersTest {
     private static final long RARELY = 1_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private List<ControllerPeer> peers = RatisGroups.peers(3);
 
     private GroupUnderTest group() {
         return new GroupUnderTest(
-                3, (id, listener) -> RatisGroups.open(RatisGroups.settings(folder, id, peers, RARELY), listener));
+                3, (id, listener) -> RatisGroups.open(RatisGroups.settings(directory, id, peers, RARELY), listener));
     }
 
     @Test
@@ -63,8 +63,8 @@ class MovedControllersTest {
         RaftRpcReplyProto own =
                 RaftRpcReplyProto.newBuilder().setReplyId(asked.toByteString()).build();
 
-        GroupTransport.expect(asked, own);
+        GroupTransport.verifyResponder(asked, own);
         assertThatExceptionOfType(ConnectException.class)
-                .isThrownBy(() -> GroupTransport.expect(RaftPeerId.valueOf("c3"), own));
+                .isThrownBy(() -> GroupTransport.verifyResponder(RaftPeerId.valueOf("c3"), own));
     }
 }

@@ -30,7 +30,7 @@ class PeersFileTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theTextOfVersion1StaysAsItIs() {
@@ -38,19 +38,19 @@ class PeersFileTest {
     }
 
     @Test
-    void theTextOfVersion2StaysAsItIs() throws IOException, MetadataLogRefused {
-        PeersFile.write(folder, MEMBERSHIP.changed());
+    void theTextOfVersion2StaysAsItIs() throws IOException, MetadataLogException {
+        PeersFile.write(directory, MEMBERSHIP.reconfigured());
 
-        assertThat(PeersFile.in(folder))
+        assertThat(PeersFile.in(directory))
                 .hasContent("quorate-controllers 2\ngroup my cluster\nself c2\ncrc32c 66c2c5da\n");
-        assertThat(PeersFile.read(folder)).contains(MEMBERSHIP.changed());
+        assertThat(PeersFile.read(directory)).contains(MEMBERSHIP.reconfigured());
     }
 
     @Test
-    void whatWasWrittenIsRead() throws IOException, MetadataLogRefused {
-        assertThat(PeersFile.read(folder)).isEmpty();
-        PeersFile.write(folder, MEMBERSHIP);
-        assertThat(PeersFile.read(folder)).contains(MEMBERSHIP);
+    void whatWasWrittenIsRead() throws IOException, MetadataLogException {
+        assertThat(PeersFile.read(directory)).isEmpty();
+        PeersFile.write(directory, MEMBERSHIP);
+        assertThat(PeersFile.read(directory)).contains(MEMBERSHIP);
     }
 
     @Test
@@ -58,16 +58,16 @@ class PeersFileTest {
         for (int i = 0; i < GOLDEN.length(); i++) {
             StringBuilder changed = new StringBuilder(GOLDEN);
             changed.setCharAt(i, '#');
-            Files.writeString(PeersFile.in(folder), changed);
-            assertThatExceptionOfType(MetadataLogRefused.class).isThrownBy(() -> PeersFile.read(folder));
+            Files.writeString(PeersFile.in(directory), changed);
+            assertThatExceptionOfType(MetadataLogException.class).isThrownBy(() -> PeersFile.read(directory));
         }
     }
 
     @Test
     void aNewerVersionIsNamed() throws IOException {
-        Files.writeString(PeersFile.in(folder), "quorate-controllers 3\nsomething else\n");
-        assertThatExceptionOfType(MetadataLogRefused.class)
-                .isThrownBy(() -> PeersFile.read(folder))
+        Files.writeString(PeersFile.in(directory), "quorate-controllers 3\nsomething else\n");
+        assertThatExceptionOfType(MetadataLogException.class)
+                .isThrownBy(() -> PeersFile.read(directory))
                 .withMessageContaining("format version 3");
     }
 }

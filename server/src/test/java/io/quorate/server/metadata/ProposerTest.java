@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
-import io.quorate.core.controller.MetadataLog.ProposalOutcome.Refused;
+import io.quorate.core.controller.MetadataLog.ProposalOutcome.Rejected;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome.Unknown;
-import io.quorate.core.controller.MetadataLog.Refusal;
+import io.quorate.core.controller.MetadataLog.RejectReason;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class ProposerTest {
     private static final RaftGroupMemberId SELF =
             RaftGroupMemberId.valueOf(RaftPeerId.valueOf("c1"), RaftGroupId.randomId());
 
-    private final OpenProposals open = new OpenProposals(2, 100);
+    private final PendingProposals open = new PendingProposals(2, 100);
     private final ListenerThread listenerThread = new ListenerThread("c1", failure -> {});
     private Optional<Proposer> proposer = Optional.empty();
 
@@ -39,7 +39,7 @@ class ProposerTest {
     }
 
     private CompletableFuture<ProposalOutcome> propose(
-            Function<OpenProposal, CompletableFuture<RaftClientReply>> submission) {
+            Function<PendingProposal, CompletableFuture<RaftClientReply>> submission) {
         Proposer current =
                 proposer.orElseGet(() -> new Proposer("c1", open, submission, listenerThread, () -> Optional.of("c2")));
         proposer = Optional.of(current);
@@ -48,7 +48,7 @@ class ProposerTest {
         return outcome.orTimeout(10, TimeUnit.SECONDS);
     }
 
-    private CompletableFuture<RaftClientReply> failAfterAppend(OpenProposal proposal, Exception failure) {
+    private CompletableFuture<RaftClientReply> failAfterAppend(PendingProposal proposal, Exception failure) {
         open.appending(proposal.callId());
         return CompletableFuture.failedFuture(failure);
     }
@@ -61,7 +61,7 @@ class ProposerTest {
     void aLeadershipLostBeforeTheAppendIsARefusalWithTheHint() {
         assertThat(propose(proposal -> CompletableFuture.failedFuture(notLeader()))
                         .join())
-                .isEqualTo(new Refused(Refusal.NOT_ACTIVE, Optional.of("c2")));
+                .isEqualTo(new Rejected(RejectReason.NOT_ACTIVE, Optional.of("c2")));
     }
 
     @Test
@@ -74,21 +74,21 @@ class ProposerTest {
     void aLeaderThatIsNotReadyRefuses() {
         LeaderNotReadyException notReady = new LeaderNotReadyException(SELF);
         assertThat(propose(proposal -> CompletableFuture.failedFuture(notReady)).join())
-                .isEqualTo(new Refused(Refusal.NOT_ACTIVE, Optional.of("c2")));
+                .isEqualTo(new Rejected(RejectReason.NOT_ACTIVE, Optional.of("c2")));
     }
 
     @Test
     void alackOfRoomIsARefusalAsOverloaded() {
         ResourceUnavailableException full = new ResourceUnavailableException("full");
         assertThat(propose(proposal -> CompletableFuture.failedFuture(full)).join())
-                .isEqualTo(new Refused(Refusal.OVERLOADED, Optional.of("c2")));
+                .isEqualTo(new Rejected(RejectReason.OVERLOADED, Optional.of("c2")));
     }
 
     @Test
     void aBrokenLogRefusesBeforeTheAppendAndIsUnknownAfter() {
         IOException broken = new IOException("disk");
         assertThat(propose(proposal -> CompletableFuture.failedFuture(broken)).join())
-                .isEqualTo(new Refused(Refusal.CLOSED, Optional.of("c2")));
+                .isEqualTo(new Rejected(RejectReason.CLOSED, Optional.of("c2")));
         proposer = Optional.empty();
         assertThat(propose(proposal -> failAfterAppend(proposal, broken)).join())
                 .isEqualTo(new Unknown("The metadata log failed: disk"));
@@ -99,7 +99,8 @@ class ProposerTest {
         CompletableFuture<RaftClientReply> never = new CompletableFuture<>();
         CompletableFuture<ProposalOutcome> first = propose(proposal -> never);
         CompletableFuture<ProposalOutcome> second = propose(proposal -> never);
-        assertThat(propose(proposal -> never)).isCompletedWithValue(new Refused(Refusal.OVERLOADED, Optional.of("c2")));
+        assertThat(propose(proposal -> never))
+                .isCompletedWithValue(new Rejected(RejectReason.OVERLOADED, Optional.of("c2")));
         assertThat(first).isNotDone();
         assertThat(second).isNotDone();
     }
@@ -115,7 +116,7 @@ class ProposerTest {
         });
         assertThat(submitted.join()).isTrue();
         proposer.orElseThrow().stop();
-        proposer.orElseThrow().decideRest();
+        proposer.orElseThrow().completeRemaining();
         assertThat(outcome.join()).isInstanceOf(Unknown.class);
     }
 }

@@ -18,10 +18,10 @@ final class RatisGroups {
 
     private RatisGroups() {}
 
-    static GroupUnderTest start(Path folder, int controllers, long snapshotEveryEntries) {
+    static GroupUnderTest start(Path directory, int controllers, long snapshotEveryEntries) {
         List<ControllerPeer> peers = peers(controllers);
         return new GroupUnderTest(
-                controllers, (id, listener) -> open(settings(folder, id, peers, snapshotEveryEntries), listener));
+                controllers, (id, listener) -> open(settings(directory, id, peers, snapshotEveryEntries), listener));
     }
 
     static MetadataLog open(MetadataLogSettings settings, RecordingListener listener) {
@@ -33,17 +33,18 @@ final class RatisGroups {
             return RatisMetadataLog.open(settings, tls, listener, failure -> {
                 throw new IllegalStateException("The metadata log failed", failure);
             });
-        } catch (MetadataLogRefused refused) {
+        } catch (MetadataLogException refused) {
             throw new IllegalStateException(refused);
         }
     }
 
-    static MetadataLogSettings settings(Path folder, String id, List<ControllerPeer> peers, long snapshotEveryEntries) {
+    static MetadataLogSettings settings(
+            Path directory, String id, List<ControllerPeer> peers, long snapshotEveryEntries) {
         return new MetadataLogSettings(
                 id,
                 peers,
                 "test",
-                folder.resolve(id),
+                directory.resolve(id),
                 LOOPBACK,
                 snapshotEveryEntries,
                 PATIENT_ELECTION_TIMEOUT_MILLIS,

@@ -19,12 +19,12 @@ class RatisMetadataLogKillTest {
     private static final int COMMITTED_BEFORE_EACH = 70;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void whatWasCommittedSurvivesAKill() throws IOException, InterruptedException {
         int port = RatisGroups.peers(1).getFirst().port();
-        Path noted = folder.resolve("committed");
+        Path noted = directory.resolve("committed");
         for (int kill = 1; kill <= KILLS; kill++) {
             Process controller = start(port, noted);
             int enough = kill * COMMITTED_BEFORE_EACH;
@@ -39,7 +39,7 @@ class RatisMetadataLogKillTest {
 
     private List<String> recovered(int port) {
         RecordingListener listener = new RecordingListener();
-        try (MetadataLog log = RatisGroups.open(KilledController.settings(folder, port), listener)) {
+        try (MetadataLog log = RatisGroups.open(KilledController.settings(directory, port), listener)) {
             Eventually.holds("it is active", () -> log.activity().active());
             return listener.commandsWhenActivated();
         }
@@ -53,11 +53,11 @@ class RatisMetadataLogKillTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         KilledController.class.getName(),
-                        folder.toString(),
+                        directory.toString(),
                         Integer.toString(port),
                         noted.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(new File(folder.toFile(), "output"))
+                .redirectOutput(new File(directory.toFile(), "output"))
                 .start();
     }
 

@@ -6,10 +6,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The log on Ratis keeps the contract. */
 class RatisMetadataLogTest extends MetadataLogContract {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Override
     GroupUnderTest group(int controllers, long snapshotEveryEntries) {
-        return RatisGroups.start(folder, controllers, snapshotEveryEntries);
+        return RatisGroups.start(directory, controllers, snapshotEveryEntries);
     }
 }

@@ -2,11 +2,11 @@ package io.quorate.server.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.tls.Certified;
-import io.quorate.server.tls.Encryption;
+import io.quorate.server.tls.NodeTls;
 import io.quorate.server.tls.Subject;
+import io.quorate.server.tls.TestCertificates;
 import io.quorate.server.wiring.SecureLinks;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
@@ -33,27 +33,27 @@ class SecureGroupTest {
     private static final long RARELY = 1_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private Certified certified;
+    private TestCertificates certified;
     private final List<ControllerPeer> peers = RatisGroups.peers(3);
-    private final Map<String, Encryption> encryptions = new HashMap<>();
+    private final Map<String, NodeTls> encryptions = new HashMap<>();
 
     @BeforeEach
     void anAuthority() {
-        certified = new Certified(folder);
+        certified = new TestCertificates(directory);
     }
 
     private GroupTls tls(String id) {
-        Optional<Encryption> encryption = Optional.ofNullable(encryptions.get(id));
+        Optional<NodeTls> encryption = Optional.ofNullable(encryptions.get(id));
         try {
             return SecureLinks.of(
                             encryption,
                             new Subject(Subject.Kind.CONTROLLER, id),
-                            folder.resolve("required-" + id),
+                            directory.resolve("required-" + id),
                             false)
                     .group();
-        } catch (StartRefusedException e) {
+        } catch (StartupException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -65,7 +65,8 @@ class SecureGroupTest {
     private GroupUnderTest group() {
         return new GroupUnderTest(
                 3,
-                (id, listener) -> RatisGroups.open(RatisGroups.settings(folder, id, peers, RARELY), tls(id), listener));
+                (id, listener) ->
+                        RatisGroups.open(RatisGroups.settings(directory, id, peers, RARELY), tls(id), listener));
     }
 
     @Test
@@ -89,8 +90,8 @@ class SecureGroupTest {
 
     /** Whether the first controller answers who comes like that and says to be that controller. */
     private boolean asks(GroupTls as, String said) throws IOException {
-        MetadataLogSettings settings = RatisGroups.settings(folder, "c3", peers, RARELY);
-        GroupCalls calls = new GroupCalls(new RaftProperties(), new Whereabouts(settings), as);
+        MetadataLogSettings settings = RatisGroups.settings(directory, "c3", peers, RARELY);
+        GroupConnector calls = new GroupConnector(new RaftProperties(), new ControllerAddresses(settings), as);
         RaftRpcRequestProto head = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8(said))
                 .setReplyId(ByteString.copyFromUtf8("c1"))

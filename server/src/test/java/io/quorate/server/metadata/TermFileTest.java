@@ -13,23 +13,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TermFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<Path> synced = new ArrayList<>();
 
     private void electedAt(long millis) throws IOException {
-        Path file = Files.writeString(folder.resolve("raft-meta"), "term=" + millis);
+        Path file = Files.writeString(directory.resolve("raft-meta"), "term=" + millis);
         Files.setLastModifiedTime(file, FileTime.fromMillis(millis));
     }
 
     @Test
     void aNewTermIsDurableBeforeItsFirstEntriesAndCostsTheOthersNothing() throws IOException {
-        TermFile file = new TermFile(folder, synced::add);
+        TermFile file = new TermFile(directory, synced::add);
         for (long term = 1; term <= 2; term++) {
             electedAt(term);
             file.beforeEntries();
             file.beforeEntries();
-            assertThat(synced).hasSize((int) term).containsOnly(folder);
+            assertThat(synced).hasSize((int) term).containsOnly(directory);
         }
     }
 }

@@ -30,7 +30,7 @@ class TornTailTest {
     private static final int AROUND_TWO_COMMANDS = 36;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Random random = new Random(7);
     private Path segment;
@@ -39,7 +39,7 @@ class TornTailTest {
 
     @BeforeEach
     void nameSegment() {
-        segment = folder.resolve("log_inprogress_0");
+        segment = directory.resolve("log_inprogress_0");
     }
 
     /** Writes entries whose commands have these lengths, with zeros behind them. */
@@ -86,7 +86,7 @@ class TornTailTest {
 
     private void isRefused(byte[] content) {
         assertThatIOException()
-                .isThrownBy(() -> TornTail.wholeUpTo(segment, content))
+                .isThrownBy(() -> TornTail.validLength(segment, content))
                 .withMessageContaining("is damaged");
     }
 
@@ -118,7 +118,7 @@ class TornTailTest {
                 int lastSector = lastEntryAt / SECTOR + Integer.SIZE - Integer.numberOfLeadingZeros(mask);
                 byte[] shorter = Arrays.copyOf(left, lastSector * SECTOR);
                 for (byte[] found : List.of(left, shorter)) {
-                    assertThat(TornTail.wholeUpTo(segment, found))
+                    assertThat(TornTail.validLength(segment, found))
                             .as("sectors %s of the entry at %s", Integer.toBinaryString(mask), lastEntryAt)
                             .isEqualTo(mask == all ? found.length : lastEntryAt);
                 }
@@ -149,7 +149,7 @@ class TornTailTest {
     void whatIsNoSegmentIsLeft() throws IOException {
         for (String content : new String[] {"", "RaftLog2 and more"}) {
             byte[] file = content.getBytes(StandardCharsets.US_ASCII);
-            assertThat(TornTail.wholeUpTo(segment, file)).isEqualTo(file.length);
+            assertThat(TornTail.validLength(segment, file)).isEqualTo(file.length);
         }
     }
 }

@@ -29,23 +29,23 @@ class VoteGuardTest {
     private static final long RARELY = 1_000_000;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aControllerThatLostItsFolderDoesNotElectOneThatMissedADecision() throws IOException {
         Logger logger = (Logger) LoggerFactory.getLogger(VoteGuard.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
-        try (GroupUnderTest group = RatisGroups.start(folder, 3, RARELY)) {
+        try (GroupUnderTest group = RatisGroups.start(directory, 3, RARELY)) {
             group.commit("first");
             group.awaitCommands(List.of("first"));
-            String behind = group.passive();
+            String behind = group.standby();
             group.stop(behind);
             group.commit("second");
             String whole = group.active();
-            String emptied = group.passive();
+            String emptied = group.standby();
             group.running().forEach(group::stop);
-            Files.move(folder.resolve(emptied), folder.resolve("lost"));
+            Files.move(directory.resolve(emptied), directory.resolve("lost"));
 
             logger.addAppender(logged);
             List.of(behind, emptied).forEach(group::start);
@@ -66,15 +66,15 @@ class VoteGuardTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1000000", "true, 2"})
-    void anIdleLeaderRefillsAFollowerThatLostItsFolder(boolean joins, long snapshotEveryEntries) throws IOException {
+    void anIdleLeaderRefillsAFollowerThatLostItsDirectory(boolean joins, long snapshotEveryEntries) throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(3);
-        Path lost = folder.resolve("lost");
+        Path lost = directory.resolve("lost");
         GroupUnderTest.Opener opener = (id, listener) -> {
             MetadataLogSettings settings = new MetadataLogSettings(
                     id,
                     peers,
                     "test",
-                    folder.resolve(id),
+                    directory.resolve(id),
                     "127.0.0.1",
                     snapshotEveryEntries,
                     1_500,
@@ -84,19 +84,20 @@ class VoteGuardTest {
         try (GroupUnderTest group = new GroupUnderTest(3, opener)) {
             group.commit("command", 5);
             group.awaitCommands(GroupUnderTest.numbered("command", 5));
-            String emptied = group.passive();
+            String emptied = group.standby();
             group.stop(emptied);
-            Files.move(folder.resolve(emptied), lost);
+            Files.move(directory.resolve(emptied), lost);
             group.start(emptied);
 
             group.awaitCommands(GroupUnderTest.numbered("command", 5));
             Eventually.holds(
-                    "it may vote", () -> !Files.exists(folder.resolve(emptied).resolve(MetadataFolder.NO_VOTE)));
+                    "it may vote",
+                    () -> !Files.exists(directory.resolve(emptied).resolve(MetadataDirectory.NO_VOTE)));
         }
     }
 
     private MetadataLogSettings settings() {
-        return RatisGroups.settings(folder, "c1", RatisGroups.peers(3), RARELY);
+        return RatisGroups.settings(directory, "c1", RatisGroups.peers(3), RARELY);
     }
 
     private static RequestVoteRequestProto vote(String candidate, String voter, long lastTerm, boolean preVote) {
@@ -116,7 +117,7 @@ class VoteGuardTest {
                 .setTerm(term)
                 .setLastEntry(TermIndexProto.newBuilder().setTerm(term))
                 .build();
-        return guard.counted(vote("c1", voter, 0, true), granted)
+        return guard.filterReply(vote("c1", voter, 0, true), granted)
                 .getServerReply()
                 .getSuccess();
     }
@@ -136,7 +137,7 @@ class VoteGuardTest {
 
     @Test
     void twoEmptyControllersDoNotFoundAGroupBesideOneThatHasALog() throws Exception {
-        try (MetadataFolder own = MetadataFolder.open(settings())) {
+        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
             assertThat(counts(guard, "c2", 0)).as("before c3 was asked").isFalse();
@@ -148,10 +149,10 @@ class VoteGuardTest {
 
     @Test
     void aGroupIsFoundedWithoutAnAbsentController() throws Exception {
-        try (MetadataFolder own = MetadataFolder.open(settings())) {
+        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
-            guard.unanswered(vote("c1", "c3", 0, true));
+            guard.voteRequestFailed(vote("c1", "c3", 0, true));
             assertThat(counts(guard, "c2", 0)).isTrue();
             guard.beforeVoting(vote("c2", "c1", 0, true));
             assertThat(own.mayVote()).isFalse();
@@ -162,9 +163,9 @@ class VoteGuardTest {
 
     @Test
     void onlyTheWholeLogOfACurrentLeaderBringsTheVoteBackAlsoAfterARestart() throws Exception {
-        MetadataFolder.open(settings()).close();
-        Files.createDirectory(folder.resolve("c1").resolve(MetadataFolder.STORAGE));
-        try (MetadataFolder own = MetadataFolder.open(settings())) {
+        MetadataDirectory.open(settings()).close();
+        Files.createDirectory(directory.resolve("c1").resolve(MetadataDirectory.STORAGE));
+        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
             assertThatIOException().as("c3 was not heard").isThrownBy(() -> guard.beforeFollowing("c2", 4));
@@ -176,7 +177,7 @@ class VoteGuardTest {
             assertThat(own.mayVote()).isFalse();
             append(guard, 5, 9);
         }
-        try (MetadataFolder own = MetadataFolder.open(settings())) {
+        try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             assertThat(own.mayVote()).isTrue();
         }
     }

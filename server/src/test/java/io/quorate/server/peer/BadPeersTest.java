@@ -124,9 +124,9 @@ class BadPeersTest {
         try (CapturedLog log = new CapturedLog(IncomingLink.class);
                 RawPeer w9 = RawPeer.dial(w2.address())) {
             w9.send(FrameCodecTest.encoded(
-                    HandshakeCodec.encode(new Greeting.Hello(ProtocolVersions.CURRENT, stranger, "w2")), 1));
-            Greeting answer = HandshakeCodec.decode(w9.next()).orElseThrow();
-            assertThat(((Greeting.Refusal) answer).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
+                    HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, stranger, "w2")), 1));
+            Handshake answer = HandshakeCodec.decode(w9.next()).orElseThrow();
+            assertThat(((Handshake.Rejection) answer).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
             w9.awaitClosed();
             Loop.eventually(
                     "the refusal is logged", () -> !log.with("OTHER_CLUSTER").isEmpty());

@@ -138,8 +138,8 @@ final class FaultyPeerNetwork implements PeerNetwork {
         }
 
         @Override
-        public boolean answerable(String peerId) {
-            return real.answerable(peerId);
+        public boolean replyWritable(String peerId) {
+            return real.replyWritable(peerId);
         }
 
         @Override

@@ -3,9 +3,9 @@ package io.quorate.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.peer.Greeting.Hello;
-import io.quorate.server.peer.Greeting.Refusal;
-import io.quorate.server.peer.Greeting.Welcome;
+import io.quorate.server.peer.Handshake.Hello;
+import io.quorate.server.peer.Handshake.Rejection;
+import io.quorate.server.peer.Handshake.Welcome;
 import io.quorate.server.peer.frame.Frame;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,17 +19,17 @@ class HandshakeCodecTest {
     private static final PeerIdentity WORKER = new PeerIdentity(Optional.of(CLUSTER), "w1", PeerRole.WORKER, DISK, 258);
     private static final PeerIdentity FRESH =
             new PeerIdentity(Optional.empty(), "zürich", PeerRole.CONTROLLER, DISK, -1);
-    private static final List<Greeting> GREETINGS = List.of(
+    private static final List<Handshake> HANDSHAKES = List.of(
             new Hello(new ProtocolVersions(1, 2), WORKER, "w2"),
             new Hello(new ProtocolVersions(200, 255), FRESH, "w2"),
             new Welcome(2, WORKER),
             new Welcome(1, FRESH),
-            new Refusal(RejectReason.WRONG_TARGET, "this is worker w3"),
-            new Refusal(RejectReason.OTHER, ""));
+            new Rejection(RejectReason.WRONG_TARGET, "this is worker w3"),
+            new Rejection(RejectReason.OTHER, ""));
 
-    private static String hex(Greeting greeting) {
+    private static String hex(Handshake handshake) {
         return HexFormat.of()
-                .formatHex(HandshakeCodec.encode(greeting).payload().toArray());
+                .formatHex(HandshakeCodec.encode(handshake).payload().toArray());
     }
 
     @Test
@@ -42,21 +42,21 @@ class HandshakeCodecTest {
         assertThat(hex(new Welcome(2, FRESH)))
                 .isEqualTo("5152544d" + "02" + "00" + "00000000000000000000000000000000" + "02"
                         + "ffeeddccbbaa99887766554433221100" + "ffffffffffffffff" + "0007" + "7ac3bc72696368");
-        assertThat(hex(new Refusal(RejectReason.DUPLICATE, "no"))).isEqualTo("5152544d" + "04" + "0002" + "6e6f");
+        assertThat(hex(new Rejection(RejectReason.DUPLICATE, "no"))).isEqualTo("5152544d" + "04" + "0002" + "6e6f");
         assertThat(RejectReason.values()).extracting(RejectReason::code).containsExactly(0, 1, 2, 3, 4);
     }
 
     @Test
     void everyGreetingIsReadAsItWasWritten() {
-        for (Greeting greeting : GREETINGS) {
-            assertThat(HandshakeCodec.decode(HandshakeCodec.encode(greeting))).contains(greeting);
+        for (Handshake handshake : HANDSHAKES) {
+            assertThat(HandshakeCodec.decode(HandshakeCodec.encode(handshake))).contains(handshake);
         }
     }
 
     @Test
     void aGreetingThatEndsEarlyIsNotRead() {
-        for (Greeting greeting : GREETINGS) {
-            Frame whole = HandshakeCodec.encode(greeting);
+        for (Handshake handshake : HANDSHAKES) {
+            Frame whole = HandshakeCodec.encode(handshake);
             for (int length = 0; length < whole.payload().length(); length++) {
                 assertThat(HandshakeCodec.decode(
                                 new Frame(whole.kind(), whole.payload().slice(0, length))))
@@ -67,19 +67,19 @@ class HandshakeCodecTest {
 
     @Test
     void fieldsThatALaterVersionAppendsAreSkipped() {
-        for (Greeting greeting : GREETINGS) {
-            Frame frame = HandshakeCodec.encode(greeting);
+        for (Handshake handshake : HANDSHAKES) {
+            Frame frame = HandshakeCodec.encode(handshake);
             byte[] longer = new byte[frame.payload().length() + 9];
             frame.payload().copyTo(longer, 0);
             assertThat(HandshakeCodec.decode(new Frame(frame.kind(), Bytes.wrap(longer))))
-                    .contains(greeting);
+                    .contains(handshake);
         }
     }
 
     @Test
     void withoutTheMagicNumberNothingIsRead() {
-        for (Greeting greeting : GREETINGS) {
-            Frame frame = HandshakeCodec.encode(greeting);
+        for (Handshake handshake : HANDSHAKES) {
+            Frame frame = HandshakeCodec.encode(handshake);
             byte[] other = frame.payload().toArray();
             other[0] ^= 1;
             assertThat(HandshakeCodec.decode(new Frame(frame.kind(), Bytes.wrap(other))))
@@ -89,7 +89,7 @@ class HandshakeCodecTest {
 
     @Test
     void aFrameOfAnotherKindIsNoGreeting() {
-        Bytes payload = HandshakeCodec.encode(GREETINGS.getFirst()).payload();
+        Bytes payload = HandshakeCodec.encode(HANDSHAKES.getFirst()).payload();
         assertThat(HandshakeCodec.decode(new Frame(Frame.Kind.REQUEST, payload)))
                 .isEmpty();
     }
@@ -105,18 +105,18 @@ class HandshakeCodecTest {
 
     @Test
     void aDetailIsCutToItsLimitAndCannotWriteLinesOfItsOwn() {
-        Refusal refusal = new Refusal(RejectReason.OTHER, "line\n" + "ü".repeat(1_000));
-        Refusal read =
-                (Refusal) HandshakeCodec.decode(HandshakeCodec.encode(refusal)).orElseThrow();
+        Rejection rejection = new Rejection(RejectReason.OTHER, "line\n" + "ü".repeat(1_000));
+        Rejection read = (Rejection)
+                HandshakeCodec.decode(HandshakeCodec.encode(rejection)).orElseThrow();
         assertThat(read.detail()).startsWith("line?ü").doesNotContain("\n").hasSizeBetween(100, 256);
     }
 
     @Test
     void aReasonOfALaterVersionIsKeptAsOther() {
-        Frame frame = HandshakeCodec.encode(new Refusal(RejectReason.DUPLICATE, "new reason"));
+        Frame frame = HandshakeCodec.encode(new Rejection(RejectReason.DUPLICATE, "new reason"));
         byte[] bytes = frame.payload().toArray();
         bytes[4] = 77;
         assertThat(HandshakeCodec.decode(new Frame(frame.kind(), Bytes.wrap(bytes))))
-                .contains(new Refusal(RejectReason.OTHER, "new reason"));
+                .contains(new Rejection(RejectReason.OTHER, "new reason"));
     }
 }

@@ -3,9 +3,9 @@ package io.quorate.server.peer;
 import static io.quorate.server.peer.TestPeer.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.peer.Greeting.Hello;
-import io.quorate.server.peer.Greeting.Refusal;
-import io.quorate.server.peer.Greeting.Welcome;
+import io.quorate.server.peer.Handshake.Hello;
+import io.quorate.server.peer.Handshake.Rejection;
+import io.quorate.server.peer.Handshake.Welcome;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -20,30 +20,30 @@ class HandshakeRulesTest {
         return new PeerIdentity(cluster, "w1", PeerRole.WORKER, disk, incarnation);
     }
 
-    private static Greeting answer(PeerIdentity dialler, Optional<PeerIdentity> present) {
-        return HandshakeRules.answer(new Hello(OLD, dialler, "w2"), W2, OLD, present);
+    private static Handshake answer(PeerIdentity initiator, Optional<PeerIdentity> present) {
+        return HandshakeRules.respond(new Hello(OLD, initiator, "w2"), W2, OLD, present);
     }
 
-    private static RejectReason reason(Greeting answer) {
-        return ((Refusal) answer).reason();
+    private static RejectReason reason(Handshake answer) {
+        return ((Rejection) answer).reason();
     }
 
     @Test
     void neighbouringVersionsTalkInTheNewestThatBothSpeak() {
-        assertThat(HandshakeRules.answer(new Hello(OLD, worker("w1"), "w2"), W2, NEW, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEW, Optional.empty()))
                 .isEqualTo(new Welcome(4, W2));
-        assertThat(HandshakeRules.answer(new Hello(NEW, worker("w1"), "w2"), W2, OLD, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(NEW, worker("w1"), "w2"), W2, OLD, Optional.empty()))
                 .isEqualTo(new Welcome(4, W2));
-        assertThat(HandshakeRules.answer(new Hello(NEW, worker("w1"), "w2"), W2, NEW, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(NEW, worker("w1"), "w2"), W2, NEW, Optional.empty()))
                 .isEqualTo(new Welcome(5, W2));
     }
 
     @Test
     void versionsWithoutACommonOneAreRefusedInBothDirections() {
-        assertThat(reason(HandshakeRules.answer(new Hello(OLD, worker("w1"), "w2"), W2, NEWEST, Optional.empty())))
+        assertThat(reason(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEWEST, Optional.empty())))
                 .isEqualTo(RejectReason.INCOMPATIBLE_VERSION);
-        assertThat(HandshakeRules.answer(new Hello(NEWEST, worker("w1"), "w2"), W2, OLD, Optional.empty()))
-                .isEqualTo(new Refusal(
+        assertThat(HandshakeRules.respond(new Hello(NEWEST, worker("w1"), "w2"), W2, OLD, Optional.empty()))
+                .isEqualTo(new Rejection(
                         RejectReason.INCOMPATIBLE_VERSION,
                         "worker w2 speaks protocol versions 3 to 4, worker w1 speaks versions 5 to 6: "
                                 + "upgrade one release at a time"));
@@ -51,7 +51,7 @@ class HandshakeRulesTest {
 
     @Test
     void processesOfDifferentClustersDoNotTalk() {
-        Greeting answer = answer(in(Optional.of(new UUID(9, 9)), new UUID(1, 1), 1), Optional.empty());
+        Handshake answer = answer(in(Optional.of(new UUID(9, 9)), new UUID(1, 1), 1), Optional.empty());
         assertThat(reason(answer)).isEqualTo(RejectReason.OTHER_CLUSTER);
     }
 
@@ -59,15 +59,15 @@ class HandshakeRulesTest {
     void aProcessWithoutAClusterTalksToAnyInBothDirections() {
         PeerIdentity fresh = in(Optional.empty(), new UUID(1, 1), 1);
         assertThat(answer(fresh, Optional.empty())).isInstanceOf(Welcome.class);
-        assertThat(HandshakeRules.answer(new Hello(OLD, W2, "w1"), fresh, OLD, Optional.empty()))
+        assertThat(HandshakeRules.respond(new Hello(OLD, W2, "w1"), fresh, OLD, Optional.empty()))
                 .isInstanceOf(Welcome.class);
     }
 
     @Test
     void whoeverIsNotTheWantedOneSaysSo() {
-        Greeting answer = HandshakeRules.answer(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
+        Handshake answer = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
         assertThat(answer)
-                .isEqualTo(new Refusal(
+                .isEqualTo(new Rejection(
                         RejectReason.WRONG_TARGET, "this is worker w2, not w3: an address is out of date or wrong"));
     }
 
@@ -85,15 +85,15 @@ class HandshakeRulesTest {
     @Test
     void aDiallerChecksWhoWelcomedIt() {
         Hello sent = new Hello(OLD, worker("w1"), "w2");
-        assertThat(HandshakeRules.objection(new Welcome(4, W2), sent)).isEmpty();
-        assertThat(HandshakeRules.objection(new Welcome(5, W2), sent).map(Refusal::reason))
+        assertThat(HandshakeRules.validate(new Welcome(4, W2), sent)).isEmpty();
+        assertThat(HandshakeRules.validate(new Welcome(5, W2), sent).map(Rejection::reason))
                 .contains(RejectReason.INCOMPATIBLE_VERSION);
-        assertThat(HandshakeRules.objection(new Welcome(2, W2), sent).map(Refusal::reason))
+        assertThat(HandshakeRules.validate(new Welcome(2, W2), sent).map(Rejection::reason))
                 .contains(RejectReason.INCOMPATIBLE_VERSION);
-        assertThat(HandshakeRules.objection(new Welcome(4, worker("w3")), sent).map(Refusal::reason))
+        assertThat(HandshakeRules.validate(new Welcome(4, worker("w3")), sent).map(Rejection::reason))
                 .contains(RejectReason.WRONG_TARGET);
         PeerIdentity stranger = new PeerIdentity(Optional.of(new UUID(9, 9)), "w2", PeerRole.WORKER, new UUID(1, 1), 1);
-        assertThat(HandshakeRules.objection(new Welcome(4, stranger), sent).map(Refusal::reason))
+        assertThat(HandshakeRules.validate(new Welcome(4, stranger), sent).map(Rejection::reason))
                 .contains(RejectReason.OTHER_CLUSTER);
     }
 }

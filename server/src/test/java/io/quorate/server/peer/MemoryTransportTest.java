@@ -33,9 +33,9 @@ class MemoryTransportTest {
         vertx.close().await();
     }
 
-    private final class Remembering implements Transport.Receiver {
+    private final class RecordingReceiver implements Transport.Receiver {
         @Override
-        public void heard() {}
+        public void bytesReceived() {}
 
         @Override
         public void arrived(Frame frame) {
@@ -52,7 +52,7 @@ class MemoryTransportTest {
     void whoeverIsBehindHoldsTheSenderBackUntilItHasCaughtUp() {
         CountDownLatch goesOn = new CountDownLatch(1);
         there.runOnContext(_ -> {
-            transport.other().begin(new Remembering());
+            transport.other().start(new RecordingReceiver());
             awaitQuietly(goesOn);
         });
         assertThat(transport.write(List.of(HALF, HALF)).isComplete()).isTrue();
@@ -67,7 +67,7 @@ class MemoryTransportTest {
 
     @Test
     void theOtherEndHearsOfACloseAfterWhatWasWritten() throws InterruptedException {
-        there.runOnContext(_ -> transport.other().begin(new Remembering()));
+        there.runOnContext(_ -> transport.other().start(new RecordingReceiver()));
         Future<Void> _ = transport.write(List.of(HALF));
         transport.close();
         assertThat(List.of(events.take(), events.take())).containsExactly("frame", PeerConnection.CLOSED_BY_PEER);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.TestPeer.Change;
-import io.quorate.server.peer.TestPeer.Heard;
+import io.quorate.server.peer.TestPeer.Received;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ abstract class PeerNetworkContract {
         return new TestPeer(loop, identity).open(network, Optional.of(ANY_PORT));
     }
 
-    private TestPeer dialler(PeerIdentity identity) {
+    private TestPeer initiator(PeerIdentity identity) {
         return new TestPeer(loop, identity).open(network, Optional.empty());
     }
 
@@ -51,8 +51,8 @@ abstract class PeerNetworkContract {
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         assertThat(w1.request("w2", "ask")).isTrue();
         w1.awaitHeard(1);
-        assertThat(w2.heard()).containsExactly(new Heard("w1", false, Bytes.utf8("ask")));
-        assertThat(w1.heard()).containsExactly(new Heard("w2", true, Bytes.utf8("ask")));
+        assertThat(w2.heard()).containsExactly(new Received("w1", false, Bytes.utf8("ask")));
+        assertThat(w1.heard()).containsExactly(new Received("w2", true, Bytes.utf8("ask")));
     }
 
     @Test
@@ -168,9 +168,9 @@ abstract class PeerNetworkContract {
     @Test
     void anotherDiskUnderTheIdOfALinkedPeerIsRejectedAsADuplicate() {
         TestPeer w2 = peer(worker("w2"));
-        dialler(worker("w1")).linkedTo(w2);
+        initiator(worker("w1")).linkedTo(w2);
         TestPeer copy =
-                dialler(new PeerIdentity(Optional.of(TestPeer.CLUSTER), "w1", PeerRole.WORKER, new UUID(7, 7), 1));
+                initiator(new PeerIdentity(Optional.of(TestPeer.CLUSTER), "w1", PeerRole.WORKER, new UUID(7, 7), 1));
         copy.dial(w2);
         copy.await(LinkState.Rejected.class, "w2", 1);
         assertThat(((LinkState.Rejected) copy.changes.getFirst().state()).reason())
@@ -180,8 +180,8 @@ abstract class PeerNetworkContract {
     @Test
     void repliesGoToTheNewestIncarnationOfAPeer() {
         TestPeer w2 = peer(worker("w2"));
-        TestPeer before = dialler(worker("w1", 1)).linkedTo(w2);
-        TestPeer after = dialler(worker("w1", 2)).linkedTo(w2);
+        TestPeer before = initiator(worker("w1", 1)).linkedTo(w2);
+        TestPeer after = initiator(worker("w1", 2)).linkedTo(w2);
         before.await(LinkState.Disconnected.class, "w2", 1);
         assertThat(w2.reply("w1", "for the new one")).isTrue();
         after.awaitHeard(1);

@@ -52,7 +52,7 @@ final class RawPeer implements AutoCloseable {
         try {
             RawPeer peer = new RawPeer(server.accept());
             peer.next();
-            peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Greeting.Welcome(1, self)), 1));
+            peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Welcome(1, self)), 1));
             peer.decoder.handshakeDone(1, PeerLimits.MAX_FRAME_BYTES);
             return peer;
         } catch (IOException failure) {
@@ -64,7 +64,7 @@ final class RawPeer implements AutoCloseable {
     static RawPeer linked(HostPort address, PeerIdentity self, String targetId) {
         RawPeer peer = dial(address);
         peer.send(FrameCodecTest.encoded(
-                HandshakeCodec.encode(new Greeting.Hello(ProtocolVersions.CURRENT, self, targetId)), 1));
+                HandshakeCodec.encode(new Handshake.Hello(ProtocolVersions.CURRENT, self, targetId)), 1));
         peer.next();
         peer.decoder.handshakeDone(1, PeerLimits.MAX_FRAME_BYTES);
         return peer;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.peer.TestPeer.Change;
-import io.quorate.server.peer.TestPeer.Heard;
+import io.quorate.server.peer.TestPeer.Received;
 import io.quorate.server.peer.frame.FrameCodec;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class TcpPeerLinksTest {
             }
         });
         w1.awaitHeard(messages);
-        List<Heard> replies = w1.heard();
+        List<Received> replies = w1.heard();
         assertThat(replies).hasSize(messages);
         for (int n = 0; n < messages; n++) {
             assertThat(replies.get(n).payload()).isEqualTo(number(n));

@@ -20,14 +20,14 @@ final class TestPeer implements PeerEvents {
     static final HostPort ANY_PORT = new HostPort("127.0.0.1", 0);
 
     /** A payload that arrived. */
-    record Heard(String from, boolean isReply, Bytes payload) {}
+    record Received(String from, boolean isReply, Bytes payload) {}
 
     /** A link that changed. */
     record Change(String peerId, LinkState state) {}
 
     final List<Change> changes = new CopyOnWriteArrayList<>();
 
-    private final List<Heard> heard = Collections.synchronizedList(new ArrayList<>());
+    private final List<Received> heard = Collections.synchronizedList(new ArrayList<>());
     private final Loop loop;
     private volatile PeerIdentity identity;
     private volatile BiConsumer<PeerIdentity, Bytes> onRequest = (_, _) -> {};
@@ -118,7 +118,7 @@ final class TestPeer implements PeerEvents {
     }
 
     /** What has arrived so far. */
-    List<Heard> heard() {
+    List<Received> heard() {
         return List.copyOf(heard);
     }
 
@@ -152,7 +152,7 @@ final class TestPeer implements PeerEvents {
     public void received(PeerIdentity from, boolean isReply, Bytes payload) {
         requireLoop();
         if (remembering) {
-            heard.add(new Heard(from.id(), isReply, payload));
+            heard.add(new Received(from.id(), isReply, payload));
         }
         if (!isReply) {
             onRequest.accept(from, payload);

@@ -1,9 +1,9 @@
 package io.quorate.server.peer;
 
-import io.quorate.server.tls.Certified;
 import io.quorate.server.tls.Subject;
+import io.quorate.server.tls.TestCertificates;
 import io.quorate.server.wiring.SecureLinks;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Links between processes with certificates of their own, where TLS is required. */
 class TlsPeerNetworkTest extends PeerNetworkContract {
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     @Override
     PeerNetwork network(Loop onLoop) {
-        Certified certified = new Certified(folder);
+        TestCertificates certified = new TestCertificates(directory);
         return (listen, self, events) -> new TcpPeerNetwork(
                         onLoop.vertx(),
                         PeerSettings.standard(),
@@ -26,12 +26,12 @@ class TlsPeerNetworkTest extends PeerNetworkContract {
                 .open(listen, self, events);
     }
 
-    private static PeerTls required(Certified certified, String id) {
+    private static PeerTls required(TestCertificates certified, String id) {
         Subject self = new Subject(Subject.Kind.WORKER, id);
         try {
-            return SecureLinks.of(Optional.of(certified.encryption(self)), self, folder.resolve("unused"), true)
+            return SecureLinks.of(Optional.of(certified.encryption(self)), self, directory.resolve("unused"), true)
                     .peers();
-        } catch (StartRefusedException e) {
+        } catch (StartupException e) {
             throw new IllegalStateException(e);
         }
     }

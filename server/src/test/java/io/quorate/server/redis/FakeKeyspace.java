@@ -92,10 +92,10 @@ final class FakeKeyspace implements WorkerService {
     }
 
     @Override
-    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> whenDone) {
+    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
         writes.add(request);
         Outcome planned = nextWrites.pollFirst();
-        answer(() -> whenDone.accept(planned == null ? done(request) : planned));
+        answer(() -> callback.accept(planned == null ? done(request) : planned));
     }
 
     private Outcome done(WriteRequest request) {
@@ -172,7 +172,7 @@ final class FakeKeyspace implements WorkerService {
     }
 
     @Override
-    public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> whenDone) {
+    public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
         reads.add(request);
         answer(() -> {
             ReadOutcome.Served served =
@@ -184,19 +184,19 @@ final class FakeKeyspace implements WorkerService {
             if (after != null) {
                 after.run();
             }
-            whenDone.accept(outcome);
+            callback.accept(outcome);
         });
     }
 
     @Override
-    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> whenDone) {
-        heldScans.ifPresentOrElse(steps -> steps.add(() -> scan(request, whenDone)), () -> scan(request, whenDone));
+    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
+        heldScans.ifPresentOrElse(steps -> steps.add(() -> scan(request, callback)), () -> scan(request, callback));
     }
 
-    private void scan(ScanRequest request, Consumer<ScanOutcome> whenDone) {
+    private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
         ScanOutcome planned = nextScans.pollFirst();
         if (planned != null) {
-            whenDone.accept(planned);
+            callback.accept(planned);
             return;
         }
         List<KeyedRecord> wanted = records.tailMap(request.start(), true).entrySet().stream()
@@ -209,7 +209,7 @@ final class FakeKeyspace implements WorkerService {
         List<KeyedRecord> page = more ? wanted.subList(0, request.limit()) : wanted;
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));
-        whenDone.accept(new ScanOutcome.Page(
+        callback.accept(new ScanOutcome.Page(
                 request.detail() == ScanDetail.COUNT ? List.of() : page,
                 page.size(),
                 more ? Optional.of(wanted.getLast().key()) : Optional.empty(),
@@ -217,17 +217,17 @@ final class FakeKeyspace implements WorkerService {
     }
 
     @Override
-    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> whenDone) {
+    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
         throw new AssertionError("not of Redis");
     }
 
     @Override
-    public void keys(KeyQuery query, Consumer<KeyPage> whenDone) {
+    public void keys(KeyQuery query, Consumer<KeyPage> callback) {
         throw new AssertionError("not of Redis");
     }
 
     @Override
-    public void pull(Consumer<PullReport> whenDone) {
+    public void pull(Consumer<PullReport> callback) {
         throw new AssertionError("not of Redis");
     }
 

@@ -36,7 +36,7 @@ class FlushCommandTest {
 
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();
-    private final Talk talk = new Talk(cluster, ALLOWED, registry);
+    private final FakeConnection connection = new FakeConnection(cluster, ALLOWED, registry);
 
     private void store(String prefix, int count) {
         for (int i = 0; i < count; i++) {
@@ -54,7 +54,7 @@ class FlushCommandTest {
     @ValueSource(strings = {"FLUSHALL", "FLUSHDB ASYNC"})
     void itIsOffUnlessSomebodyAllowsIt(String line) {
         store("k", 20);
-        assertThat(new Talk(cluster).say(line))
+        assertThat(new FakeConnection(cluster).call(line))
                 .isEqualTo("-ERR " + line.split(" ", 2)[0]
                         + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
         assertThat(cluster.records).hasSize(20);
@@ -65,27 +65,27 @@ class FlushCommandTest {
     void eachPartitionIsEmptiedByOneWrite(String line) {
         store("{t}", 200);
         store("k", 500);
-        assertThat(talk.say(line)).isEqualTo("+OK");
+        assertThat(connection.call(line)).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
         assertThat(cluster.writes)
                 .allMatch(WriteRequest::clears)
                 .extracting(write -> cluster.partition(write.key().toString()))
                 .containsExactlyInAnyOrderElementsOf(PARTITIONS);
-        assertThat(talk.say("WAIT 1 0")).isEqualTo(":1");
-        assertThat(talk.say(line)).isEqualTo("+OK");
+        assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
+        assertThat(connection.call(line)).isEqualTo("+OK");
     }
 
     @Test
     void itIsAnsweredWhenAllIsDone() {
         store("k", 500);
         Deque<Runnable> steps = hold();
-        talk.send("FLUSHALL ASYNC");
+        connection.send("FLUSHALL ASYNC");
         assertThat(steps).hasSize(FakeKeyspace.PARTITIONS);
         while (!steps.isEmpty()) {
-            assertThat(talk.heard()).isEmpty();
+            assertThat(connection.replies()).isEmpty();
             steps.removeLast().run();
         }
-        assertThat(talk.heard()).isEqualTo("+OK");
+        assertThat(connection.replies()).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
     }
 
@@ -95,49 +95,49 @@ class FlushCommandTest {
         large.partitions = 1_024;
         Deque<Runnable> steps = new ArrayDeque<>();
         large.held = Optional.of(steps);
-        Talk other = new Talk(large, ALLOWED, registry);
+        FakeConnection other = new FakeConnection(large, ALLOWED, registry);
         other.send("FLUSHALL");
         int done = 0;
         while (!steps.isEmpty()) {
-            assertThat(steps).hasSizeLessThanOrEqualTo(FlushCommand.MAX_AT_ONCE);
+            assertThat(steps).hasSizeLessThanOrEqualTo(FlushCommand.MAX_IN_FLIGHT);
             steps.removeFirst().run();
             done++;
         }
         assertThat(done).isEqualTo(1_024);
-        assertThat(other.heard()).isEqualTo("+OK");
+        assertThat(other.replies()).isEqualTo("+OK");
     }
 
     @Test
     void aFailureIsTheAnswerAndWhatWasDeletedStaysDeleted() {
         store("k", 500);
         cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
-        assertThat(talk.say("FLUSHALL")).isEqualTo("-NOREPLICAS two are away");
+        assertThat(connection.call("FLUSHALL")).isEqualTo("-NOREPLICAS two are away");
         assertThat(cluster.records).hasSizeBetween(1, 500);
         cluster.nextWrites.add(new Outcome.Unknown("nobody knows"));
-        assertThat(talk.say("FLUSHALL")).isEqualTo("-UNKNOWN the write may or may not have been applied");
-        assertThat(talk.say("FLUSHALL")).isEqualTo("+OK");
+        assertThat(connection.call("FLUSHALL")).isEqualTo("-UNKNOWN the write may or may not have been applied");
+        assertThat(connection.call("FLUSHALL")).isEqualTo("+OK");
         assertThat(cluster.records).isEmpty();
     }
 
     @Test
     void itTakesNoOtherWords() {
         store("k", 20);
-        assertThat(talk.say("FLUSHALL k1")).isEqualTo("-ERR syntax error");
-        assertThat(talk.say("FLUSHDB 0")).isEqualTo("-ERR syntax error");
-        assertThat(talk.say("FLUSHALL ASYNC SYNC")).isEqualTo("-ERR syntax error");
+        assertThat(connection.call("FLUSHALL k1")).isEqualTo("-ERR syntax error");
+        assertThat(connection.call("FLUSHDB 0")).isEqualTo("-ERR syntax error");
+        assertThat(connection.call("FLUSHALL ASYNC SYNC")).isEqualTo("-ERR syntax error");
         assertThat(cluster.records).hasSize(20);
-        assertThat(talk.say("COMMAND INFO flushall"))
+        assertThat(connection.call("COMMAND INFO flushall"))
                 .isEqualTo("*1 *10 $8 flushall :-1 *1 +write :0 :0 :0 *2 +@keyspace +@write *0 *0 *0");
     }
 
     @Test
     void aTransactionCannotHaveIt() {
         store("{t}", 20);
-        for (Talk each : List.of(talk, new Talk(cluster))) {
-            each.say("MULTI");
-            each.say("SET {t}0 w");
-            assertThat(each.say("FLUSHALL")).startsWith("-ERR FLUSHALL is not possible in a transaction");
-            assertThat(each.say("EXEC")).startsWith("-EXECABORT ");
+        for (FakeConnection each : List.of(connection, new FakeConnection(cluster))) {
+            each.call("MULTI");
+            each.call("SET {t}0 w");
+            assertThat(each.call("FLUSHALL")).startsWith("-ERR FLUSHALL is not possible in a transaction");
+            assertThat(each.call("EXEC")).startsWith("-EXECABORT ");
         }
         assertThat(cluster.writes).isEmpty();
     }

@@ -6,7 +6,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Caller;
 import io.quorate.server.redis.command.KeyCount;
-import io.quorate.server.redis.command.KeyCount.Known;
+import io.quorate.server.redis.command.KeyCount.Count;
 import io.quorate.server.redis.execution.Cluster;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,22 +17,22 @@ import org.junit.jupiter.api.Test;
 
 /** How often all keys are counted, and who waits for it. */
 class KeyCountTest {
-    private static final Optional<Known> ONE = Optional.of(new Known(1, 0));
-    private static final Optional<Known> TWO = Optional.of(new Known(2, 0));
+    private static final Optional<Count> ONE = Optional.of(new Count(1, 0));
+    private static final Optional<Count> TWO = Optional.of(new Count(2, 0));
 
     private final FakeKeyspace keyspace = new FakeKeyspace();
     private final Deque<Runnable> scans = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ArrayDeque<>();
-    private final List<Optional<Known>> told = new ArrayList<>();
-    private final Cluster cluster =
-            new Cluster(keyspace, Talk.SETTINGS, () -> Caller.NOBODY, (_, step) -> timers.addLast(step), failure -> {
+    private final List<Optional<Count>> results = new ArrayList<>();
+    private final Cluster cluster = new Cluster(
+            keyspace, FakeConnection.SETTINGS, () -> Caller.ANONYMOUS, (_, step) -> timers.addLast(step), failure -> {
                 throw failure;
             });
     private long nanos;
     private final KeyCount count = new KeyCount(() -> nanos);
 
     private void ask() {
-        count.recent(cluster, told::add);
+        count.recent(cluster, results::add);
     }
 
     private void answerAfter(long tookNanos) {
@@ -48,7 +48,7 @@ class KeyCountTest {
         ask();
         keyspace.store("b", "1");
         ask();
-        assertThat(told).containsExactly(ONE, TWO);
+        assertThat(results).containsExactly(ONE, TWO);
     }
 
     @Test
@@ -57,9 +57,9 @@ class KeyCountTest {
         keyspace.store("a", "1");
         ask();
         ask();
-        assertThat(told).isEmpty();
+        assertThat(results).isEmpty();
         answerAfter(2 * KeyCount.QUICK_NANOS);
-        assertThat(told).containsExactly(ONE, ONE);
+        assertThat(results).containsExactly(ONE, ONE);
         keyspace.store("b", "1");
         nanos += 19 * KeyCount.QUICK_NANOS;
         ask();
@@ -67,13 +67,13 @@ class KeyCountTest {
         nanos += KeyCount.QUICK_NANOS;
         ask();
         assertThat(scans).isNotEmpty();
-        assertThat(told).containsExactly(ONE, ONE, ONE, ONE);
-        count.count(cluster, told::add);
-        assertThat(told).hasSize(4);
+        assertThat(results).containsExactly(ONE, ONE, ONE, ONE);
+        count.count(cluster, results::add);
+        assertThat(results).hasSize(4);
         answerAfter(2 * KeyCount.QUICK_NANOS);
-        assertThat(told).hasSize(5).endsWith(TWO);
+        assertThat(results).hasSize(5).endsWith(TWO);
         ask();
-        assertThat(told.getLast()).isEqualTo(TWO);
+        assertThat(results.getLast()).isEqualTo(TWO);
     }
 
     @Test
@@ -82,7 +82,7 @@ class KeyCountTest {
         ask();
         keyspace.nextScans.add(new ScanOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
         ask();
-        assertThat(told).containsExactly(ONE, ONE);
+        assertThat(results).containsExactly(ONE, ONE);
     }
 
     @Test
@@ -90,8 +90,8 @@ class KeyCountTest {
         keyspace.heldScans = Optional.of(scans);
         ask();
         timers.removeFirst().run();
-        assertThat(told).containsExactly(Optional.empty());
+        assertThat(results).containsExactly(Optional.empty());
         answerAfter(1);
-        assertThat(told).hasSize(1);
+        assertThat(results).hasSize(1);
     }
 }

@@ -2,13 +2,13 @@ package io.quorate.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.access.Access;
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Denial;
 import io.quorate.core.access.Grant;
-import io.quorate.core.access.Refusal;
-import io.quorate.core.access.Rights;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.AccessService;
 import io.quorate.server.redis.command.ClientRegistry;
@@ -29,44 +29,44 @@ class RedisAuditTest {
 
     /** Accepts any password; ann may read every key. */
     private final class Audited implements AccessService {
-        private final Access access = new Access();
+        private final Authorizer access = new Authorizer();
 
         Audited() {
-            access.become(AccessRules.NONE
+            access.update(AccessRules.NONE
                     .withRole("reader", List.of(new Grant(Grant.Kind.READ, "")))
                     .withUser("ann", new AccessRules.User("", List.of("reader")))
                     .with(Security.REQUIRED));
         }
 
         @Override
-        public Rights of(Caller caller) {
-            return access.of(caller, 0);
+        public Permissions of(Caller caller) {
+            return access.permissionsOf(caller, 0);
         }
 
         @Override
-        public void signIn(Credentials credentials, String source, Consumer<SignIn> whenKnown) {
-            whenKnown.accept(new SignIn.Known(Caller.vouchedFor(credentials.user(), source)));
+        public void authenticate(Credentials credentials, String source, Consumer<AuthResult> callback) {
+            callback.accept(new AuthResult.Authenticated(Caller.delegated(credentials.user(), source)));
         }
 
         @Override
-        public Refusal refuse(Caller caller, String what) {
-            note("refused", caller, what, "");
-            return caller.refusal();
+        public Denial deny(Caller caller, String what) {
+            audit("refused", caller, what, "");
+            return caller.denial();
         }
 
         @Override
-        public void note(String event, Caller caller, String what, String outcome) {
+        public void audit(String event, Caller caller, String what, String outcome) {
             noted.add(event + " " + caller + " " + what);
         }
     }
 
     @Test
     void refusalsByTheCommandsThemselvesAreNoted() {
-        Talk talk = new Talk(new FakeKeyspace(), settings, new ClientRegistry());
+        FakeConnection connection = new FakeConnection(new FakeKeyspace(), settings, new ClientRegistry());
 
-        assertThat(talk.say("HELLO 3")).startsWith("-NOAUTH");
-        assertThat(talk.say("AUTH ann x")).isEqualTo("+OK");
-        assertThat(talk.say("CLIENT LIST")).startsWith("-NOPERM");
+        assertThat(connection.call("HELLO 3")).startsWith("-NOAUTH");
+        assertThat(connection.call("AUTH ann x")).isEqualTo("+OK");
+        assertThat(connection.call("CLIENT LIST")).startsWith("-NOPERM");
 
         assertThat(noted).containsExactly("refused nobody HELLO", "refused ann CLIENT LIST");
     }

@@ -13,17 +13,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();
-    private final Talk talk = new Talk(cluster, Talk.SETTINGS, registry);
+    private final FakeConnection connection = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
 
     @Test
     void eachSectionOfInfoIsTheOneThatWasAskedFor() {
-        assertThat(talk.say("INFO server"))
+        assertThat(connection.call("INFO server"))
                 .contains("# Server redis_version:7.")
                 .doesNotContain("# Stats");
-        assertThat(talk.say("INFO CPU memory"))
+        assertThat(connection.call("INFO CPU memory"))
                 .contains("# Memory used_memory:", "# CPU used_cpu_sys:")
                 .doesNotContain("used_memory:0", "# Keyspace");
-        assertThat(talk.say("INFO nosuch")).isEqualTo("$0");
+        assertThat(connection.call("INFO nosuch")).isEqualTo("$0");
     }
 
     /** These are what {@code redis-cli --stat} looks for. */
@@ -42,31 +42,32 @@ class ServerCommandsTest {
                 "# Quorate partitions:16",
             })
     void withoutASectionAllAreTold(String figure) {
-        talk.say("SET a 1");
-        talk.say("SET b 1 EX 100");
-        assertThat(talk.say("INFO")).contains(figure);
+        connection.call("SET a 1");
+        connection.call("SET b 1 EX 100");
+        assertThat(connection.call("INFO")).contains(figure);
     }
 
     @Test
     void theKeysAreThoseOfTheWholeCluster() {
-        talk.say("MSET a 1 b 2 c 3 d 4");
-        talk.say("EXPIRE a 100");
-        assertThat(talk.say("INFO keyspace")).contains("db0:keys=4,expires=1,avg_ttl=0");
-        assertThat(new Talk(new FakeKeyspace()).say("INFO keyspace")).endsWith("# Keyspace");
+        connection.call("MSET a 1 b 2 c 3 d 4");
+        connection.call("EXPIRE a 100");
+        assertThat(connection.call("INFO keyspace")).contains("db0:keys=4,expires=1,avg_ttl=0");
+        assertThat(new FakeConnection(new FakeKeyspace()).call("INFO keyspace")).endsWith("# Keyspace");
     }
 
     @Test
     void someSettingsCanBeRead() {
-        assertThat(talk.say("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $3 yes $4 save $0");
-        assertThat(talk.say("CONFIG SET save x")).startsWith("-ERR unknown subcommand 'SET'");
+        assertThat(connection.call("CONFIG GET save appendonly")).isEqualTo("*4 $10 appendonly $3 yes $4 save $0");
+        assertThat(connection.call("CONFIG SET save x")).startsWith("-ERR unknown subcommand 'SET'");
     }
 
     @Test
     void commandsAreDescribed() {
-        assertThat(talk.say("COMMAND COUNT")).isEqualTo(":" + CommandTable.all().size());
-        assertThat(talk.say("COMMAND INFO get nosuch"))
+        assertThat(connection.call("COMMAND COUNT"))
+                .isEqualTo(":" + CommandTable.all().size());
+        assertThat(connection.call("COMMAND INFO get nosuch"))
                 .isEqualTo("*2 *10 $3 get :2 *1 +readonly :1 :1 :1 *2 +@string +@read *0 *0 *0 *-1");
-        assertThat(talk.say("COMMAND DOCS get")).contains("summary", "Returns the value of a key.");
+        assertThat(connection.call("COMMAND DOCS get")).contains("summary", "Returns the value of a key.");
     }
 
     @ParameterizedTest
@@ -79,8 +80,8 @@ class ServerCommandsTest {
         "FOO x, -ERR syntax error",
         "PATTERN, -ERR syntax error",
     })
-    void commandsAreListedByAFilter(String filter, String told) {
-        assertThat(talk.say("COMMAND LIST FILTERBY " + filter)).isEqualTo(told);
+    void commandsAreListedByAFilter(String filter, String expected) {
+        assertThat(connection.call("COMMAND LIST FILTERBY " + filter)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -91,9 +92,9 @@ class ServerCommandsTest {
         "TYPE pubsub, ''",
     })
     void clientsAreListedByAFilter(String filter, String ids) {
-        new Talk(cluster, Talk.SETTINGS, registry).say("PING");
-        String told = talk.say("CLIENT LIST " + filter);
-        assertThat(told.lines().map(line -> line.replaceFirst(".*\\bid=(\\d+) .*|.*", "$1")))
+        new FakeConnection(cluster, FakeConnection.SETTINGS, registry).call("PING");
+        String expected = connection.call("CLIENT LIST " + filter);
+        assertThat(expected.lines().map(line -> line.replaceFirst(".*\\bid=(\\d+) .*|.*", "$1")))
                 .filteredOn(id -> !id.isEmpty())
                 .containsExactly(ids.isEmpty() ? new String[0] : ids.split(" ", -1));
     }
@@ -106,7 +107,7 @@ class ServerCommandsTest {
         "TYPE foo, ERR Unknown client type 'foo'",
         "FOO bar, ERR syntax error",
     })
-    void aFilterThatThereIsNotIsRefusedAsByRedis(String filter, String told) {
-        assertThat(talk.say("CLIENT LIST " + filter)).isEqualTo("-" + told);
+    void aFilterThatThereIsNotIsRefusedAsByRedis(String filter, String expected) {
+        assertThat(connection.call("CLIENT LIST " + filter)).isEqualTo("-" + expected);
     }
 }

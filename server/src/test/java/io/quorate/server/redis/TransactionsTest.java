@@ -17,25 +17,25 @@ import org.junit.jupiter.api.Test;
 class TransactionsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();
-    private final Talk talk = new Talk(cluster, Talk.SETTINGS, registry);
-    private final Talk other = new Talk(cluster, Talk.SETTINGS, registry);
+    private final FakeConnection connection = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
+    private final FakeConnection other = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
 
     /** What the commands are answered as one transaction. */
     private String together(String... commands) {
-        talk.say("MULTI");
-        Stream.of(commands).forEach(talk::say);
-        return talk.say("EXEC");
+        connection.call("MULTI");
+        Stream.of(commands).forEach(connection::call);
+        return connection.call("EXEC");
     }
 
     @Test
     void whatTheLeaderCanDoByItselfIsOneWriteWithoutAnyRead() {
-        assertThat(talk.say("MULTI")).isEqualTo("+OK");
-        assertThat(talk.say("SET {t}a 1")).isEqualTo("+QUEUED");
-        assertThat(talk.say("INCRBY {t}a 2")).isEqualTo("+QUEUED");
-        assertThat(talk.say("PING")).isEqualTo("+QUEUED");
-        assertThat(talk.say("GETSET {t}a x")).isEqualTo("+QUEUED");
-        assertThat(talk.say("DEL {t}a {t}b")).isEqualTo("+QUEUED");
-        assertThat(talk.say("EXEC")).isEqualTo("*5 +OK :3 +PONG $1 3 :1");
+        assertThat(connection.call("MULTI")).isEqualTo("+OK");
+        assertThat(connection.call("SET {t}a 1")).isEqualTo("+QUEUED");
+        assertThat(connection.call("INCRBY {t}a 2")).isEqualTo("+QUEUED");
+        assertThat(connection.call("PING")).isEqualTo("+QUEUED");
+        assertThat(connection.call("GETSET {t}a x")).isEqualTo("+QUEUED");
+        assertThat(connection.call("DEL {t}a {t}b")).isEqualTo("+QUEUED");
+        assertThat(connection.call("EXEC")).isEqualTo("*5 +OK :3 +PONG $1 3 :1");
         assertThat(cluster.writes).hasSize(1);
         assertThat(cluster.reads).isEmpty();
     }
@@ -43,18 +43,19 @@ class TransactionsTest {
     @Test
     void theRestIsEvaluatedAndWrittenInOneEntryIfNothingHasChanged() {
         cluster.store("{t}a", "x");
-        talk.say("MULTI");
-        talk.say("APPEND {t}a y");
-        talk.say("GET {t}a");
-        talk.say("SET {t}b 1 NX EX 100");
-        talk.say("SET {t}b 2 NX");
-        talk.say("TTL {t}b");
-        talk.say("INCR {t}a");
-        talk.say("EXISTS {t}a {t}b {t}c");
+        connection.call("MULTI");
+        connection.call("APPEND {t}a y");
+        connection.call("GET {t}a");
+        connection.call("SET {t}b 1 NX EX 100");
+        connection.call("SET {t}b 2 NX");
+        connection.call("TTL {t}b");
+        connection.call("INCR {t}a");
+        connection.call("EXISTS {t}a {t}b {t}c");
         cluster.afterReads.add(() -> cluster.store("{t}a", "z"));
-        talk.send("EXEC");
-        talk.time();
-        assertThat(talk.heard()).isEqualTo("*7 :2 $2 zy +OK $-1 :100 -ERR value is not an integer or out of range :2");
+        connection.send("EXEC");
+        connection.runTimers();
+        assertThat(connection.replies())
+                .isEqualTo("*7 :2 $2 zy +OK $-1 :100 -ERR value is not an integer or out of range :2");
         assertThat(cluster.writes).hasSize(2);
         assertThat(cluster.text("{t}a")).isEqualTo("zy");
     }
@@ -70,8 +71,8 @@ class TransactionsTest {
     @Test
     void aWatchedKeyThatHasChangedLetsItFail() {
         cluster.store("k", "1");
-        assertThat(talk.say("WATCH k")).isEqualTo("+OK");
-        other.say("SET k 2");
+        assertThat(connection.call("WATCH k")).isEqualTo("+OK");
+        other.call("SET k 2");
         assertThat(together("SET k 3")).isEqualTo("*-1");
         assertThat(cluster.text("k")).isEqualTo("2");
         assertThat(together("SET k 3")).isEqualTo("*1 +OK");
@@ -79,19 +80,19 @@ class TransactionsTest {
 
     @Test
     void aWatchedKeyThatHasNotChangedDoesNot() {
-        talk.say("WATCH {t}a {t}b");
+        connection.call("WATCH {t}a {t}b");
         assertThat(together("APPEND {t}a x")).isEqualTo("*1 :1");
-        talk.say("WATCH {t}a");
+        connection.call("WATCH {t}a");
         assertThat(together()).isEqualTo("*0");
-        talk.say("WATCH {t}a");
-        other.say("SET {t}a 2");
+        connection.call("WATCH {t}a");
+        other.call("SET {t}a 2");
         assertThat(together()).isEqualTo("*-1");
     }
 
     @Test
     void whatCouldNotBeWatchedLetsItFail() {
         cluster.nextRead = Optional.of(new ReadOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
-        assertThat(talk.say("WATCH k")).isEqualTo("-NOREPLICAS nobody leads");
+        assertThat(connection.call("WATCH k")).isEqualTo("-NOREPLICAS nobody leads");
         cluster.nextRead = Optional.empty();
         assertThat(together("SET k 3")).startsWith("-EXECABORT ");
         assertThat(cluster.writes).isEmpty();
@@ -100,74 +101,74 @@ class TransactionsTest {
 
     @Test
     void whatIsNotWatchedAnyMoreDoesNotMatter() {
-        talk.say("WATCH k");
-        assertThat(talk.say("UNWATCH")).isEqualTo("+OK");
-        other.say("SET k 2");
+        connection.call("WATCH k");
+        assertThat(connection.call("UNWATCH")).isEqualTo("+OK");
+        other.call("SET k 2");
         assertThat(together("SET k 3")).isEqualTo("*1 +OK");
-        talk.say("WATCH k");
-        talk.say("MULTI");
-        assertThat(talk.say("DISCARD")).isEqualTo("+OK");
-        other.say("SET k 4");
+        connection.call("WATCH k");
+        connection.call("MULTI");
+        assertThat(connection.call("DISCARD")).isEqualTo("+OK");
+        other.call("SET k 4");
         assertThat(together("SET k 5")).isEqualTo("*1 +OK");
     }
 
     @Test
     void aKeyOfAnotherPartitionIsRefused() {
         String sets = IntStream.range(0, 5).mapToObj(i -> "k" + i).collect(Collectors.joining(" "));
-        assertThat(talk.say("WATCH " + sets)).startsWith("-CROSSSLOT ");
-        talk.say("MULTI");
-        IntStream.range(0, 5).forEach(i -> talk.say("SET k" + i + " v"));
-        assertThat(talk.say("EXEC")).startsWith("-CROSSSLOT ");
+        assertThat(connection.call("WATCH " + sets)).startsWith("-CROSSSLOT ");
+        connection.call("MULTI");
+        IntStream.range(0, 5).forEach(i -> connection.call("SET k" + i + " v"));
+        assertThat(connection.call("EXEC")).startsWith("-CROSSSLOT ");
         assertThat(cluster.writes).isEmpty();
-        assertThat(talk.say("EXEC")).isEqualTo("-ERR EXEC without MULTI");
+        assertThat(connection.call("EXEC")).isEqualTo("-ERR EXEC without MULTI");
     }
 
     @Test
     void aCommandThatCannotBeQueuedLetsItFail() {
-        talk.say("MULTI");
-        assertThat(talk.say("SET k")).startsWith("-ERR wrong number");
-        assertThat(talk.say("SET k v")).isEqualTo("+QUEUED");
-        assertThat(talk.say("EXEC")).startsWith("-EXECABORT ");
-        talk.say("MULTI");
-        assertThat(talk.say("NOSUCH")).startsWith("-ERR unknown command");
-        assertThat(talk.say("EXEC")).startsWith("-EXECABORT ");
-        talk.say("MULTI");
-        assertThat(talk.say("DBSIZE")).startsWith("-ERR DBSIZE is not possible in a transaction");
-        assertThat(talk.say("EXEC")).startsWith("-EXECABORT ");
+        connection.call("MULTI");
+        assertThat(connection.call("SET k")).startsWith("-ERR wrong number");
+        assertThat(connection.call("SET k v")).isEqualTo("+QUEUED");
+        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
+        connection.call("MULTI");
+        assertThat(connection.call("NOSUCH")).startsWith("-ERR unknown command");
+        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
+        connection.call("MULTI");
+        assertThat(connection.call("DBSIZE")).startsWith("-ERR DBSIZE is not possible in a transaction");
+        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
         assertThat(cluster.writes).isEmpty();
     }
 
     @Test
     void wrongArgumentsShowWhenItIsExecuted() {
-        talk.say("MULTI");
-        assertThat(talk.say("SET k v EX x")).isEqualTo("+QUEUED");
-        assertThat(talk.say("SET k v")).isEqualTo("+QUEUED");
-        assertThat(talk.say("EXEC")).isEqualTo("*2 -ERR value is not an integer or out of range +OK");
+        connection.call("MULTI");
+        assertThat(connection.call("SET k v EX x")).isEqualTo("+QUEUED");
+        assertThat(connection.call("SET k v")).isEqualTo("+QUEUED");
+        assertThat(connection.call("EXEC")).isEqualTo("*2 -ERR value is not an integer or out of range +OK");
     }
 
     @Test
     void whatDoesNotGoTogetherIsSaid() {
-        assertThat(talk.say("DISCARD")).isEqualTo("-ERR DISCARD without MULTI");
-        talk.say("MULTI");
-        assertThat(talk.say("MULTI")).isEqualTo("-ERR MULTI calls can not be nested");
-        assertThat(talk.say("WATCH k")).isEqualTo("-ERR WATCH inside MULTI is not allowed");
-        assertThat(talk.say("UNWATCH")).isEqualTo("+QUEUED");
-        assertThat(talk.say("EXEC")).isEqualTo("*1 +OK");
+        assertThat(connection.call("DISCARD")).isEqualTo("-ERR DISCARD without MULTI");
+        connection.call("MULTI");
+        assertThat(connection.call("MULTI")).isEqualTo("-ERR MULTI calls can not be nested");
+        assertThat(connection.call("WATCH k")).isEqualTo("-ERR WATCH inside MULTI is not allowed");
+        assertThat(connection.call("UNWATCH")).isEqualTo("+QUEUED");
+        assertThat(connection.call("EXEC")).isEqualTo("*1 +OK");
     }
 
     @Test
     void aTransactionHasLimits() {
-        talk.say("MULTI");
+        connection.call("MULTI");
         IntStream.range(0, RedisLimits.MAX_QUEUED)
-                .forEach(i -> assertThat(talk.say("PING")).isEqualTo("+QUEUED"));
-        assertThat(talk.say("PING")).startsWith("-ERR a transaction has at most");
-        assertThat(talk.say("EXEC")).startsWith("-EXECABORT ");
-        talk.say("MULTI");
-        IntStream.range(0, 200).forEach(i -> talk.say("SET {t}" + i + " v"));
-        assertThat(talk.say("EXEC")).isEqualTo("-ERR a transaction is about at most 128 keys");
-        talk.say("MULTI");
-        IntStream.range(0, 200).forEach(i -> talk.say("INCR {t}n"));
-        assertThat(talk.say("EXEC")).startsWith("*200 :1 :2 ").endsWith(":200");
+                .forEach(i -> assertThat(connection.call("PING")).isEqualTo("+QUEUED"));
+        assertThat(connection.call("PING")).startsWith("-ERR a transaction has at most");
+        assertThat(connection.call("EXEC")).startsWith("-EXECABORT ");
+        connection.call("MULTI");
+        IntStream.range(0, 200).forEach(i -> connection.call("SET {t}" + i + " v"));
+        assertThat(connection.call("EXEC")).isEqualTo("-ERR a transaction is about at most 128 keys");
+        connection.call("MULTI");
+        IntStream.range(0, 200).forEach(i -> connection.call("INCR {t}n"));
+        assertThat(connection.call("EXEC")).startsWith("*200 :1 :2 ").endsWith(":200");
     }
 
     @Test
@@ -180,13 +181,13 @@ class TransactionsTest {
 
     @Test
     void writesAreWaitedFor() {
-        assertThat(talk.say("WAIT 1 0")).isEqualTo(":2");
-        talk.say("SET a v");
-        assertThat(talk.say("WAIT 1 0")).isEqualTo(":1");
+        assertThat(connection.call("WAIT 1 0")).isEqualTo(":2");
+        connection.call("SET a v");
+        assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
         assertThat(cluster.writes).hasSize(1);
-        assertThat(talk.say("WAIT 2 1000")).isEqualTo(":2");
+        assertThat(connection.call("WAIT 2 1000")).isEqualTo(":2");
         assertThat(cluster.writes).hasSize(2);
-        assertThat(talk.say("WAIT 9 1000")).isEqualTo(":2");
-        assertThat(talk.say("WAIT 1 -1")).isEqualTo("-ERR timeout is negative");
+        assertThat(connection.call("WAIT 9 1000")).isEqualTo(":2");
+        assertThat(connection.call("WAIT 1 -1")).isEqualTo("-ERR timeout is negative");
     }
 }

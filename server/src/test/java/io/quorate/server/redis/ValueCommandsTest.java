@@ -18,16 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Commands over values: what they answer, and what they ask the leader for. */
 class ValueCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
-    private final Talk talk = new Talk(cluster);
+    private final FakeConnection connection = new FakeConnection(cluster);
 
     @Test
     void aValueIsWrittenAsBytesAndRead() {
-        assertThat(talk.say("SET k v")).isEqualTo("+OK");
+        assertThat(connection.call("SET k v")).isEqualTo("+OK");
         assertThat(cluster.writes.getFirst().commands())
                 .containsExactly(new Command.Put(Bytes.utf8("k"), Value.raw(Bytes.utf8("v"), Value.OCTET_STREAM)));
-        assertThat(talk.say("get k")).isEqualTo("$1 v");
-        assertThat(talk.say("GET nothing")).isEqualTo("$-1");
-        assertThat(talk.say("STRLEN k")).isEqualTo(":1");
+        assertThat(connection.call("get k")).isEqualTo("$1 v");
+        assertThat(connection.call("GET nothing")).isEqualTo("$-1");
+        assertThat(connection.call("STRLEN k")).isEqualTo(":1");
     }
 
     @ParameterizedTest
@@ -38,7 +38,7 @@ class ValueCommandsTest {
         "PSETEX k 10 v, 10",
     })
     void aTimeToLiveCountsFromTheWrite(String line, long millis) {
-        assertThat(talk.say(line)).isEqualTo("+OK");
+        assertThat(connection.call(line)).isEqualTo("+OK");
         assertThat(cluster.writes.getFirst().command())
                 .isInstanceOfSatisfying(
                         Command.Put.class, put -> assertThat(put.lifetime()).isEqualTo(new Lifetime.For(millis)));
@@ -46,25 +46,25 @@ class ValueCommandsTest {
 
     @Test
     void aMomentAndTheOldTimeToLiveCanBeAskedFor() {
-        talk.say("SET k v EXAT 4000000000");
-        talk.say("SET k w KEEPTTL");
-        assertThat(talk.say("EXPIRETIME k")).isEqualTo(":4000000000");
+        connection.call("SET k v EXAT 4000000000");
+        connection.call("SET k w KEEPTTL");
+        assertThat(connection.call("EXPIRETIME k")).isEqualTo(":4000000000");
         assertThat(cluster.text("k")).isEqualTo("w");
-        talk.say("PEXPIREAT k 4000000000499");
-        assertThat(talk.say("EXPIRETIME k")).isEqualTo(":4000000000");
-        talk.say("PEXPIREAT k 4000000000500");
-        assertThat(talk.say("EXPIRETIME k")).isEqualTo(":4000000001");
-        talk.say("SET k x");
-        assertThat(talk.say("TTL k")).isEqualTo(":-1");
+        connection.call("PEXPIREAT k 4000000000499");
+        assertThat(connection.call("EXPIRETIME k")).isEqualTo(":4000000000");
+        connection.call("PEXPIREAT k 4000000000500");
+        assertThat(connection.call("EXPIRETIME k")).isEqualTo(":4000000001");
+        connection.call("SET k x");
+        assertThat(connection.call("TTL k")).isEqualTo(":-1");
     }
 
     @Test
     void conditionsAreTheLeadersToEvaluate() {
-        assertThat(talk.say("SET k v XX")).isEqualTo("$-1");
-        assertThat(talk.say("SET k v NX")).isEqualTo("+OK");
-        assertThat(talk.say("SET k w NX")).isEqualTo("$-1");
-        assertThat(talk.say("SETNX k w")).isEqualTo(":0");
-        assertThat(talk.say("SETNX l w")).isEqualTo(":1");
+        assertThat(connection.call("SET k v XX")).isEqualTo("$-1");
+        assertThat(connection.call("SET k v NX")).isEqualTo("+OK");
+        assertThat(connection.call("SET k w NX")).isEqualTo("$-1");
+        assertThat(connection.call("SETNX k w")).isEqualTo(":0");
+        assertThat(connection.call("SETNX l w")).isEqualTo(":1");
         assertThat(cluster.reads).isEmpty();
         assertThat(cluster.writes.getFirst().command().condition()).isEqualTo(new Condition.Exists());
     }
@@ -72,64 +72,64 @@ class ValueCommandsTest {
     @Test
     void theOldValueComesInTheSameStepAsTheChange() {
         cluster.store("k", "old");
-        assertThat(talk.say("GETSET k new")).isEqualTo("$3 old");
-        assertThat(talk.say("SET k newer GET")).isEqualTo("$3 new");
-        assertThat(talk.say("SET k newest NX GET")).isEqualTo("$5 newer");
-        assertThat(talk.say("SET k newest XX GET")).isEqualTo("$5 newer");
-        assertThat(talk.say("SET l v NX GET")).isEqualTo("$-1");
+        assertThat(connection.call("GETSET k new")).isEqualTo("$3 old");
+        assertThat(connection.call("SET k newer GET")).isEqualTo("$3 new");
+        assertThat(connection.call("SET k newest NX GET")).isEqualTo("$5 newer");
+        assertThat(connection.call("SET k newest XX GET")).isEqualTo("$5 newer");
+        assertThat(connection.call("SET l v NX GET")).isEqualTo("$-1");
         assertThat(cluster.text("l")).isEqualTo("v");
-        assertThat(talk.say("GETDEL k")).isEqualTo("$6 newest");
-        assertThat(talk.say("GETDEL k")).isEqualTo("$-1");
-        assertThat(talk.say("GETEX l EX 100")).isEqualTo("$1 v");
-        assertThat(talk.say("TTL l")).isEqualTo(":100");
-        assertThat(talk.say("GETEX l PERSIST")).isEqualTo("$1 v");
-        assertThat(talk.say("TTL l")).isEqualTo(":-1");
-        assertThat(talk.say("GETEX nothing EX 100")).isEqualTo("$-1");
-        assertThat(talk.say("GETEX nothing EX 0")).isEqualTo("$-1");
-        assertThat(talk.say("GETEX l EX 0")).isEqualTo("-ERR invalid expire time in 'getex' command");
-        assertThat(talk.say("GETEX l")).isEqualTo("$1 v");
+        assertThat(connection.call("GETDEL k")).isEqualTo("$6 newest");
+        assertThat(connection.call("GETDEL k")).isEqualTo("$-1");
+        assertThat(connection.call("GETEX l EX 100")).isEqualTo("$1 v");
+        assertThat(connection.call("TTL l")).isEqualTo(":100");
+        assertThat(connection.call("GETEX l PERSIST")).isEqualTo("$1 v");
+        assertThat(connection.call("TTL l")).isEqualTo(":-1");
+        assertThat(connection.call("GETEX nothing EX 100")).isEqualTo("$-1");
+        assertThat(connection.call("GETEX nothing EX 0")).isEqualTo("$-1");
+        assertThat(connection.call("GETEX l EX 0")).isEqualTo("-ERR invalid expire time in 'getex' command");
+        assertThat(connection.call("GETEX l")).isEqualTo("$1 v");
     }
 
     @Test
     void partsOfAValue() {
-        assertThat(talk.say("APPEND k Hello")).isEqualTo(":5");
-        assertThat(talk.say("APPEND k _World")).isEqualTo(":11");
-        assertThat(talk.say("GETRANGE k 0 4")).isEqualTo("$5 Hello");
-        assertThat(talk.say("GETRANGE k -5 -1")).isEqualTo("$5 World");
-        assertThat(talk.say("GETRANGE k -100 100")).isEqualTo("$11 Hello_World");
-        assertThat(talk.say("GETRANGE k 5 3")).isEqualTo("$0");
-        assertThat(talk.say("GETRANGE k -1 -5")).isEqualTo("$0");
-        assertThat(talk.say("GETRANGE nothing 0 -1")).isEqualTo("$0");
-        assertThat(talk.say("SETRANGE k 6 There")).isEqualTo(":11");
+        assertThat(connection.call("APPEND k Hello")).isEqualTo(":5");
+        assertThat(connection.call("APPEND k _World")).isEqualTo(":11");
+        assertThat(connection.call("GETRANGE k 0 4")).isEqualTo("$5 Hello");
+        assertThat(connection.call("GETRANGE k -5 -1")).isEqualTo("$5 World");
+        assertThat(connection.call("GETRANGE k -100 100")).isEqualTo("$11 Hello_World");
+        assertThat(connection.call("GETRANGE k 5 3")).isEqualTo("$0");
+        assertThat(connection.call("GETRANGE k -1 -5")).isEqualTo("$0");
+        assertThat(connection.call("GETRANGE nothing 0 -1")).isEqualTo("$0");
+        assertThat(connection.call("SETRANGE k 6 There")).isEqualTo(":11");
         assertThat(cluster.text("k")).isEqualTo("Hello_There");
-        assertThat(talk.say("SETRANGE nothing 0 \"\"")).isEqualTo(":0");
-        assertThat(talk.say("EXISTS nothing")).isEqualTo(":0");
-        assertThat(talk.say("SETRANGE k -1 x")).isEqualTo("-ERR offset is out of range");
-        assertThat(talk.say("SETRANGE k 1048576 x"))
+        assertThat(connection.call("SETRANGE nothing 0 \"\"")).isEqualTo(":0");
+        assertThat(connection.call("EXISTS nothing")).isEqualTo(":0");
+        assertThat(connection.call("SETRANGE k -1 x")).isEqualTo("-ERR offset is out of range");
+        assertThat(connection.call("SETRANGE k 1048576 x"))
                 .isEqualTo("-ERR string exceeds maximum allowed size (proto-max-bulk-len)");
     }
 
     @Test
     void aChangedValueKeepsItsFormAndItsTimeToLive() {
         cluster.store("k", "1");
-        talk.say("EXPIRE k 100");
-        talk.say("APPEND k 2");
+        connection.call("EXPIRE k 100");
+        connection.call("APPEND k 2");
         assertThat(cluster.records)
                 .hasEntrySatisfying(
                         Bytes.utf8("k"),
                         record -> assertThat(record.value().form()).isEqualTo(ValueForm.JSON));
-        assertThat(talk.say("TTL k")).isEqualTo(":100");
-        assertThat(talk.say("INCR k")).isEqualTo(":13");
-        assertThat(talk.say("INCRBYFLOAT k 0.5")).isEqualTo("$4 13.5");
-        assertThat(talk.say("TTL k")).isEqualTo(":100");
+        assertThat(connection.call("TTL k")).isEqualTo(":100");
+        assertThat(connection.call("INCR k")).isEqualTo(":13");
+        assertThat(connection.call("INCRBYFLOAT k 0.5")).isEqualTo("$4 13.5");
+        assertThat(connection.call("TTL k")).isEqualTo(":100");
     }
 
     @Test
     void wholeNumbersAreAddedByTheLeader() {
-        assertThat(talk.say("INCR n")).isEqualTo(":1");
-        assertThat(talk.say("INCRBY n 9")).isEqualTo(":10");
-        assertThat(talk.say("DECR n")).isEqualTo(":9");
-        assertThat(talk.say("DECRBY n 10")).isEqualTo(":-1");
+        assertThat(connection.call("INCR n")).isEqualTo(":1");
+        assertThat(connection.call("INCRBY n 9")).isEqualTo(":10");
+        assertThat(connection.call("DECR n")).isEqualTo(":9");
+        assertThat(connection.call("DECRBY n 10")).isEqualTo(":-1");
         assertThat(cluster.reads).isEmpty();
     }
 
@@ -137,30 +137,30 @@ class ValueCommandsTest {
     void whatCannotBeAddedIsSaidAsRedisSaysIt() {
         cluster.store("text", "abc");
         cluster.store("most", Long.toString(Long.MAX_VALUE));
-        assertThat(talk.say("INCR text")).isEqualTo("-ERR value is not an integer or out of range");
-        assertThat(talk.say("INCR most")).isEqualTo("-ERR increment or decrement would overflow");
-        assertThat(talk.say("INCRBY n 1.5")).isEqualTo("-ERR value is not an integer or out of range");
-        assertThat(talk.say("INCRBY n +1")).isEqualTo("-ERR value is not an integer or out of range");
-        assertThat(talk.say("DECRBY n -9223372036854775808")).isEqualTo("-ERR decrement would overflow");
-        assertThat(talk.say("INCRBYFLOAT text 1")).isEqualTo("-ERR value is not a valid float");
-        assertThat(talk.say("INCRBYFLOAT n nan")).isEqualTo("-ERR value is not a valid float");
-        assertThat(talk.say("INCRBYFLOAT n inf")).isEqualTo("-ERR increment would produce NaN or Infinity");
+        assertThat(connection.call("INCR text")).isEqualTo("-ERR value is not an integer or out of range");
+        assertThat(connection.call("INCR most")).isEqualTo("-ERR increment or decrement would overflow");
+        assertThat(connection.call("INCRBY n 1.5")).isEqualTo("-ERR value is not an integer or out of range");
+        assertThat(connection.call("INCRBY n +1")).isEqualTo("-ERR value is not an integer or out of range");
+        assertThat(connection.call("DECRBY n -9223372036854775808")).isEqualTo("-ERR decrement would overflow");
+        assertThat(connection.call("INCRBYFLOAT text 1")).isEqualTo("-ERR value is not a valid float");
+        assertThat(connection.call("INCRBYFLOAT n nan")).isEqualTo("-ERR value is not a valid float");
+        assertThat(connection.call("INCRBYFLOAT n inf")).isEqualTo("-ERR increment would produce NaN or Infinity");
         cluster.store("endless", "-Infinity");
-        assertThat(talk.say("INCRBYFLOAT endless 1")).isEqualTo("-ERR increment would produce NaN or Infinity");
-        assertThat(talk.say("INCRBYFLOAT n 1e999999999")).isEqualTo("-ERR value is not a valid float");
+        assertThat(connection.call("INCRBYFLOAT endless 1")).isEqualTo("-ERR increment would produce NaN or Infinity");
+        assertThat(connection.call("INCRBYFLOAT n 1e999999999")).isEqualTo("-ERR value is not a valid float");
     }
 
     @ParameterizedTest
     @CsvSource({"10.50, 0.1, 10.6", "5.0e3, 200, 5200", "1, -1.0, 0", "0.1, 0.2, 0.3", "3, 1.1e-20, 3"})
     void decimalsAreAddedExactly(String before, String amount, String sum) {
         cluster.store("n", before);
-        assertThat(talk.say("INCRBYFLOAT n " + amount)).isEqualTo("$" + sum.length() + " " + sum);
+        assertThat(connection.call("INCRBYFLOAT n " + amount)).isEqualTo("$" + sum.length() + " " + sum);
     }
 
     @Test
     void aDecimalMayBeAsGreatAsADouble() {
-        assertThat(talk.say("INCRBYFLOAT n 1e308")).isEqualTo("$309 1" + "0".repeat(308));
-        assertThat(talk.say("INCRBYFLOAT n -1e308")).isEqualTo("$1 0");
+        assertThat(connection.call("INCRBYFLOAT n 1e308")).isEqualTo("$309 1" + "0".repeat(308));
+        assertThat(connection.call("INCRBYFLOAT n -1e308")).isEqualTo("$1 0");
     }
 
     @Test
@@ -168,9 +168,9 @@ class ValueCommandsTest {
         cluster.store("k", "a");
         cluster.afterReads.add(() -> cluster.store("k", "b"));
         cluster.afterReads.add(() -> cluster.store("k", "c"));
-        talk.send("APPEND k x");
-        talk.time();
-        assertThat(talk.heard()).isEqualTo(":2");
+        connection.send("APPEND k x");
+        connection.runTimers();
+        assertThat(connection.replies()).isEqualTo(":2");
         assertThat(cluster.text("k")).isEqualTo("cx");
     }
 
@@ -180,9 +180,9 @@ class ValueCommandsTest {
             int number = i;
             cluster.afterReads.add(() -> cluster.store("k", "v" + number));
         }
-        talk.send("APPEND k x");
-        talk.time();
-        assertThat(talk.heard()).startsWith("-TRYAGAIN");
+        connection.send("APPEND k x");
+        connection.runTimers();
+        assertThat(connection.replies()).startsWith("-TRYAGAIN");
         assertThat(cluster.reads).hasSize(Execution.MAX_ATTEMPTS);
     }
 
@@ -190,16 +190,16 @@ class ValueCommandsTest {
     @CsvSource({"NO_QUORUM, NOREPLICAS", "OVERLOADED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
     void aRefusedWriteHasTheWordOfItsProblem(Problem problem, String word) {
         cluster.nextWrites.add(new Outcome.NotApplied(problem, "for a reason"));
-        assertThat(talk.say("SET k v")).isEqualTo("-" + word + " for a reason");
-        assertThat(talk.metered).containsExactly("string " + word.toLowerCase(java.util.Locale.ROOT));
+        assertThat(connection.call("SET k v")).isEqualTo("-" + word + " for a reason");
+        assertThat(connection.metered).containsExactly("string " + word.toLowerCase(java.util.Locale.ROOT));
     }
 
     @Test
     void anUndecidedWriteIsNoFailure() {
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
-        assertThat(talk.say("INCR n")).isEqualTo("-UNKNOWN the write may or may not have been applied");
+        assertThat(connection.call("INCR n")).isEqualTo("-UNKNOWN the write may or may not have been applied");
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
-        assertThat(talk.say("APPEND k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
+        assertThat(connection.call("APPEND k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
     }
 
     @ParameterizedTest
@@ -217,24 +217,24 @@ class ValueCommandsTest {
         "HSET k f v, 'ERR HSET is not supported: Quorate keeps strings only'",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
-    void whatIsWrongWithACommandIsSaid(String line, String told) {
-        assertThat(talk.say(line)).isEqualTo("-" + told);
+    void whatIsWrongWithACommandIsSaid(String line, String expected) {
+        assertThat(connection.call(line)).isEqualTo("-" + expected);
         assertThat(cluster.writes).isEmpty();
     }
 
     @Test
     void keysAndValuesHaveLimits() {
-        assertThat(talk.say("GET " + "k".repeat(4_097))).isEqualTo("-ERR the key is longer than 4096 bytes");
-        assertThat(talk.say("GET " + "k".repeat(4_096))).isEqualTo("$-1");
-        assertThat(talk.say("SET k " + "v".repeat((1 << 20) + 1)))
+        assertThat(connection.call("GET " + "k".repeat(4_097))).isEqualTo("-ERR the key is longer than 4096 bytes");
+        assertThat(connection.call("GET " + "k".repeat(4_096))).isEqualTo("$-1");
+        assertThat(connection.call("SET k " + "v".repeat((1 << 20) + 1)))
                 .isEqualTo("-ERR the value is longer than 1048576 bytes (MAX_VALUE_BYTES)");
     }
 
     @Test
     void aWorkerWithoutAMapSaysSo() {
         cluster.partitions = 0;
-        assertThat(talk.say("GET k")).startsWith("-LOADING ");
-        assertThat(talk.say("DBSIZE")).startsWith("-LOADING ");
-        assertThat(talk.say("PING")).isEqualTo("+PONG");
+        assertThat(connection.call("GET k")).startsWith("-LOADING ");
+        assertThat(connection.call("DBSIZE")).startsWith("-LOADING ");
+        assertThat(connection.call("PING")).isEqualTo("+PONG");
     }
 }

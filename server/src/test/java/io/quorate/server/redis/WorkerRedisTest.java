@@ -33,7 +33,7 @@ class WorkerRedisTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final Vertx vertx = Vertx.vertx();
     private final Context context = ((VertxInternal) vertx).createEventLoopContext();
-    private final WorkerRedis front = new WorkerRedis(
+    private final WorkerRedis server = new WorkerRedis(
             vertx,
             context,
             cluster,
@@ -55,12 +55,12 @@ class WorkerRedisTest {
 
     @BeforeEach
     void start() throws Exception {
-        port = front.start().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        port = server.start().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
     @AfterEach
     void stop() throws Exception {
-        front.close(Duration.ofMillis(10))
+        server.close(Duration.ofMillis(10))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
@@ -211,7 +211,7 @@ class WorkerRedisTest {
             assertThat(receiveAll(fourth)).isEqualTo("-ERR max number of clients reached\r\n");
             send(third, "PING\r\n");
             assertThat(receive(third, 7)).isEqualTo("+PONG\r\n");
-            assertThat(front.connections()).isEqualTo(3);
+            assertThat(server.connections()).isEqualTo(3);
             assertThat(first.isConnected() && second.isConnected()).isTrue();
         }
     }

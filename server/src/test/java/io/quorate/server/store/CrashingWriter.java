@@ -35,10 +35,10 @@ final class CrashingWriter {
         }
     }
 
-    static KeyValueStore open(String which, Path folder) throws StoreRefusedException {
+    static KeyValueStore open(String which, Path directory) throws StoreOpenException {
         return switch (which) {
-            case "rocksdb" -> RocksStore.open(folder, RocksMemory.allocate(RocksSettings.DEFAULT));
-            case "json" -> JsonStore.open(folder);
+            case "rocksdb" -> RocksStore.open(directory, RocksMemory.allocate(RocksSettings.DEFAULT));
+            case "json" -> JsonStore.open(directory);
             default -> throw new IllegalArgumentException(which);
         };
     }

@@ -35,7 +35,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     private static Due remembered(String id, long expiresMillis) {
-        return new Due(Space.REMEMBERED, key(id), expiresMillis);
+        return new Due(Space.IDEMPOTENCY, key(id), expiresMillis);
     }
 
     @Test
@@ -179,7 +179,7 @@ abstract class ExpiryContract extends SpaceContract {
     @Test
     void whatIsStagedDoesNotExpire() {
         store.stageSnapshot(5)
-                .add(StoreSamples.pieces(Map.of(key("a"), until(100))).getFirst());
+                .add(StoreSamples.chunks(Map.of(key("a"), until(100))).getFirst());
         assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);
         store.write(meta(5, 0, 1), List.of());
         assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);

@@ -103,9 +103,9 @@ final class FaultyStore implements KeyValueStore {
         SnapshotSink sink = store.stageSnapshot(partition);
         return new SnapshotSink() {
             @Override
-            public void add(Bytes piece) {
+            public void add(Bytes chunk) {
                 check(Call.WRITE);
-                sink.add(piece);
+                sink.add(chunk);
             }
 
             @Override

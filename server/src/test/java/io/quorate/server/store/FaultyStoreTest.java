@@ -19,12 +19,12 @@ class FaultyStoreTest extends KeyValueStoreContract {
     private MemoryStore inner = new MemoryStore();
 
     @Override
-    protected KeyValueStore open(Path folder) {
+    protected KeyValueStore open(Path directory) {
         return new FaultyStore(inner);
     }
 
     @Override
-    protected KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) {
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) {
         inner = inner.afterCrash();
         crashed.close();
         return new FaultyStore(inner);

@@ -1,13 +1,13 @@
 package io.quorate.server.store;
 
+import static io.quorate.server.store.StoreSamples.chunks;
+import static io.quorate.server.store.StoreSamples.chunksOfAll;
 import static io.quorate.server.store.StoreSamples.content;
 import static io.quorate.server.store.StoreSamples.delete;
 import static io.quorate.server.store.StoreSamples.deleted;
 import static io.quorate.server.store.StoreSamples.install;
 import static io.quorate.server.store.StoreSamples.key;
 import static io.quorate.server.store.StoreSamples.meta;
-import static io.quorate.server.store.StoreSamples.pieces;
-import static io.quorate.server.store.StoreSamples.piecesOfAll;
 import static io.quorate.server.store.StoreSamples.put;
 import static io.quorate.server.store.StoreSamples.record;
 import static io.quorate.server.store.StoreSamples.remember;
@@ -115,13 +115,13 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
 
             assertThat(content(store, 5)).isEqualTo(Map.of(key("b"), record(2, "new"), key("c"), record(2, "three")));
             assertThat(store.read(5, Space.KEYS, key("a"))).isEmpty();
-            assertThat(store.read(5, Space.REMEMBERED, key("id"))).contains(record(1, "done"));
+            assertThat(store.read(5, Space.IDEMPOTENCY, key("id"))).contains(record(1, "done"));
             assertThat(content(store, 4)).isEqualTo(Map.of(key("n"), record(1, "neighbour")));
-            assertThat(pieces(before))
-                    .isEqualTo(piecesOfAll(Map.of(
+            assertThat(chunks(before))
+                    .isEqualTo(chunksOfAll(Map.of(
                             new SpaceKey(Space.KEYS, key("a")), record(1, "one"),
                             new SpaceKey(Space.KEYS, key("b")), record(1, "two"),
-                            new SpaceKey(Space.REMEMBERED, key("id")), record(1, "done"))));
+                            new SpaceKey(Space.IDEMPOTENCY, key("id")), record(1, "done"))));
         }
         store.sync();
         crash();
@@ -226,7 +226,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
 
         assertThat(content(store, 5)).isEqualTo(records);
         try (SnapshotSource source = store.openSnapshot(5)) {
-            assertThat(pieces(source)).isEqualTo(pieces(records));
+            assertThat(chunks(source)).isEqualTo(chunks(records));
         }
     }
 
@@ -311,7 +311,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
                 () -> store.openSnapshot(5),
                 () -> store.stageSnapshot(5),
                 () -> source.next(100),
-                () -> sink.add(pieces(Map.of(key("b"), record(8, "new"))).getFirst()),
+                () -> sink.add(chunks(Map.of(key("b"), record(8, "new"))).getFirst()),
                 () -> sink.install(meta(5, 1, 9)));
         for (Runnable call : calls) {
             assertThatIllegalStateException().isThrownBy(call::run).withMessageContaining("closed");

@@ -120,7 +120,7 @@ final class MemoryStore implements KeyValueStore {
             pairs.add(new KeyRecord(each.getKey().space(), key, each.getValue()));
             bytes += key.length() + each.getValue().value().bytes().length();
         }
-        return new PieceSource(pairs.stream().peek(_ -> checkOpen()).iterator(), bytes, () -> {});
+        return new ChunkedSnapshotSource(pairs.stream().peek(_ -> checkOpen()).iterator(), bytes, () -> {});
     }
 
     @Override
@@ -157,7 +157,7 @@ final class MemoryStore implements KeyValueStore {
 
     private final class Sink implements SnapshotSink {
         private final int partition;
-        private final OrderedPieces pieces = new OrderedPieces();
+        private final SnapshotChunkReader chunks = new SnapshotChunkReader();
         private final NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         private boolean finished;
 
@@ -166,9 +166,9 @@ final class MemoryStore implements KeyValueStore {
         }
 
         @Override
-        public void add(Bytes piece) {
+        public void add(Bytes chunk) {
             checkUnfinished();
-            pieces.pairs(piece).forEach(pair -> records.put(new SpaceKey(pair.space(), pair.key()), pair.record()));
+            chunks.pairs(chunk).forEach(pair -> records.put(new SpaceKey(pair.space(), pair.key()), pair.record()));
         }
 
         @Override

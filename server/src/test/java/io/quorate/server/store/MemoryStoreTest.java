@@ -6,12 +6,12 @@ import java.nio.file.Path;
 /** The store in memory keeps the contract. */
 class MemoryStoreTest extends KeyValueStoreContract {
     @Override
-    protected KeyValueStore open(Path folder) {
+    protected KeyValueStore open(Path directory) {
         return new MemoryStore();
     }
 
     @Override
-    protected KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) {
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) {
         KeyValueStore next = ((MemoryStore) crashed).afterCrash();
         crashed.close();
         return next;

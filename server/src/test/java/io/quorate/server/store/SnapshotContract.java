@@ -1,12 +1,12 @@
 package io.quorate.server.store;
 
+import static io.quorate.server.store.StoreSamples.chunks;
 import static io.quorate.server.store.StoreSamples.content;
 import static io.quorate.server.store.StoreSamples.delete;
 import static io.quorate.server.store.StoreSamples.deleted;
 import static io.quorate.server.store.StoreSamples.install;
 import static io.quorate.server.store.StoreSamples.key;
 import static io.quorate.server.store.StoreSamples.meta;
-import static io.quorate.server.store.StoreSamples.pieces;
 import static io.quorate.server.store.StoreSamples.put;
 import static io.quorate.server.store.StoreSamples.record;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,9 +36,9 @@ abstract class SnapshotContract extends ExpiryContract {
         install(store, meta(5, 1, 100), content);
 
         try (SnapshotSource source = store.openSnapshot(5)) {
-            List<Bytes> pieces = pieces(source);
-            assertThat(pieces).isEqualTo(pieces(content));
-            assertThat(pieces.stream().filter(piece -> piece.length() > StoreSamples.PIECE_BYTES))
+            List<Bytes> chunks = chunks(source);
+            assertThat(chunks).isEqualTo(chunks(content));
+            assertThat(chunks.stream().filter(chunk -> chunk.length() > StoreSamples.CHUNK_BYTES))
                     .hasSize(1);
             assertThat(source.next(100)).isEmpty();
         }
@@ -59,8 +59,8 @@ abstract class SnapshotContract extends ExpiryContract {
 
         for (int partition = 1; partition <= 3; partition++) {
             try (SnapshotSource source = sources.get(partition - 1)) {
-                assertThat(pieces(source))
-                        .isEqualTo(pieces(Map.of(
+                assertThat(chunks(source))
+                        .isEqualTo(chunks(Map.of(
                                 key(partition + "a"), record(1, "one"), key(partition + "b"), record(2, "two"))));
             }
         }
@@ -95,9 +95,9 @@ abstract class SnapshotContract extends ExpiryContract {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one"))));
         SnapshotSink abandoned = store.stageSnapshot(5);
         SnapshotSink forgotten = store.stageSnapshot(5);
-        pieces(Map.of(key("b"), record(8, "new"))).forEach(abandoned::add);
-        pieces(Map.of(key("b"), record(8, "new"))).forEach(forgotten::add);
-        store.stageSnapshot(6).add(pieces(Map.of(key("d"), record(8, "new"))).getFirst());
+        chunks(Map.of(key("b"), record(8, "new"))).forEach(abandoned::add);
+        chunks(Map.of(key("b"), record(8, "new"))).forEach(forgotten::add);
+        store.stageSnapshot(6).add(chunks(Map.of(key("d"), record(8, "new"))).getFirst());
         abandoned.abandon();
         abandoned.abandon();
         assertThatIllegalStateException().isThrownBy(() -> abandoned.install(meta(5, 1, 9)));
@@ -126,10 +126,10 @@ abstract class SnapshotContract extends ExpiryContract {
 
     @Test
     void piecesOutOfOrderAreRefused() {
-        Bytes piece = pieces(Map.of(key("b"), record(8, "new"))).getFirst();
+        Bytes chunk = chunks(Map.of(key("b"), record(8, "new"))).getFirst();
         SnapshotSink sink = store.stageSnapshot(5);
-        sink.add(piece);
+        sink.add(chunk);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> sink.add(piece));
+        assertThatIllegalArgumentException().isThrownBy(() -> sink.add(chunk));
     }
 }

@@ -45,22 +45,22 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     private static SpaceKey remembered(String id) {
-        return new SpaceKey(Space.REMEMBERED, key(id));
+        return new SpaceKey(Space.IDEMPOTENCY, key(id));
     }
 
     @Test
     void theSameKeyInTwoSpacesIsTwoRecords() {
         store.write(meta(5, 0, 2, 1), List.of(put("a", ONE), remember("a", TWO)));
         assertThat(store.read(5, Space.KEYS, key("a"))).contains(ONE);
-        assertThat(store.read(5, Space.REMEMBERED, key("a"))).contains(TWO);
+        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).contains(TWO);
 
         store.write(meta(5, 0, 3, 1), List.of(delete("a")));
         assertThat(store.read(5, Space.KEYS, key("a"))).isEmpty();
-        assertThat(store.read(5, Space.REMEMBERED, key("a"))).contains(TWO);
+        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).contains(TWO);
 
         store.write(meta(5, 0, 4, 0), List.of(put("a", ONE), forget("a"), forget("never")));
         assertThat(store.read(5, Space.KEYS, key("a"))).contains(ONE);
-        assertThat(store.read(5, Space.REMEMBERED, key("a"))).isEmpty();
+        assertThat(store.read(5, Space.IDEMPOTENCY, key("a"))).isEmpty();
     }
 
     @Test
@@ -82,7 +82,7 @@ abstract class SpaceContract extends StoreFixture {
 
         assertThat(everything(store, 5)).isEqualTo(records);
         try (SnapshotSource source = store.openSnapshot(5)) {
-            assertThat(StoreSamples.pieces(source)).isEqualTo(StoreSamples.piecesOfAll(records));
+            assertThat(StoreSamples.chunks(source)).isEqualTo(StoreSamples.chunksOfAll(records));
             assertThat(source.next(100)).isEmpty();
         }
         assertThat(store.digest(5)).isEqualTo(StoreSamples.digest(records));
@@ -93,16 +93,16 @@ abstract class SpaceContract extends StoreFixture {
         store.write(meta(5, 0, 2, 2), List.of(remember("a", ONE), remember("b", ONE)));
         try (SnapshotSource source = store.openSnapshot(5)) {
             store.write(meta(5, 0, 3, 2), List.of(remember("a", TWO), forget("b"), remember("c", TWO)));
-            assertThat(StoreSamples.pieces(source))
-                    .isEqualTo(StoreSamples.piecesOfAll(Map.of(remembered("a"), ONE, remembered("b"), ONE)));
+            assertThat(StoreSamples.chunks(source))
+                    .isEqualTo(StoreSamples.chunksOfAll(Map.of(remembered("a"), ONE, remembered("b"), ONE)));
         }
     }
 
     @Test
     void aSnapshotWithTheSpacesOutOfOrderIsRefused() {
         SnapshotSink sink = store.stageSnapshot(5);
-        sink.add(StoreSamples.piecesOfAll(Map.of(remembered("a"), ONE)).getFirst());
-        Bytes later = StoreSamples.piecesOfAll(Map.of(ofClient("b"), ONE)).getFirst();
+        sink.add(StoreSamples.chunksOfAll(Map.of(remembered("a"), ONE)).getFirst());
+        Bytes later = StoreSamples.chunksOfAll(Map.of(ofClient("b"), ONE)).getFirst();
 
         assertThatIllegalArgumentException().isThrownBy(() -> sink.add(later));
     }
@@ -142,7 +142,7 @@ abstract class SpaceContract extends StoreFixture {
         assertThat(everything(store, 2)).isEqualTo(Map.of(ofClient("p2"), ONE));
         assertThat(everything(store, 3)).isEmpty();
         for (int partition = 1; partition <= 3; partition++) {
-            assertThat(store.read(partition, Space.REMEMBERED, key("i"))).isEmpty();
+            assertThat(store.read(partition, Space.IDEMPOTENCY, key("i"))).isEmpty();
         }
     }
 
@@ -164,7 +164,7 @@ abstract class SpaceContract extends StoreFixture {
             List<StoredChange> changes = new ArrayList<>();
             for (int i = 0; i < each; i++) {
                 Optional<Record> record = i % 4 == round ? Optional.of(record(i, "v" + round)) : Optional.empty();
-                changes.add(new StoredChange(Space.REMEMBERED, id(i), record));
+                changes.add(new StoredChange(Space.IDEMPOTENCY, id(i), record));
             }
             store.write(meta(5, 0, round + 1, each / 4), changes);
         }
@@ -173,7 +173,7 @@ abstract class SpaceContract extends StoreFixture {
 
         NavigableMap<SpaceKey, Record> last = new TreeMap<>();
         for (int i = 3; i < each; i += 4) {
-            last.put(new SpaceKey(Space.REMEMBERED, id(i)), record(i, "v3"));
+            last.put(new SpaceKey(Space.IDEMPOTENCY, id(i)), record(i, "v3"));
         }
         assertThat(everything(store, 5)).isEqualTo(last);
     }

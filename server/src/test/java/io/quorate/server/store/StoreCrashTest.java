@@ -22,7 +22,7 @@ class StoreCrashTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"rocksdb, 1", "rocksdb, 2", "json, 1", "json, 2"})
@@ -40,7 +40,7 @@ class StoreCrashTest {
         }
 
         ReplicaModel model = new ReplicaModel(CrashingWriter.PARTITION, seed);
-        try (KeyValueStore store = CrashingWriter.open(which, folder)) {
+        try (KeyValueStore store = CrashingWriter.open(which, directory)) {
             ReplicaMeta meta = Objects.requireNonNull(store.replicas().get(CrashingWriter.PARTITION));
             int survived = (int) meta.applied().index();
             while (model.size() < survived + STEPS_BEYOND) {
@@ -56,7 +56,7 @@ class StoreCrashTest {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(CrashingWriter.class.getName(), which, folder.toString(), Long.toString(seed)));
+        command.addAll(List.of(CrashingWriter.class.getName(), which, directory.toString(), Long.toString(seed)));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

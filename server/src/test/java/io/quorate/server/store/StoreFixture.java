@@ -10,17 +10,17 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 abstract class StoreFixture {
     @TempDir
-    Path folder;
+    Path directory;
 
     KeyValueStore store;
     private Path current;
     private int starts;
 
     /** The store of a first start in the folder. */
-    protected abstract KeyValueStore open(Path folder) throws Exception;
+    protected abstract KeyValueStore open(Path directory) throws Exception;
 
     /** The store of a start after a crash of this one, which is closed afterwards. */
-    protected abstract KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) throws Exception;
+    protected abstract KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception;
 
     /** Whether a crash leaves exactly what some meta stood for, and not some later changes too. */
     protected boolean isExactAfterCrash() {
@@ -29,7 +29,7 @@ abstract class StoreFixture {
 
     @BeforeEach
     final void openStore() throws Exception {
-        current = folder.resolve("store");
+        current = directory.resolve("store");
         store = open(current);
     }
 
@@ -41,7 +41,7 @@ abstract class StoreFixture {
     /** Replaces the store by the one that a start after a crash finds. */
     final void crash() throws Exception {
         starts++;
-        Path copy = folder.resolve("store" + starts);
+        Path copy = directory.resolve("store" + starts);
         store = afterCrash(store, current, copy);
         current = copy;
     }

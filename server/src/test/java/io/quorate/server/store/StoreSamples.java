@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Records, metas, changes and snapshots for tests. */
 public final class StoreSamples {
-    static final int PIECE_BYTES = 200;
+    static final int CHUNK_BYTES = 200;
     private static final int ALL = 1_000_000;
 
     private StoreSamples() {}
@@ -78,11 +78,11 @@ public final class StoreSamples {
     }
 
     public static StoredChange remember(String id, Record record) {
-        return new StoredChange(Space.REMEMBERED, key(id), Optional.of(record));
+        return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.of(record));
     }
 
     static StoredChange forget(String id) {
-        return new StoredChange(Space.REMEMBERED, key(id), Optional.empty());
+        return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.empty());
     }
 
     /** Everything that the store answers of clients' keys in the partition, key by key. */
@@ -98,8 +98,8 @@ public final class StoreSamples {
     public static NavigableMap<SpaceKey, Record> everything(KeyValueStore store, int partition) {
         NavigableMap<SpaceKey, Record> everything = new TreeMap<>();
         try (SnapshotSource source = store.openSnapshot(partition)) {
-            for (Bytes piece : pieces(source)) {
-                KeyRecordsV1.read(piece)
+            for (Bytes chunk : chunks(source)) {
+                KeyRecordsV1.read(chunk)
                         .forEachRemaining(
                                 pair -> everything.put(new SpaceKey(pair.space(), pair.key()), pair.record()));
             }
@@ -114,31 +114,31 @@ public final class StoreSamples {
         return records;
     }
 
-    public static List<Bytes> pieces(Map<Bytes, Record> content) {
-        return piecesOfAll(ofClients(content));
+    public static List<Bytes> chunks(Map<Bytes, Record> content) {
+        return chunksOfAll(ofClients(content));
     }
 
-    public static List<Bytes> piecesOfAll(Map<SpaceKey, Record> records) {
+    public static List<Bytes> chunksOfAll(Map<SpaceKey, Record> records) {
         KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
-        List<Bytes> pieces = new ArrayList<>();
+        List<Bytes> chunks = new ArrayList<>();
         new TreeMap<>(records).forEach((at, record) -> {
-            if (!packer.add(at.space(), at.key(), record, PIECE_BYTES)) {
-                pieces.add(packer.take());
-                packer.add(at.space(), at.key(), record, PIECE_BYTES);
+            if (!packer.add(at.space(), at.key(), record, CHUNK_BYTES)) {
+                chunks.add(packer.finishChunk());
+                packer.add(at.space(), at.key(), record, CHUNK_BYTES);
             }
         });
         if (!packer.isEmpty()) {
-            pieces.add(packer.take());
+            chunks.add(packer.finishChunk());
         }
-        return pieces;
+        return chunks;
     }
 
-    public static List<Bytes> pieces(SnapshotSource source) {
-        List<Bytes> pieces = new ArrayList<>();
-        for (Optional<Bytes> piece = source.next(PIECE_BYTES); piece.isPresent(); piece = source.next(PIECE_BYTES)) {
-            pieces.add(piece.get());
+    public static List<Bytes> chunks(SnapshotSource source) {
+        List<Bytes> chunks = new ArrayList<>();
+        for (Optional<Bytes> chunk = source.next(CHUNK_BYTES); chunk.isPresent(); chunk = source.next(CHUNK_BYTES)) {
+            chunks.add(chunk.get());
         }
-        return pieces;
+        return chunks;
     }
 
     public static void install(KeyValueStore store, ReplicaMeta meta, Map<Bytes, Record> content) {
@@ -147,7 +147,7 @@ public final class StoreSamples {
 
     static void installAll(KeyValueStore store, ReplicaMeta meta, Map<SpaceKey, Record> records) {
         SnapshotSink sink = store.stageSnapshot(meta.partition());
-        piecesOfAll(records).forEach(sink::add);
+        chunksOfAll(records).forEach(sink::add);
         sink.install(meta);
     }
 
@@ -179,8 +179,8 @@ public final class StoreSamples {
         }
     }
 
-    public static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    public static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -26,12 +26,12 @@ class StoreTransferTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    Path folder;
+    Path directory;
 
     private static NavigableMap<SpaceKey, Record> records() {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < RECORDS; i++) {
-            Space space = i % 3 == 0 ? Space.REMEMBERED : Space.KEYS;
+            Space space = i % 3 == 0 ? Space.IDEMPOTENCY : Space.KEYS;
             long expiresMillis = i % 4 == 0 ? Record.NEVER : (i * 37) % 101;
             records.put(new SpaceKey(space, key("k" + i / 2)), expiring(i, "value", expiresMillis));
         }
@@ -41,7 +41,7 @@ class StoreTransferTest {
     private static void transfer(KeyValueStore from, KeyValueStore to) {
         SnapshotSink sink = to.stageSnapshot(5);
         try (SnapshotSource source = from.openSnapshot(5)) {
-            StoreSamples.pieces(source).forEach(sink::add);
+            StoreSamples.chunks(source).forEach(sink::add);
         }
         sink.install(meta(5, 1, 9, RECORDS / 3));
     }
@@ -58,15 +58,15 @@ class StoreTransferTest {
     void fromRocksDbToJsonAndBack() throws Exception {
         NavigableMap<SpaceKey, Record> records = records();
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-                RocksStore first = RocksStore.open(folder.resolve("first"), memory);
-                RocksStore last = RocksStore.open(folder.resolve("last"), memory)) {
+                RocksStore first = RocksStore.open(directory.resolve("first"), memory);
+                RocksStore last = RocksStore.open(directory.resolve("last"), memory)) {
             StoreSamples.installAll(first, meta(5, 1, 9, RECORDS / 3), records);
             check(first, records);
-            try (JsonStore between = JsonStore.open(folder.resolve("between"))) {
+            try (JsonStore between = JsonStore.open(directory.resolve("between"))) {
                 transfer(first, between);
                 check(between, records);
             }
-            try (JsonStore between = JsonStore.open(folder.resolve("between"))) {
+            try (JsonStore between = JsonStore.open(directory.resolve("between"))) {
                 check(between, records);
                 transfer(between, last);
             }

@@ -11,9 +11,9 @@ class TelemetryTest {
     @Test
     void answersAreCountedByEndpointMethodAndStatus() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
-            telemetry.answered("/kv", "PUT", 201, 3_000_000);
-            telemetry.answered("/kv", "PUT", 201, 700_000_000);
-            telemetry.answered("/kv", "GET", 404, 1_000);
+            telemetry.recordRequest("/kv", "PUT", 201, 3_000_000);
+            telemetry.recordRequest("/kv", "PUT", 201, 700_000_000);
+            telemetry.recordRequest("/kv", "GET", 404, 1_000);
 
             assertThat(telemetry.scrape())
                     .contains("quorate_http_requests_seconds_count{method=\"PUT\",route=\"/kv\",status=\"201\"} 2")

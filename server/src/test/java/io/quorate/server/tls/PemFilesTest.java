@@ -38,17 +38,17 @@ class PemFilesTest {
     private static final Subject W1 = new Subject(Subject.Kind.WORKER, "w1");
 
     @TempDir
-    Path folder;
+    Path directory;
 
-    private Issuer ca;
-    private Issuer.Issued issued;
+    private CertificateAuthority ca;
+    private CertificateAuthority.Issued issued;
     private String key;
     private String leaf;
     private String root;
 
     @BeforeEach
     void issue() throws Exception {
-        ca = Issuer.create("Test", LIFE);
+        ca = CertificateAuthority.create("Test", LIFE);
         issued = ca.issue(W1, List.of("localhost"), LIFE);
         key = pem("PRIVATE KEY", issued.key().getEncoded());
         leaf = pem("CERTIFICATE", issued.certificate().getEncoded());
@@ -61,7 +61,7 @@ class PemFilesTest {
     }
 
     private Path file(String text) throws IOException {
-        return Files.writeString(Files.createTempFile(folder, "", ".pem"), text);
+        return Files.writeString(Files.createTempFile(directory, "", ".pem"), text);
     }
 
     @Test
@@ -96,7 +96,7 @@ class PemFilesTest {
         PrivateKey read =
                 PemFiles.privateKey(file(pem("PRIVATE KEY", keys.getPrivate().getEncoded())));
 
-        X509Certificate signed = new Issuer(ca.certificate(), read)
+        X509Certificate signed = new CertificateAuthority(ca.certificate(), read)
                 .issue(W1, List.of("localhost"), LIFE)
                 .certificate();
 
@@ -124,7 +124,7 @@ class PemFilesTest {
     @ParameterizedTest
     @MethodSource("forms")
     void oneFileMayHoldTheChainAndTheKey(Function<String, byte[]> form) throws Exception {
-        Path all = Files.write(folder.resolve("all.pem"), form.apply(leaf + key + root));
+        Path all = Files.write(directory.resolve("all.pem"), form.apply(leaf + key + root));
 
         assertThat(PemFiles.certificates(all)).containsExactly(issued.certificate(), ca.certificate());
         assertThat(PemFiles.privateKey(all)).isEqualTo(issued.key());
@@ -139,7 +139,7 @@ class PemFilesTest {
         byte[] trustSettings = {0x30, 0};
 
         for (Path file : List.of(
-                Files.write(folder.resolve("ca.der"), der),
+                Files.write(directory.resolve("ca.der"), der),
                 file(pem("PKCS7", pkcs7)),
                 file(pem("X509 CERTIFICATE", der)),
                 file(pem("TRUSTED CERTIFICATE", Arrays.concatenate(der, trustSettings))),
@@ -163,7 +163,7 @@ class PemFilesTest {
     @Test
     void aTruncatedCertificateIsNotSkipped() {
         assertThatThrownBy(() -> PemFiles.certificates(file(leaf + root.substring(0, 200) + "\n" + root)))
-                .isInstanceOf(CertificateRefusedException.class)
+                .isInstanceOf(InvalidCertificateException.class)
                 .hasMessageContaining("damaged or incomplete certificate (number 2)");
     }
 

@@ -15,7 +15,7 @@ class SubjectTest {
     @ValueSource(strings = {"w1", "w1,OU=controller", "a + b = \"c\"", " ", "é#\\"})
     void aCertificateNamesWhomItWasMadeFor(String name) throws Exception {
         Subject subject = new Subject(Subject.Kind.WORKER, name);
-        assertThat(Subject.of(Issuer.create("Test", DAY)
+        assertThat(Subject.of(CertificateAuthority.create("Test", DAY)
                         .issue(subject, List.of(), DAY)
                         .certificate()))
                 .contains(subject);

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.api.Bytes;
-import io.quorate.server.http.outgoing.Dialling;
-import io.quorate.server.http.outgoing.Upstream;
-import io.quorate.server.http.outgoing.Upstream.Answer;
-import io.quorate.server.tls.Certified;
-import io.quorate.server.tls.Encryption;
+import io.quorate.server.http.outgoing.Dialer;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.quorate.server.http.outgoing.NodeHttpClient.Result;
+import io.quorate.server.tls.NodeTls;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.tls.Subject.Kind;
+import io.quorate.server.tls.TestCertificates;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -33,14 +33,14 @@ class SecureLinksTest {
     private static final Subject W1 = new Subject(Kind.WORKER, "w1");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private Certified certified;
+    private TestCertificates certified;
 
     @BeforeEach
     void anAuthority() {
-        certified = new Certified(folder);
+        certified = new TestCertificates(directory);
     }
 
     @AfterEach
@@ -48,12 +48,11 @@ class SecureLinksTest {
         vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    private SecureLinks links(Optional<Encryption> encryption, Subject self, boolean strict)
-            throws StartRefusedException {
-        return SecureLinks.of(encryption, self, folder.resolve("required-" + self.name()), strict);
+    private SecureLinks links(Optional<NodeTls> encryption, Subject self, boolean strict) throws StartupException {
+        return SecureLinks.of(encryption, self, directory.resolve("required-" + self.name()), strict);
     }
 
-    private SecureLinks w1(boolean strict) throws StartRefusedException {
+    private SecureLinks w1(boolean strict) throws StartupException {
         return links(Optional.of(certified.encryption(W1)), W1, strict);
     }
 
@@ -79,35 +78,35 @@ class SecureLinksTest {
                 .actualPort();
     }
 
-    private String ask(Dialling dialling, String address) {
+    private String ask(Dialer dialling, String address) {
         return ask(upstream(dialling), address);
     }
 
-    private Upstream upstream(Dialling dialling) {
-        return new Upstream(vertx, dialling, 5_000, 1_000);
+    private NodeHttpClient upstream(Dialer dialling) {
+        return new NodeHttpClient(vertx, dialling, 5_000, 1_000);
     }
 
     /** Asks on a connection of its own. */
-    private String ask(Upstream upstream, String address) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
-        Upstream.Request request =
-                new Upstream.Request("GET", address, "/", Map.of("Connection", "close"), Bytes.EMPTY, 5_000);
-        vertx.runOnContext(_ -> upstream.ask(request, answer::complete));
+    private String ask(NodeHttpClient upstream, String address) {
+        CompletableFuture<Result> answer = new CompletableFuture<>();
+        NodeHttpClient.Request request =
+                new NodeHttpClient.Request("GET", address, "/", Map.of("Connection", "close"), Bytes.EMPTY, 5_000);
+        vertx.runOnContext(_ -> upstream.send(request, answer::complete));
         return switch (answer.orTimeout(20, TimeUnit.SECONDS).join()) {
-            case Answer.Answered answered -> answered.body().asUtf8().orElseThrow();
-            case Answer.Unreached(String detail) -> detail;
-            case Answer.Lost(String detail) -> "lost: " + detail;
+            case Result.Response answered -> answered.body().asUtf8().orElseThrow();
+            case Result.NotSent(String detail) -> detail;
+            case Result.Lost(String detail) -> "lost: " + detail;
         };
     }
 
     @Test
     void aProcessShowsWhoItIsAlsoWhereASessionIsResumed() throws Exception {
         String c1 = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(C1)), C1, false));
-        Upstream controllers = upstream(w1(false).controllers());
+        NodeHttpClient controllers = upstream(w1(false).controllers());
 
         assertThat(ask(controllers, c1)).isEqualTo("worker w1");
         assertThat(ask(controllers, c1)).isEqualTo("worker w1");
-        assertThat(ask(Dialling.PLAIN, c1)).isEqualTo("nobody");
+        assertThat(ask(Dialer.PLAINTEXT, c1)).isEqualTo("nobody");
     }
 
     @Test
@@ -122,18 +121,18 @@ class SecureLinksTest {
     @Test
     void whoIsNotTheWantedOneOrOfAnotherAuthorityIsNotAskedOnceTlsIsRequired() throws Exception {
         String worker = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(W1)), W1, false));
-        Encryption foreign = new Certified(folder).encryption(C1);
+        NodeTls foreign = new TestCertificates(directory).encryption(C1);
         String stranger = "http://127.0.0.1:" + process(links(Optional.of(foreign), C1, false));
 
         assertThat(ask(w1(true).controllers(), worker)).contains("its certificate is for worker w1");
-        assertThat(ask(w1(true).processes(), worker)).isEqualTo("worker w1");
+        assertThat(ask(w1(true).nodes(), worker)).isEqualTo("worker w1");
         assertThat(ask(w1(true).controllers(), stranger)).contains("of no authority in ca.crt");
     }
 
     @Test
     void aProcessIsToldThatItsCertificateIsRefused() throws Exception {
         String c1 = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(C1)), C1, true));
-        Encryption foreign = certified.encryption(W1, new Certified(folder));
+        NodeTls foreign = certified.encryption(W1, new TestCertificates(directory));
 
         assertThat(ask(links(Optional.of(foreign), W1, true).controllers(), c1))
                 .contains("it refuses the certificate of this process");
@@ -143,20 +142,20 @@ class SecureLinksTest {
     void whoAsksInPlainIsToldToUseHttpsOnceTlsIsRequired() throws Exception {
         int c1 = process(links(Optional.of(certified.encryption(C1)), C1, true));
 
-        assertThat(ask(Dialling.PLAIN, "http://127.0.0.1:" + c1)).contains("https instead of http");
+        assertThat(ask(Dialer.PLAINTEXT, "http://127.0.0.1:" + c1)).contains("https instead of http");
     }
 
     @Test
     void aProcessWithoutCertificateDoesNotStartWhereTlsIsRequired() {
         assertThatThrownBy(() -> links(Optional.empty(), W1, true))
-                .isInstanceOf(StartRefusedException.class)
+                .isInstanceOf(StartupException.class)
                 .hasMessageContaining("set TLS_DIR");
     }
 
     @Test
     void onlyAControllerMayNameTheSenderOfARequest() throws Exception {
         SecureLinks c1 = links(Optional.of(certified.encryption(C1)), C1, false);
-        String address = "http://127.0.0.1:" + process(c1, pipeline -> "" + c1.showsController(pipeline));
+        String address = "http://127.0.0.1:" + process(c1, pipeline -> "" + c1.isController(pipeline));
 
         assertThat(ask(c1.controllers(), address)).isEqualTo("true");
         assertThat(ask(w1(false).controllers(), address)).isEqualTo("false");

@@ -3,14 +3,14 @@ package io.quorate.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.files.Forces;
+import io.quorate.server.files.FsyncRecorder;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.json.JsonStore;
-import io.quorate.server.tls.Certified;
-import io.quorate.server.tls.Encryption;
-import io.quorate.server.tls.Issuer;
-import io.quorate.server.tls.PemFolder;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.NodeTls;
+import io.quorate.server.tls.PemDirectory;
 import io.quorate.server.tls.Subject;
+import io.quorate.server.tls.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,23 +22,24 @@ import org.junit.jupiter.api.io.TempDir;
 /** The files of a node are durable, and other accounts cannot read them. */
 class StoredFilesTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aNewDataFolderIsPrivateAndThePathToItIsDurable() throws Throwable {
-        Path root = folder.resolve("nodes/w1");
+        Path root = directory.resolve("nodes/w1");
 
-        assertThat(Forces.during(() -> DataFolder.open(root).close())).contains(folder, folder.resolve("nodes"), root);
+        assertThat(FsyncRecorder.during(() -> DataDirectory.open(root).close()))
+                .contains(directory, directory.resolve("nodes"), root);
         assertThat(permissions(root)).isEqualTo("rwx------");
         assertThat(permissions(root.resolve(".quorate"))).isEqualTo("rwx------");
     }
 
     @Test
     void theDataOfAnEarlierReleaseBecomesPrivateButNotTheFolderAroundIt() throws Exception {
-        Path root = existing(folder.resolve("w1"), "rwxr-xr-x");
+        Path root = existing(directory.resolve("w1"), "rwxr-xr-x");
         Path own = existing(root.resolve(".quorate"), "rwxr-xr-x");
 
-        DataFolder.open(root).close();
+        DataDirectory.open(root).close();
 
         assertThat(permissions(own)).isEqualTo("rwx------");
         assertThat(permissions(root)).isEqualTo("rwxr-xr-x");
@@ -46,16 +47,16 @@ class StoredFilesTest {
 
     @Test
     void accessForTheGroupAloneIsKept() throws Exception {
-        Path own = existing(folder.resolve(".quorate"), "rwxr-x---");
+        Path own = existing(directory.resolve(".quorate"), "rwxr-x---");
 
-        DataFolder.open(folder).close();
+        DataDirectory.open(directory).close();
 
         assertThat(permissions(own)).isEqualTo("rwxr-x---");
     }
 
     @Test
     void aFolderWithAFileForEachKeyBecomesPrivate() throws Exception {
-        Path root = existing(folder.resolve("w1"), "rwxr-xr-x");
+        Path root = existing(directory.resolve("w1"), "rwxr-xr-x");
 
         JsonStore.open(root).close();
 
@@ -64,31 +65,31 @@ class StoredFilesTest {
 
     @Test
     void aFolderThatAllAccountsShareIsNotTakenFromThem() throws Exception {
-        Files.setAttribute(folder, "unix:mode", Integer.parseInt("1777", 8));
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt("1777", 8));
 
-        JsonStore.open(folder).close();
-        DurableFiles.replace(folder.resolve("key"), Bytes.utf8("value"));
+        JsonStore.open(directory).close();
+        DurableFiles.replace(directory.resolve("key"), Bytes.utf8("value"));
 
-        assertThat(permissions(folder)).isEqualTo("rwxrwxrwx");
-        assertThat(permissions(folder.resolve("key"))).endsWith("---");
+        assertThat(permissions(directory)).isEqualTo("rwxrwxrwx");
+        assertThat(permissions(directory.resolve("key"))).endsWith("---");
     }
 
     @Test
     void theKeyOfANewCaIsDurable() throws Throwable {
-        Issuer ca = Issuer.create("Test", Duration.ofDays(1));
+        CertificateAuthority ca = CertificateAuthority.create("Test", Duration.ofDays(1));
 
-        assertThat(Forces.during(() -> new PemFolder(folder).write(ca)))
-                .contains(folder)
+        assertThat(FsyncRecorder.during(() -> new PemDirectory(directory).write(ca)))
+                .contains(directory)
                 .anyMatch(file -> file.toString().contains("ca.key"));
     }
 
     @Test
     void theRequirementOfTlsIsDurable() throws Throwable {
         Subject self = new Subject(Subject.Kind.WORKER, "w1");
-        Encryption tls = new Certified(folder).encryption(self);
-        tls.join(self, folder.resolve(DataFolder.TLS_REQUIRED), false);
+        NodeTls tls = new TestCertificates(directory).encryption(self);
+        tls.join(self, directory.resolve(DataDirectory.TLS_REQUIRED), false);
 
-        assertThat(Forces.during(() -> tls.require(true))).contains(folder);
+        assertThat(FsyncRecorder.during(() -> tls.require(true))).contains(directory);
     }
 
     private static Path existing(Path path, String permissions) throws IOException {

@@ -7,8 +7,8 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.SessionStateCodecV1;
-import io.quorate.simulation.machine.KeyPlace;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public final class CommittedLog {
     private final int partition;
     private final List<Entry> entries = new ArrayList<>();
-    private final Map<KeyPlace, TreeMap<Long, Optional<Record>>> versions = new HashMap<>();
-    private final List<KeyPlace> keys = new ArrayList<>();
-    private final Set<KeyPlace> remembered = new TreeSet<>();
-    private final Set<Bytes> decided = new HashSet<>();
-    private final Set<Bytes> decidedAgain = new HashSet<>();
-    private final Set<Bytes> keysDecidedAgain = new TreeSet<>();
+    private final Map<StateKey, TreeMap<Long, Optional<Record>>> versions = new HashMap<>();
+    private final List<StateKey> keys = new ArrayList<>();
+    private final Set<StateKey> idempotencyRecords = new TreeSet<>();
+    private final Set<Bytes> executed = new HashSet<>();
+    private final Set<Bytes> reexecuted = new HashSet<>();
+    private final Set<Bytes> reexecutedKeys = new TreeSet<>();
     private final TreeSet<Long> cleared = new TreeSet<>();
 
     public CommittedLog(int partition) {
@@ -39,95 +39,100 @@ public final class CommittedLog {
     }
 
     /** Notes that a replica applied an entry, which must be the one that others applied there. */
-    public void applied(Entry entry, String by) {
+    public void applied(Entry entry, String worker) {
         if (entry.index() <= entries.size()) {
             Entry before = entries.get((int) entry.index() - 1);
             if (!same(before, entry)) {
                 throw new Violation(
-                        Promise.COMMITTED_IS_FINAL,
-                        "partition %d: %s applied %s where %s was committed".formatted(partition, by, entry, before));
+                        Invariant.COMMITTED_IS_FINAL,
+                        "partition %d: %s applied %s where %s was committed"
+                                .formatted(partition, worker, entry, before));
             }
         } else if (entry.index() == entries.size() + 1) {
             entries.add(entry);
-            entry.changes().forEach(change -> note(entry.index(), change));
+            entry.changes().forEach(change -> record(entry.index(), change));
         } else {
             throw new Violation(
-                    Promise.COMMITTED_IS_FINAL,
+                    Invariant.COMMITTED_IS_FINAL,
                     "%s applied %s of partition %d before anybody applied what precedes it"
-                            .formatted(by, entry, partition));
+                            .formatted(worker, entry, partition));
         }
     }
 
-    private void note(long index, Change change) {
+    private void record(long index, Change change) {
         switch (change) {
-            case Change.Put put -> note(index, new KeyPlace(Space.KEYS, put.key()), Optional.of(put.record()));
-            case Change.Delete delete -> note(index, new KeyPlace(Space.KEYS, delete.key()), Optional.empty());
+            case Change.Put put -> record(index, new StateKey(Space.KEYS, put.key()), Optional.of(put.record()));
+            case Change.Delete delete -> record(index, new StateKey(Space.KEYS, delete.key()), Optional.empty());
             case Change.Expire expire -> {
-                KeyPlace place = new KeyPlace(expire.space(), expire.key());
-                expired(index, place);
-                remembered.remove(place);
-                note(index, place, Optional.empty());
+                StateKey stateKey = new StateKey(expire.space(), expire.key());
+                checkExpired(index, stateKey);
+                idempotencyRecords.remove(stateKey);
+                record(index, stateKey, Optional.empty());
             }
-            case Change.Remember remember -> {
-                KeyPlace place = new KeyPlace(Space.REMEMBERED, remember.id());
-                if (!remembered.add(place)) {
+            case Change.RecordOutcome remember -> {
+                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, remember.id());
+                if (!idempotencyRecords.add(stateKey)) {
                     throw new Violation(
-                            Promise.REPEATED_IS_DONE_ONCE,
+                            Invariant.REPEATED_IS_DONE_ONCE,
                             "partition %d: %s is at %d and again at %d"
-                                    .formatted(partition, place, versions(place).lastKey(), index));
+                                    .formatted(
+                                            partition,
+                                            stateKey,
+                                            versions(stateKey).lastKey(),
+                                            index));
                 }
-                if (!decided.add(remember.id())) {
-                    decidedAgain(remember.id(), versions(place).firstKey(), index);
+                if (!executed.add(remember.id())) {
+                    reexecuted(remember.id(), versions(stateKey).firstKey(), index);
                 }
-                note(index, place, Optional.of(remember.record()));
+                record(index, stateKey, Optional.of(remember.record()));
             }
-            case Change.Renew renew -> {
-                KeyPlace place = new KeyPlace(Space.REMEMBERED, renew.id());
-                writtenIn(index, place, renew.record());
-                note(index, place, Optional.of(renew.record()));
+            case Change.RenewSession renew -> {
+                StateKey stateKey = new StateKey(Space.IDEMPOTENCY, renew.id());
+                checkSessionWrite(index, stateKey, renew.record());
+                record(index, stateKey, Optional.of(renew.record()));
             }
             case Change.Clear _ -> {
-                keys.forEach(place -> note(index, place, Optional.empty()));
+                keys.forEach(stateKey -> record(index, stateKey, Optional.empty()));
                 cleared.add(index);
             }
             case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
         }
     }
 
-    private void decidedAgain(Bytes id, long firstIndex, long index) {
-        decidedAgain.add(id);
+    private void reexecuted(Bytes id, long firstIndex, long index) {
+        reexecuted.add(id);
         Stream.of(firstIndex, index)
                 .flatMap(each -> at(each).orElseThrow().changes().stream())
-                .forEach(change -> change.clientKey().ifPresent(keysDecidedAgain::add));
+                .forEach(change -> change.clientKey().ifPresent(reexecutedKeys::add));
     }
 
     /**
      * Whether a write was decided again after its idempotency key had expired. Clients retry for a short time only, so
      * that takes a leader that has started with a clock set forward; {@link TimeChecks} allows no other jump.
      */
-    public boolean wasDecidedAgain(Bytes named) {
-        return decidedAgain.contains(named);
+    public boolean wasReexecuted(Bytes writeId) {
+        return reexecuted.contains(writeId);
     }
 
     /** The keys that such writes may have changed. One call with two effects has no place in a linear history. */
-    public Set<Bytes> keysDecidedAgain() {
-        return keysDecidedAgain;
+    public Set<Bytes> reexecutedKeys() {
+        return reexecutedKeys;
     }
 
     /** A session that is written in has not ended, and decides each of its writes once. */
-    private void writtenIn(long index, KeyPlace session, Record renewed) {
+    private void checkSessionWrite(long index, StateKey session, Record renewed) {
         Optional<Record> before = state(session, index - 1).filter(record -> !record.expiredAt(logTime(index)));
         if (before.isEmpty()) {
             throw new Violation(
-                    Promise.REPEATED_IS_DONE_ONCE,
+                    Invariant.REPEATED_IS_DONE_ONCE,
                     "partition %d: %d is of session %s, which had ended at log time %d"
                             .formatted(partition, index, session, logTime(index)));
         }
-        Set<Long> known = session(before.get()).decided().keySet();
-        for (long sequence : session(renewed).decided().keySet()) {
-            if (!known.contains(sequence) && !decided.add(WriteIds.numbered(session.key(), sequence))) {
+        Set<Long> known = session(before.get()).outcomes().keySet();
+        for (long sequence : session(renewed).outcomes().keySet()) {
+            if (!known.contains(sequence) && !executed.add(WriteIds.numbered(session.key(), sequence))) {
                 throw new Violation(
-                        Promise.REPEATED_IS_DONE_ONCE,
+                        Invariant.REPEATED_IS_DONE_ONCE,
                         "partition %d: number %d of session %s is decided again at %d"
                                 .formatted(partition, sequence, session, index));
             }
@@ -139,26 +144,26 @@ public final class CommittedLog {
         return SessionStateCodecV1.decode(record.value().bytes());
     }
 
-    private void expired(long index, KeyPlace place) {
-        Optional<Record> before = state(place, index - 1);
+    private void checkExpired(long index, StateKey stateKey) {
+        Optional<Record> before = state(stateKey, index - 1);
         if (before.filter(record -> record.expiredAt(logTime(index))).isEmpty()) {
             throw new Violation(
-                    Promise.CONDITIONS_FOLLOW_THE_LOG,
+                    Invariant.CONDITIONS_FOLLOW_THE_LOG,
                     "partition %d: %d removes %s at log time %d as expired, but there is %s"
-                            .formatted(partition, index, place, logTime(index), before));
+                            .formatted(partition, index, stateKey, logTime(index), before));
         }
     }
 
-    private void note(long index, KeyPlace place, Optional<Record> record) {
-        TreeMap<Long, Optional<Record>> ofPlace = versions.get(place);
-        if (ofPlace == null) {
-            ofPlace = new TreeMap<>();
-            versions.put(place, ofPlace);
-            if (place.space() == Space.KEYS) {
-                keys.add(place);
+    private void record(long index, StateKey stateKey, Optional<Record> record) {
+        TreeMap<Long, Optional<Record>> history = versions.get(stateKey);
+        if (history == null) {
+            history = new TreeMap<>();
+            versions.put(stateKey, history);
+            if (stateKey.space() == Space.KEYS) {
+                keys.add(stateKey);
             }
         }
-        ofPlace.put(index, record);
+        history.put(index, record);
     }
 
     /** Leaders of different terms never make the same entry, so term and index say it all; changes are compared too. */
@@ -179,7 +184,7 @@ public final class CommittedLog {
     }
 
     /** The keys that clients have written. */
-    public List<KeyPlace> keys() {
+    public List<StateKey> keys() {
         return keys;
     }
 
@@ -190,13 +195,13 @@ public final class CommittedLog {
     }
 
     /** Whether a write of that name was ever decided; see {@link WriteIds}. */
-    public boolean wasDecided(Bytes named) {
-        return decided.contains(named);
+    public boolean wasExecuted(Bytes writeId) {
+        return executed.contains(writeId);
     }
 
     /** The idempotency keys and sessions that the whole log leaves in the state. */
-    Set<KeyPlace> remembered() {
-        return remembered;
+    Set<StateKey> idempotencyRecords() {
+        return idempotencyRecords;
     }
 
     /** Log time once everything up to an index is applied. */
@@ -205,8 +210,8 @@ public final class CommittedLog {
     }
 
     /** What a replica holds once everything up to an index is applied, expired or not. */
-    public Optional<Record> state(KeyPlace place, long index) {
-        Map.Entry<Long, Optional<Record>> version = versions(place).floorEntry(index);
+    public Optional<Record> state(StateKey stateKey, long index) {
+        Map.Entry<Long, Optional<Record>> version = versions(stateKey).floorEntry(index);
         return version == null ? Optional.empty() : version.getValue();
     }
 
@@ -217,12 +222,12 @@ public final class CommittedLog {
 
     /** What is there of a key for an entry of that log time which follows the index. */
     public Optional<Record> visible(Bytes key, long index, long logTimeMillis) {
-        return state(new KeyPlace(Space.KEYS, key), index).filter(record -> !record.expiredAt(logTimeMillis));
+        return state(new StateKey(Space.KEYS, key), index).filter(record -> !record.expiredAt(logTimeMillis));
     }
 
     /** Whether a key was not there for somebody at some index from that one on, as far as the log is known. */
     public boolean wasAbsent(Bytes key, long from) {
-        NavigableMap<Long, Optional<Record>> all = versions(new KeyPlace(Space.KEYS, key));
+        NavigableMap<Long, Optional<Record>> all = versions(new StateKey(Space.KEYS, key));
         Long first = all.floorKey(from);
         if (first == null) {
             return true;
@@ -236,10 +241,10 @@ public final class CommittedLog {
 
     /** What became of a key after {@code from}, up to and with {@code to}. */
     public NavigableMap<Long, Optional<Record>> versions(Bytes key, long from, long to) {
-        return versions(new KeyPlace(Space.KEYS, key)).subMap(from, false, Math.max(from, to), true);
+        return versions(new StateKey(Space.KEYS, key)).subMap(from, false, Math.max(from, to), true);
     }
 
-    private NavigableMap<Long, Optional<Record>> versions(KeyPlace place) {
-        return versions.getOrDefault(place, new TreeMap<>());
+    private NavigableMap<Long, Optional<Record>> versions(StateKey stateKey) {
+        return versions.getOrDefault(stateKey, new TreeMap<>());
     }
 }

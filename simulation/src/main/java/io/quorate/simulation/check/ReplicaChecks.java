@@ -5,13 +5,13 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.KeyPlace;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 
 /** What must hold of every replica after every turn of its worker; the first breach ends the run. */
 public final class ReplicaChecks {
-    private static final int REMEMBERED_LOOKED_AT_EVERY = 8;
+    private static final int IDEMPOTENCY_CHECK_INTERVAL = 8;
 
-    private record Led(int partition, long term) {}
+    private record PartitionTerm(int partition, long term) {}
 
     /** What was seen of a replica last. */
-    private static final class Seen {
+    private static final class Observed {
         Member member;
-        long life;
+        long processEpoch;
         long term;
         long durableTerm;
         LogPosition applied = LogPosition.START;
         boolean leads;
         boolean established;
-        long appliedWhenItBegan;
+        long appliedAtTermStart;
 
-        Seen(Member member) {
+        Observed(Member member) {
             this.member = member;
         }
     }
@@ -45,22 +45,22 @@ public final class ReplicaChecks {
     private final List<CommittedLog> committed = new ArrayList<>();
     private final List<WrittenEntries> written = new ArrayList<>();
     private final List<Long> establishedTerms = new ArrayList<>();
-    private final Map<Led, String> leaders = new HashMap<>();
-    private final Map<String, Map<Integer, Seen>> seen = new HashMap<>();
+    private final Map<PartitionTerm, String> leaders = new HashMap<>();
+    private final Map<String, Map<Integer, Observed>> seen = new HashMap<>();
 
     private final List<TimeChecks> times = new ArrayList<>();
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
 
     /** The worker whose turn ended last: the entries that are being written are its effects. */
-    private @Nullable SimulatedWorker turning;
+    private @Nullable SimulatedWorker currentWorker;
 
-    public ReplicaChecks(SimulatedCluster world, int partitions) {
-        this.world = world;
+    public ReplicaChecks(SimulatedCluster cluster, int partitions) {
+        this.cluster = cluster;
         for (int partition = 0; partition < partitions; partition++) {
             committed.add(new CommittedLog(partition));
             written.add(new WrittenEntries());
             establishedTerms.add(0L);
-            times.add(new TimeChecks(partition, world.time));
+            times.add(new TimeChecks(partition, cluster.time));
         }
     }
 
@@ -69,16 +69,16 @@ public final class ReplicaChecks {
     }
 
     /** Whether a client that read at an index was shown the stored record, with its times converted. */
-    public boolean shows(int partition, long index, Optional<Record> stored, Optional<Record> shown) {
-        return (stored.isEmpty() || shown.isEmpty())
-                ? stored.equals(shown)
-                : times.get(partition).shows(committed(partition).at(index), stored.get(), shown.get());
+    public boolean matchesStored(int partition, long index, Optional<Record> stored, Optional<Record> returned) {
+        return (stored.isEmpty() || returned.isEmpty())
+                ? stored.equals(returned)
+                : times.get(partition).matchesStored(committed(partition).at(index), stored.get(), returned.get());
     }
 
     /** A worker writes an entry to its log. */
     public void written(int partition, Entry entry) {
-        if (turning != null) {
-            times.get(partition).written(turning, entry);
+        if (currentWorker != null) {
+            times.get(partition).written(currentWorker, entry);
         }
         if (entry.index() > committed(partition).last()) {
             written.get(partition).written(entry);
@@ -91,13 +91,13 @@ public final class ReplicaChecks {
     }
 
     public void check(SimulatedWorker worker, WorkerCore core) {
-        turning = worker;
+        currentWorker = worker;
         times.forEach(each -> each.running(worker));
-        Map<Integer, Seen> ofWorker = seen.computeIfAbsent(worker.id, _ -> new HashMap<>());
-        for (Inspection replica : core.inspect()) {
-            Seen before = ofWorker.computeIfAbsent(replica.partition(), _ -> new Seen(worker.member()));
-            if (before.life != worker.life()) {
-                before.life = worker.life();
+        Map<Integer, Observed> ofWorker = seen.computeIfAbsent(worker.id, _ -> new HashMap<>());
+        for (ReplicaInspector replica : core.inspect()) {
+            Observed before = ofWorker.computeIfAbsent(replica.partition(), _ -> new Observed(worker.member()));
+            if (before.processEpoch != worker.processEpoch()) {
+                before.processEpoch = worker.processEpoch();
                 before.applied = LogPosition.START;
                 before.leads = false;
                 before.established = false;
@@ -108,34 +108,34 @@ public final class ReplicaChecks {
             if (replica.leads() != before.leads || replica.term() != before.term) {
                 before.leads = replica.leads();
                 before.established = false;
-                before.appliedWhenItBegan = replica.applied().index();
-                oneLeaderPerTerm(worker, replica);
+                before.appliedAtTermStart = replica.applied().index();
+                checkOneLeaderPerTerm(worker, replica);
             }
             if (!before.established && replica.established()) {
                 before.established = true;
                 establishedTerms.set(
                         replica.partition(), Math.max(replica.term(), establishedTerm(replica.partition())));
-                nobodyElseReads(worker, replica);
+                checkNoOlderLease(worker, replica);
             }
-            termOnlyGrows(worker, replica, before);
+            checkTermIsMonotonic(worker, replica, before);
             if (!replica.applied().equals(before.applied) && !replica.isInstalling()) {
-                commitsByItsOwnTerm(worker, replica, before);
-                entriesAgree(worker, replica, before);
+                checkCommitInOwnTerm(worker, replica, before);
+                checkAppliedEntries(worker, replica, before);
                 before.applied = replica.applied();
                 if (replica.applied().index() > 0) {
-                    stateFollows(worker, replica);
+                    checkState(worker, replica);
                 }
             }
         }
     }
 
-    private void oneLeaderPerTerm(SimulatedWorker worker, Inspection replica) {
+    private void checkOneLeaderPerTerm(SimulatedWorker worker, ReplicaInspector replica) {
         if (replica.leads()) {
-            String name = worker.id + "#" + worker.life();
-            String before = leaders.putIfAbsent(new Led(replica.partition(), replica.term()), name);
+            String name = worker.id + "#" + worker.processEpoch();
+            String before = leaders.putIfAbsent(new PartitionTerm(replica.partition(), replica.term()), name);
             if (before != null && !before.equals(name)) {
                 throw new Violation(
-                        Promise.ONE_LEADER_PER_TERM,
+                        Invariant.ONE_LEADER_PER_TERM,
                         "partition %d: %s and %s lead term %d"
                                 .formatted(replica.partition(), before, name, replica.term()));
             }
@@ -143,8 +143,8 @@ public final class ReplicaChecks {
     }
 
     /** Whoever led before has no lease any more, so that it cannot answer a read without asking. */
-    private void nobodyElseReads(SimulatedWorker worker, Inspection established) {
-        for (SimulatedWorker other : world.workers()) {
+    private void checkNoOlderLease(SimulatedWorker worker, ReplicaInspector established) {
+        for (SimulatedWorker other : cluster.workers()) {
             other.core()
                     .filter(core -> other != worker)
                     .ifPresent(core -> core.inspect().stream()
@@ -154,7 +154,7 @@ public final class ReplicaChecks {
                             .findFirst()
                             .ifPresent(replica -> {
                                 throw new Violation(
-                                        Promise.READ_UNDER_LEASE,
+                                        Invariant.READ_UNDER_LEASE,
                                         "partition %d: %s serves in term %d while %s has a lease in term %d"
                                                 .formatted(
                                                         replica.partition(),
@@ -166,10 +166,10 @@ public final class ReplicaChecks {
         }
     }
 
-    private static void termOnlyGrows(SimulatedWorker worker, Inspection replica, Seen before) {
+    private static void checkTermIsMonotonic(SimulatedWorker worker, ReplicaInspector replica, Observed before) {
         if (replica.term() < before.term) {
             throw new Violation(
-                    Promise.TERMS_ONLY_GROW,
+                    Invariant.TERMS_ONLY_GROW,
                     "%s: the term of partition %d went from %d to %d"
                             .formatted(worker.id, replica.partition(), before.term, replica.term()));
         }
@@ -180,23 +180,23 @@ public final class ReplicaChecks {
     }
 
     /** A leader counts acknowledgements for entries of its own term alone; with such a one what precedes it is committed. */
-    private static void commitsByItsOwnTerm(SimulatedWorker worker, Inspection replica, Seen before) {
+    private static void checkCommitInOwnTerm(SimulatedWorker worker, ReplicaInspector replica, Observed before) {
         LogPosition applied = replica.applied();
-        if (replica.leads() && applied.index() > before.appliedWhenItBegan && applied.term() < replica.term()) {
+        if (replica.leads() && applied.index() > before.appliedAtTermStart && applied.term() < replica.term()) {
             throw new Violation(
-                    Promise.COMMITTED_BY_OWN_TERM,
+                    Invariant.COMMITTED_BY_OWN_TERM,
                     "%s leads partition %d in term %d and has committed up to %s"
                             .formatted(worker.id, replica.partition(), replica.term(), applied));
         }
     }
 
-    private void entriesAgree(SimulatedWorker worker, Inspection replica, Seen before) {
+    private void checkAppliedEntries(SimulatedWorker worker, ReplicaInspector replica, Observed before) {
         CommittedLog log = committed(replica.partition());
-        List<Entry> kept = replica.appliedAfter(before.applied.index());
-        LogPosition precedes = kept.isEmpty() ? replica.applied() : previousOf(kept.getFirst());
+        List<Entry> retained = replica.appliedAfter(before.applied.index());
+        LogPosition precedes = retained.isEmpty() ? replica.applied() : previousOf(retained.getFirst());
         written.get(replica.partition()).leadingTo(precedes).forEach(entry -> applied(worker, log, entry));
-        kept.forEach(entry -> applied(worker, log, entry));
-        written.get(replica.partition()).forget(log.last());
+        retained.forEach(entry -> applied(worker, log, entry));
+        written.get(replica.partition()).discardUpTo(log.last());
         LogPosition applied = replica.applied();
         boolean agrees = applied.index() == 0
                 || log.at(applied.index())
@@ -204,7 +204,7 @@ public final class ReplicaChecks {
                         .isPresent();
         if (!agrees) {
             throw new Violation(
-                    Promise.COMMITTED_IS_FINAL,
+                    Invariant.COMMITTED_IS_FINAL,
                     "%s: partition %d is applied up to %s, but %s is committed there"
                             .formatted(worker.id, replica.partition(), applied, log.at(applied.index())));
         }
@@ -218,40 +218,40 @@ public final class ReplicaChecks {
         boolean first = entry.index() > log.last();
         log.applied(entry, worker.id);
         if (first && entry.changes().stream().anyMatch(change -> change instanceof Change.Expire)) {
-            world.coverage().happened(Coverage.Happening.KEY_EXPIRED);
+            cluster.coverage().record(Coverage.RareEvent.KEY_EXPIRED);
         }
     }
 
-    private void stateFollows(SimulatedWorker worker, Inspection replica) {
+    private void checkState(SimulatedWorker worker, ReplicaInspector replica) {
         CommittedLog log = committed(replica.partition());
-        log.keys().forEach(place -> stateFollows(worker, replica, place));
+        log.keys().forEach(stateKey -> checkState(worker, replica, stateKey));
         if (replica.applied().index() == log.last()
-                && replica.remembered() != log.remembered().size()) {
+                && replica.idempotencyRecords() != log.idempotencyRecords().size()) {
             throw new Violation(
-                    Promise.STATE_FOLLOWS_FROM_LOG,
+                    Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s: partition %d counts %d idempotency keys at %s, but the log leaves %d"
                             .formatted(
                                     worker.id,
                                     replica.partition(),
-                                    replica.remembered(),
+                                    replica.idempotencyRecords(),
                                     replica.applied(),
-                                    log.remembered().size()));
+                                    log.idempotencyRecords().size()));
         }
-        if (replica.applied().index() % REMEMBERED_LOOKED_AT_EVERY == 0) {
-            log.remembered().forEach(place -> stateFollows(worker, replica, place));
+        if (replica.applied().index() % IDEMPOTENCY_CHECK_INTERVAL == 0) {
+            log.idempotencyRecords().forEach(stateKey -> checkState(worker, replica, stateKey));
         }
     }
 
-    private void stateFollows(SimulatedWorker worker, Inspection replica, KeyPlace place) {
+    private void checkState(SimulatedWorker worker, ReplicaInspector replica, StateKey stateKey) {
         long applied = replica.applied().index();
-        Optional<Record> stored = worker.disk().read(replica.partition(), place.space(), place.key());
-        Optional<Record> held = replica.record(place.space(), place.key(), stored);
-        Optional<Record> due = committed(replica.partition()).state(place, applied);
-        if (!held.equals(due)) {
+        Optional<Record> stored = worker.disk().read(replica.partition(), stateKey.space(), stateKey.key());
+        Optional<Record> actual = replica.record(stateKey.space(), stateKey.key(), stored);
+        Optional<Record> expected = committed(replica.partition()).state(stateKey, applied);
+        if (!actual.equals(expected)) {
             throw new Violation(
-                    Promise.STATE_FOLLOWS_FROM_LOG,
+                    Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s: %s of partition %d is %s at %d, but the committed log makes it %s"
-                            .formatted(worker.id, place, replica.partition(), held, applied, due));
+                            .formatted(worker.id, stateKey, replica.partition(), actual, applied, expected));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.simulation.check;
 
 import io.quorate.api.Record;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
@@ -32,21 +32,21 @@ public final class TimeChecks {
     private static final long OFFSET_SLACK_MILLIS = 2_000;
 
     /** An entry at the moment at which its leader made it. */
-    private record Made(long nanos, long logTimeMillis, long offsetMillis, boolean hasOffsets) {
+    private record Created(long nanos, long logTimeMillis, long offsetMillis, boolean hasOffsets) {
         long distanceMillis() {
             return logTimeMillis - nanos / Now.NANOS_PER_MILLI;
         }
     }
 
-    private record Start(String worker, long life) {}
+    private record WorkerProcess(String worker, long processEpoch) {}
 
-    private record Follower(Start start, long term) {}
+    private record Follower(WorkerProcess start, long term) {}
 
     private final int partition;
     private final Timeline time;
-    private final Map<LogPosition, Made> entries = new HashMap<>();
-    private final TreeMap<Long, Made> barriers = new TreeMap<>();
-    private final Map<Start, Long> startedNanos = new HashMap<>();
+    private final Map<LogPosition, Created> entries = new HashMap<>();
+    private final TreeMap<Long, Created> barriers = new TreeMap<>();
+    private final Map<WorkerProcess, Long> startedNanos = new HashMap<>();
 
     /** The processes that have written an entry of a term that was made while they were running. */
     private final Set<Follower> received = new HashSet<>();
@@ -58,67 +58,69 @@ public final class TimeChecks {
 
     /** Notes that a worker's process is running. */
     void running(SimulatedWorker worker) {
-        startedNanos.putIfAbsent(new Start(worker.id, worker.life()), time.nanos());
+        startedNanos.putIfAbsent(new WorkerProcess(worker.id, worker.processEpoch()), time.nanos());
     }
 
     /** Notes that a worker writes an entry. The first to write an entry is its leader. */
     void written(SimulatedWorker worker, Entry entry) {
-        Start start = new Start(worker.id, worker.life());
-        Made made = entries.get(entry.position());
-        if (made == null) {
-            boolean hasOffsets = worker.core().orElseThrow().level() >= Level.V0_3;
-            made = new Made(
+        WorkerProcess process = new WorkerProcess(worker.id, worker.processEpoch());
+        Created created = entries.get(entry.position());
+        if (created == null) {
+            boolean hasOffsets = worker.core().orElseThrow().level() >= FeatureLevel.V0_3;
+            created = new Created(
                     time.nanos(), entry.logTimeMillis(), entry.clockOffset().millis(), hasOffsets);
-            entries.put(entry.position(), made);
-            check(worker, entry, made);
+            entries.put(entry.position(), created);
+            check(worker, entry, created);
         }
-        if (made.hasOffsets() && made.nanos() >= startedNanos.getOrDefault(start, Long.MAX_VALUE)) {
-            received.add(new Follower(start, entry.term()));
+        if (created.hasOffsets() && created.nanos() >= startedNanos.getOrDefault(process, Long.MAX_VALUE)) {
+            received.add(new Follower(process, entry.term()));
         }
     }
 
-    private void check(SimulatedWorker leader, Entry entry, Made made) {
+    private void check(SimulatedWorker leader, Entry entry, Created created) {
         long errorMillis =
-                made.logTimeMillis() - made.offsetMillis() - leader.now().wallMillis();
-        if (made.hasOffsets() && Math.abs(errorMillis) > OFFSET_SLACK_MILLIS) {
+                created.logTimeMillis() - created.offsetMillis() - leader.now().wallMillis();
+        if (created.hasOffsets() && Math.abs(errorMillis) > OFFSET_SLACK_MILLIS) {
             throw violation(leader, entry, "an offset that misses its wall clock by " + errorMillis + " ms");
         }
-        Made barrier = barriers.putIfAbsent(entry.term(), made);
-        Made previous = entries.get(new LogPosition(entry.previousTerm(), entry.index() - 1));
-        if (barrier != null && Math.abs(made.distanceMillis() - barrier.distanceMillis()) > SLACK_MILLIS) {
-            throw violation(leader, entry, gained(made, barrier));
+        Created barrier = barriers.putIfAbsent(entry.term(), created);
+        Created previous = entries.get(new LogPosition(entry.previousTerm(), entry.index() - 1));
+        if (barrier != null && Math.abs(created.distanceMillis() - barrier.distanceMillis()) > SLACK_MILLIS) {
+            throw violation(leader, entry, describeDrift(created, barrier));
         }
         if (barrier == null
                 && previous != null
-                && !continues(entry, made)
-                && !restarts(leader, entry, made, previous)) {
-            throw violation(leader, entry, gained(made, previous));
+                && !continuesLogTime(entry, created)
+                && !restartsFromWallClock(leader, entry, created, previous)) {
+            throw violation(leader, entry, describeDrift(created, previous));
         }
     }
 
     /** Whether a barrier continues the log time of the entry before it, or of a term that left no entry in its log. */
-    private boolean continues(Entry barrier, Made made) {
+    private boolean continuesLogTime(Entry barrier, Created created) {
         LongSummaryStatistics before = barriers.subMap(barrier.previousTerm(), barrier.term()).values().stream()
-                .mapToLong(Made::distanceMillis)
+                .mapToLong(Created::distanceMillis)
                 .summaryStatistics();
-        return before.getMin() - SLACK_MILLIS <= made.distanceMillis()
-                && made.distanceMillis() <= before.getMax() + SLACK_MILLIS;
+        return before.getMin() - SLACK_MILLIS <= created.distanceMillis()
+                && created.distanceMillis() <= before.getMax() + SLACK_MILLIS;
     }
 
     /** Whether the leader had only its wall clock and the logged offset to go by, and went by them. */
-    private boolean restarts(SimulatedWorker leader, Entry barrier, Made made, Made previous) {
+    private boolean restartsFromWallClock(SimulatedWorker leader, Entry barrier, Created created, Created previous) {
         long expected = Math.max(previous.logTimeMillis(), leader.now().wallMillis() + previous.offsetMillis());
-        return !received.contains(new Follower(new Start(leader.id, leader.life()), barrier.previousTerm()))
-                && Math.abs(made.logTimeMillis() - expected) <= OFFSET_SLACK_MILLIS;
+        return !received.contains(
+                        new Follower(new WorkerProcess(leader.id, leader.processEpoch()), barrier.previousTerm()))
+                && Math.abs(created.logTimeMillis() - expected) <= OFFSET_SLACK_MILLIS;
     }
 
-    private static String gained(Made made, Made before) {
-        return "a log time that has gained " + (made.distanceMillis() - before.distanceMillis()) + " ms on true time";
+    private static String describeDrift(Created created, Created before) {
+        return "a log time that has gained " + (created.distanceMillis() - before.distanceMillis())
+                + " ms on true time";
     }
 
     private Violation violation(SimulatedWorker leader, Entry entry, String what) {
         return new Violation(
-                Promise.TTL_RUNS_IN_TRUE_TIME,
+                Invariant.TTL_RUNS_IN_TRUE_TIME,
                 "partition %d: %s gave %s %s".formatted(partition, leader.id, entry.position(), what));
     }
 
@@ -127,14 +129,14 @@ public final class TimeChecks {
      * clock was stepped after that entry was made, the leader may have used an offset that is not logged yet. A leader
      * of a later term uses its own offset, even before its barrier is applied.
      */
-    public boolean shows(Optional<Entry> applied, Record stored, Record shown) {
+    public boolean matchesStored(Optional<Entry> applied, Record stored, Record returned) {
         boolean isCurrent = applied.map(entry -> entries.get(entry.position()))
-                .filter(made -> made.hasOffsets() && made.nanos() > time.lastClockStepNanos())
+                .filter(created -> created.hasOffsets() && created.nanos() > time.lastClockStepNanos())
                 .isPresent();
-        return withoutOffset(stored).equals(withoutOffset(shown))
+        return withoutOffset(stored).equals(withoutOffset(returned))
                 && (!isCurrent
                         || stored.expiresMillis() == Record.NEVER
-                        || isOffsetSince(applied.orElseThrow(), stored.expiresMillis() - shown.expiresMillis()));
+                        || isOffsetSince(applied.orElseThrow(), stored.expiresMillis() - returned.expiresMillis()));
     }
 
     private boolean isOffsetSince(Entry applied, long offsetMillis) {

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.SessionSequence;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ public final class WriteIds {
     public static Optional<Bytes> of(WriteRequest request) {
         return request.name().map(name -> switch (name) {
             case IdempotencyKey key -> key.id();
-            case SessionSequence numbered -> numbered(RememberedIds.of(numbered), numbered.sequence());
+            case SessionSequence numbered -> numbered(IdempotencyIds.of(numbered), numbered.sequence());
         });
     }
 

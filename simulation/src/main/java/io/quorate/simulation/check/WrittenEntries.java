@@ -18,14 +18,14 @@ final class WrittenEntries {
     private final NavigableMap<Long, List<Entry>> byIndex = new TreeMap<>();
 
     void written(Entry entry) {
-        List<Entry> there = byIndex.computeIfAbsent(entry.index(), _ -> new ArrayList<>());
-        if (there.stream().noneMatch(other -> other.term() == entry.term())) {
-            there.add(entry);
+        List<Entry> candidates = byIndex.computeIfAbsent(entry.index(), _ -> new ArrayList<>());
+        if (candidates.stream().noneMatch(other -> other.term() == entry.term())) {
+            candidates.add(entry);
         }
     }
 
     /** Entries up to that index have been applied by somebody. */
-    void forget(long index) {
+    void discardUpTo(long index) {
         byIndex.headMap(index, true).clear();
     }
 

@@ -18,7 +18,7 @@ import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.history.Verdict;
 import io.quorate.simulation.history.Version;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,25 +32,25 @@ public final class CallRecorder {
 
     private final Partitioning partitioning;
     private final List<Operation> operations = new ArrayList<>();
-    private final Set<String> unsayable = new HashSet<>();
+    private final Set<String> excluded = new HashSet<>();
 
     public CallRecorder(Partitioning partitioning) {
         this.partitioning = partitioning;
     }
 
     /** Records each command of a write as a call of its own that was under way at the same time. */
-    public void written(Asked asked, Outcome outcome, long nowNanos) {
-        for (int item = 0; item < asked.commands().size(); item++) {
-            if (asked.commands().get(item) instanceof Command.Clear) {
-                cleared(asked, outcome, nowNanos);
+    public void written(PendingCall pending, Outcome outcome, long nowNanos) {
+        for (int item = 0; item < pending.commands().size(); item++) {
+            if (pending.commands().get(item) instanceof Command.Clear) {
+                cleared(pending, outcome, nowNanos);
             } else {
-                add(asked, item, result(asked, outcome, item), nowNanos);
+                add(pending, item, result(pending, outcome, item), nowNanos);
             }
         }
     }
 
     /** Each key of the partition was deleted, and nobody was told whether it was there. */
-    private void cleared(Asked asked, Outcome outcome, long endNanos) {
+    private void cleared(PendingCall pending, Outcome outcome, long endNanos) {
         Result result = switch (outcome) {
             case Outcome.Applied done ->
                 new Result.Applied(Optional.of(done.revision()), Optional.empty(), Optional.empty());
@@ -59,23 +59,24 @@ public final class CallRecorder {
         };
         int[] item = {0};
         Workload.keys()
-                .filter(key -> partitioning.of(key) == asked.partition())
-                .forEach(key -> add(asked, item[0]++, key, new Call.Delete(), result, endNanos));
+                .filter(key -> partitioning.of(key) == pending.partition())
+                .forEach(key -> add(pending, item[0]++, key, new Call.Delete(), result, endNanos));
     }
 
-    private static Result result(Asked asked, Outcome outcome, int item) {
+    private static Result result(PendingCall pending, Outcome outcome, int item) {
         return switch (outcome) {
             case Outcome.Applied done
-            when asked.commands().get(item) instanceof Command.Get -> {
+            when pending.commands().get(item) instanceof Command.Get -> {
                 Optional<Record> found =
-                        AnswerChecks.items(asked, done).get(item).found();
+                        ResponseChecks.items(pending, done).get(item).found();
                 yield new Result.ReadValue(found.map(record -> text(record.value())), found.map(Record::revision));
             }
             case Outcome.Applied done ->
                 new Result.Applied(
                         Optional.of(done.revision()),
-                        Optional.of(AnswerChecks.items(asked, done).get(item).existed()),
-                        asked.isAtomic()
+                        Optional.of(
+                                ResponseChecks.items(pending, done).get(item).existed()),
+                        pending.isAtomic()
                                 ? Optional.empty()
                                 : done.result().map(text -> Long.parseLong(text.toString())));
             case Outcome.ConditionFailed failed
@@ -85,16 +86,16 @@ public final class CallRecorder {
         };
     }
 
-    public void read(Asked asked, ReadOutcome outcome, long nowNanos) {
-        if (!asked.isLinearizableRead()) {
+    public void read(PendingCall pending, ReadOutcome outcome, long nowNanos) {
+        if (!pending.isLinearizableRead()) {
             return;
         }
         switch (outcome) {
             case ReadOutcome.Found found ->
                 add(
-                        asked,
+                        pending,
                         0,
-                        asked.key(),
+                        pending.key(),
                         new Call.Read(),
                         new Result.ReadValue(
                                 Optional.of(text(found.record().value())),
@@ -102,9 +103,9 @@ public final class CallRecorder {
                         nowNanos);
             case ReadOutcome.Missing _ ->
                 add(
-                        asked,
+                        pending,
                         0,
-                        asked.key(),
+                        pending.key(),
                         new Call.Read(),
                         new Result.ReadValue(Optional.empty(), Optional.empty()),
                         nowNanos);
@@ -112,27 +113,27 @@ public final class CallRecorder {
         }
     }
 
-    void unanswered(Asked asked) {
-        written(asked, new Outcome.Unknown("it was never answered"), Operation.NEVER);
+    void unanswered(PendingCall pending) {
+        written(pending, new Outcome.Unknown("it was never answered"), Operation.NEVER);
     }
 
     /** What was not told is no read. */
-    private void add(Asked asked, int item, Result result, long endNanos) {
-        Command command = asked.commands().get(item);
+    private void add(PendingCall pending, int item, Result result, long endNanos) {
+        Command command = pending.commands().get(item);
         if (command instanceof Command.Get && !(result instanceof Result.ReadValue)) {
             return;
         }
-        add(asked, item, command.key(), call(command), result, endNanos);
+        add(pending, item, command.key(), call(command), result, endNanos);
     }
 
-    private void add(Asked asked, int item, Bytes key, Call call, Result result, long endNanos) {
-        if (!unsayable.contains(key.toString())) {
+    private void add(PendingCall pending, int item, Bytes key, Call call, Result result, long endNanos) {
+        if (!excluded.contains(key.toString())) {
             operations.add(new Operation(
-                    asked.ticket() * WriteRequest.MAX_COMMANDS + item,
-                    asked.worker().id,
+                    pending.requestId() * WriteRequest.MAX_COMMANDS + item,
+                    pending.worker().id,
                     key.toString(),
                     call,
-                    asked.startNanos(),
+                    pending.startNanos(),
                     endNanos,
                     result));
         }
@@ -148,7 +149,7 @@ public final class CallRecorder {
                     case Condition.Absent _ -> new Call.PutIf(new Version.Absent(), text(put.value()));
                     case Condition.AnyOf(List<Revision> revisions) ->
                         new Call.PutIf(new Version.At(revisions.getFirst()), text(put.value()));
-                    case Condition.Exists _, Condition.NoneOf _ -> unsayable(command);
+                    case Condition.Exists _, Condition.NoneOf _ -> excluded(command);
                 };
             case Command.Delete delete ->
                 switch (delete.condition()) {
@@ -156,17 +157,17 @@ public final class CallRecorder {
                     case Condition.Absent _ -> new Call.DeleteIf(new Version.Absent());
                     case Condition.AnyOf(List<Revision> revisions) ->
                         new Call.DeleteIf(new Version.At(revisions.getFirst()));
-                    case Condition.Exists _, Condition.NoneOf _ -> unsayable(command);
+                    case Condition.Exists _, Condition.NoneOf _ -> excluded(command);
                 };
             case Command.Add add -> new Call.Add(add.amount());
             case Command.Get _ -> new Call.Read();
-            case Command.Put _, Command.Retime _, Command.Replicate _ -> unsayable(command);
-            case Command.OpenSession _, Command.Clear _ -> unsayable(command);
+            case Command.Put _, Command.Retime _, Command.Replicate _ -> excluded(command);
+            case Command.OpenSession _, Command.Clear _ -> excluded(command);
         };
     }
 
-    private Call unsayable(Command command) {
-        unsayable.add(command.key().toString());
+    private Call excluded(Command command) {
+        excluded.add(command.key().toString());
         return new Call.Read();
     }
 
@@ -180,15 +181,15 @@ public final class CallRecorder {
 
     /** Leaves a key to the check against the log. */
     void exclude(Bytes key) {
-        unsayable.add(key.toString());
+        excluded.add(key.toString());
     }
 
     public void check() {
         History history = new History(operations.stream()
-                .filter(operation -> !unsayable.contains(operation.key()))
+                .filter(operation -> !excluded.contains(operation.key()))
                 .toList());
         if (CHECKER.check(history) instanceof Verdict.NotLinearizable not) {
-            throw new Violation(Promise.LINEARIZABLE, String.join("; ", not.explanation()));
+            throw new Violation(Invariant.LINEARIZABLE, String.join("; ", not.explanation()));
         }
     }
 }

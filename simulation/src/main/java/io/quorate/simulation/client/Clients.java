@@ -10,13 +10,13 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.simulation.check.Durability;
+import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
@@ -31,38 +31,38 @@ public final class Clients {
     private static final double SCANS = 0.05;
     private static final double READS = 0.4;
     private static final double BURSTS = 0.01;
-    private static final int MOST_OF_BURST = 8;
+    private static final int MAX_BURST = 8;
     private static final long GRACE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Partitioning partitioning;
     private final Workload workload;
-    private final AnswerChecks answers;
-    private final Repetitions repetitions;
+    private final ResponseChecks responses;
+    private final Retries retries;
     private final ReadCalls reads;
     private final ScanCalls scans;
     private final WatchCalls watches;
     private final SessionCalls sessions;
     private final CallRecorder recorder;
-    private final Map<Long, Asked> underWay = new TreeMap<>();
+    private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
-    private long lastTicket;
+    private long lastRequestId;
     private int applied;
     private int served;
     private int operations;
 
-    public Clients(SimulatedCluster world, ReplicaChecks invariants, Durability durability, int partitions) {
-        this.world = world;
+    public Clients(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability, int partitions) {
+        this.cluster = cluster;
         this.invariants = invariants;
         this.partitioning = new Partitioning(partitions);
-        this.workload = new Workload(world.time.random());
-        this.answers = new AnswerChecks(world, invariants, durability);
-        this.repetitions = new Repetitions(world, invariants);
-        this.reads = new ReadCalls(world);
-        this.scans = new ScanCalls(world, invariants, workload, partitions);
-        this.watches = new WatchCalls(world, invariants, partitions, () -> ++lastTicket);
-        this.sessions = new SessionCalls(world);
+        this.workload = new Workload(cluster.time.random());
+        this.responses = new ResponseChecks(cluster, invariants, durability);
+        this.retries = new Retries(cluster, invariants);
+        this.reads = new ReadCalls(cluster);
+        this.scans = new ScanCalls(cluster, invariants, workload, partitions);
+        this.watches = new WatchCalls(cluster, invariants, partitions, () -> ++lastRequestId);
+        this.sessions = new SessionCalls(cluster);
         this.recorder = new CallRecorder(partitioning);
     }
 
@@ -81,146 +81,146 @@ public final class Clients {
     }
 
     /** One operation, or a burst of them, on a worker that is up; a calm one has no reason to fail. */
-    public void operate(boolean calm) {
+    public void operate(boolean faultFree) {
         Optional<SimulatedWorker> up = anyWorker();
         if (up.isEmpty()) {
             return;
         }
-        Timeline time = world.time;
+        Timeline time = cluster.time;
         SimulatedWorker worker = up.get();
-        watches.tend(worker);
+        watches.maintain(worker);
         if (time.chance(SCANS)) {
             operations++;
-            scans.ask(++lastTicket, worker, calm, TIMEOUT_NANOS);
+            scans.send(++lastRequestId, worker, faultFree, TIMEOUT_NANOS);
             return;
         }
         Bytes key = workload.key();
         int partition = partitioning.of(key);
-        sessions.tend(worker, key, partition, ++lastTicket, TIMEOUT_NANOS);
+        sessions.ensureSession(worker, key, partition, ++lastRequestId, TIMEOUT_NANOS);
         int calls = 1;
         if (time.chance(BURSTS)) {
-            calls = time.random().nextInt(2, MOST_OF_BURST + 1);
-            worker.gather();
+            calls = time.random().nextInt(2, MAX_BURST + 1);
+            worker.batchNextInputs();
         }
         for (int i = 0; i < calls; i++) {
-            operate(worker, key, partition, calm);
+            operate(worker, key, partition, faultFree);
         }
     }
 
-    private void operate(SimulatedWorker worker, Bytes key, int partition, boolean calm) {
-        Timeline time = world.time;
-        long ticket = ++lastTicket;
+    private void operate(SimulatedWorker worker, Bytes key, int partition, boolean faultFree) {
+        Timeline time = cluster.time;
+        long requestId = ++lastRequestId;
         double kind = time.random().nextDouble();
         Revision last = acknowledged.getOrDefault(key, Revision.NONE);
         Optional<WriteRequest> write = kind < READS
                 ? Optional.empty()
                 : Optional.of(workload.write(
                         key,
-                        ticket,
+                        requestId,
                         any -> acknowledged.getOrDefault(any, Revision.NONE),
                         time.now().wallMillis(),
-                        content -> sessions.name(partition, content)));
+                        content -> sessions.nextWriteId(partition, content)));
         operations++;
-        ask(new Asked(
-                ticket,
+        send(new PendingCall(
+                requestId,
                 key,
                 partition,
                 write,
                 reads.request(key, partition, kind),
                 worker,
-                worker.life(),
+                worker.processEpoch(),
                 time.nanos(),
                 time.nanos(),
                 1,
                 last,
                 invariants.establishedTerm(partition),
-                calm));
+                faultFree));
     }
 
     private Optional<SimulatedWorker> anyWorker() {
         List<SimulatedWorker> up =
-                world.workers().stream().filter(SimulatedWorker::isUp).toList();
+                cluster.workers().stream().filter(SimulatedWorker::isUp).toList();
         return up.isEmpty()
                 ? Optional.empty()
-                : Optional.of(up.get(world.time.random().nextInt(up.size())));
+                : Optional.of(up.get(cluster.time.random().nextInt(up.size())));
     }
 
-    private void ask(Asked asked) {
-        underWay.put(asked.ticket(), asked);
-        SimulatedWorker worker = asked.worker();
-        ClientRequest request = asked.write()
+    private void send(PendingCall call) {
+        inFlight.put(call.requestId(), call);
+        SimulatedWorker worker = call.worker();
+        ClientRequest request = call.write()
                 .<ClientRequest>map(ClientRequest.Write::new)
-                .orElseGet(() -> new ClientRequest.Read(asked.read()));
-        worker.request(asked.ticket(), request, TIMEOUT_NANOS);
-        if (asked.isRepeatable()) {
-            world.time.after(TIMEOUT_NANOS + GRACE_NANOS, () -> lost(asked));
+                .orElseGet(() -> new ClientRequest.Read(call.read()));
+        worker.request(call.requestId(), request, TIMEOUT_NANOS);
+        if (call.isIdempotent()) {
+            cluster.time.after(TIMEOUT_NANOS + GRACE_NANOS, () -> retryIfWorkerLost(call));
         }
     }
 
     /** Asks another worker if the first ended before it answered. */
-    private void lost(Asked asked) {
-        if (asked.worker().life() != asked.life() && underWay.remove(asked.ticket(), asked)) {
-            repeatOrGiveUp(asked, new Outcome.Unknown("the worker is gone"));
+    private void retryIfWorkerLost(PendingCall call) {
+        if (call.worker().processEpoch() != call.processEpoch() && inFlight.remove(call.requestId(), call)) {
+            retryOrRecord(call, new Outcome.Unknown("the worker is gone"));
         }
     }
 
-    private void recorded(Asked asked, Outcome outcome) {
-        sessions.answered(asked, outcome);
-        recorder.written(asked, outcome, world.time.nanos());
+    private void record(PendingCall call, Outcome outcome) {
+        sessions.onCompleted(call, outcome);
+        recorder.written(call, outcome, cluster.time.nanos());
     }
 
-    private void repeatOrGiveUp(Asked asked, Outcome outcome) {
-        if (repetitions.mayRepeat(asked)) {
-            again(asked);
+    private void retryOrRecord(PendingCall call, Outcome outcome) {
+        if (retries.mayRetry(call)) {
+            scheduleRetry(call);
         } else {
-            recorded(asked, outcome);
+            record(call, outcome);
         }
     }
 
-    private void again(Asked asked) {
-        world.time.within(
+    private void scheduleRetry(PendingCall call) {
+        cluster.time.within(
                 10_000,
                 300_000,
                 () -> anyWorker()
                         .ifPresentOrElse(
-                                worker -> ask(asked.again(++lastTicket, worker, world.time.nanos())),
-                                () -> again(asked)));
+                                worker -> send(call.retry(++lastRequestId, worker, cluster.time.nanos())),
+                                () -> scheduleRetry(call)));
     }
 
-    public void answered(long ticket, ClientAnswer answer) {
+    public void onResponse(long requestId, ClientReply answer) {
         switch (answer) {
-            case ClientAnswer.Written(Outcome outcome) -> written(ticket, outcome);
-            case ClientAnswer.Read(ReadOutcome outcome) -> read(ticket, outcome);
-            case ClientAnswer.Scanned(ScanOutcome outcome) -> scans.answered(ticket, outcome);
-            case ClientAnswer.Watched(WatchOutcome outcome) -> watches.answered(ticket, outcome);
+            case ClientReply.Written(Outcome outcome) -> written(requestId, outcome);
+            case ClientReply.Read(ReadOutcome outcome) -> read(requestId, outcome);
+            case ClientReply.Scanned(ScanOutcome outcome) -> scans.onResponse(requestId, outcome);
+            case ClientReply.Watched(WatchOutcome outcome) -> watches.onResponse(requestId, outcome);
         }
     }
 
-    private void written(long ticket, Outcome outcome) {
-        if (sessions.opened(ticket, outcome)) {
+    private void written(long requestId, Outcome outcome) {
+        if (sessions.opened(requestId, outcome)) {
             return;
         }
-        Asked asked = underWay.remove(ticket);
-        if (asked == null) {
+        PendingCall call = inFlight.remove(requestId);
+        if (call == null) {
             return;
         }
         if (outcome instanceof Outcome.Applied done) {
             applied++;
-            scans.acknowledged(asked.partition(), done.revision().index());
-            reads.acknowledged(asked.partition(), done.revision());
-            asked.commands().stream()
+            scans.acknowledged(call.partition(), done.revision().index());
+            reads.acknowledged(call.partition(), done.revision());
+            call.commands().stream()
                     .filter(command -> !(command instanceof Command.Get))
                     .forEach(command -> acknowledged(command.key(), done.revision()));
         }
-        answers.written(asked, outcome);
-        if (repetitions.isOfKnown(asked)) {
-            repetitions.check(asked, outcome);
-        } else if (repetitions.isOpen(asked, outcome)) {
-            repeatOrGiveUp(asked, new Outcome.Unknown(outcome.toString()));
+        responses.written(call, outcome);
+        if (retries.isDuplicate(call)) {
+            retries.check(call, outcome);
+        } else if (retries.isUnresolved(call, outcome)) {
+            retryOrRecord(call, new Outcome.Unknown(outcome.toString()));
         } else {
-            recorded(asked, outcome);
-            if (repetitions.repeatsKnown(asked, outcome)) {
-                again(asked);
+            record(call, outcome);
+            if (retries.shouldDuplicate(call, outcome)) {
+                scheduleRetry(call);
             }
         }
     }
@@ -229,17 +229,17 @@ public final class Clients {
         acknowledged.merge(key, revision, (one, other) -> one.index() > other.index() ? one : other);
     }
 
-    private void read(long ticket, ReadOutcome outcome) {
-        Asked asked = underWay.remove(ticket);
-        if (asked == null) {
+    private void read(long requestId, ReadOutcome outcome) {
+        PendingCall call = inFlight.remove(requestId);
+        if (call == null) {
             return;
         }
         if (!(outcome instanceof ReadOutcome.NotServed)) {
             served++;
         }
-        answers.read(asked, outcome);
-        reads.answered(asked, outcome);
-        recorder.read(asked, outcome, world.time.nanos());
+        responses.read(call, outcome);
+        reads.answered(call, outcome);
+        recorder.read(call, outcome, cluster.time.nanos());
     }
 
     /** Checks, without faults, that every watch gets to the end of what it watches. */
@@ -252,20 +252,20 @@ public final class Clients {
      * their answers.
      */
     public void check() {
-        long now = world.time.nanos();
-        underWay.values().forEach(asked -> {
-            boolean due = now - asked.askedNanos() > TIMEOUT_NANOS + GRACE_NANOS;
-            if (due && asked.worker().life() == asked.life()) {
-                throw new Violation(Promise.ANSWERED_IN_TIME, "never answered: " + asked);
+        long now = cluster.time.nanos();
+        inFlight.values().forEach(call -> {
+            boolean due = now - call.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS;
+            if (due && call.worker().processEpoch() == call.processEpoch()) {
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "never answered: " + call);
             }
-            if (!repetitions.isOfKnown(asked)) {
-                recorder.unanswered(asked);
+            if (!retries.isDuplicate(call)) {
+                recorder.unanswered(call);
             }
         });
         scans.check(TIMEOUT_NANOS + GRACE_NANOS);
-        answers.checkRefused();
-        for (int partition = 0; partition < world.shape().partitions(); partition++) {
-            invariants.committed(partition).keysDecidedAgain().forEach(recorder::exclude);
+        responses.checkRejected();
+        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
+            invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);
         }
         recorder.check();
     }

@@ -12,7 +12,7 @@ import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.WriteIds;
 import java.util.Optional;
@@ -40,40 +40,41 @@ final class ExpectedEffects {
     }
 
     /** Whether the entry has what an acknowledged write must have put there. */
-    static boolean has(Entry entry, Asked asked, Command command, Outcome.Applied done, Optional<Record> before) {
-        boolean remembered = asked.write()
+    static boolean isInEntry(
+            Entry entry, PendingCall call, Command command, Outcome.Applied done, Optional<Record> before) {
+        boolean recorded = call.write()
                 .flatMap(WriteRequest::name)
-                .filter(name -> entry.changes().stream().noneMatch(change -> isMemoryOf(change, name)))
+                .filter(name -> entry.changes().stream().noneMatch(change -> isIdempotencyRecordOf(change, name)))
                 .isEmpty();
-        return remembered && (command instanceof Command.Get || isDone(entry, command, done, before));
+        return recorded && (command instanceof Command.Get || hasChangeOf(entry, command, done, before));
     }
 
-    private static boolean isDone(Entry entry, Command command, Outcome.Applied done, Optional<Record> before) {
+    private static boolean hasChangeOf(Entry entry, Command command, Outcome.Applied done, Optional<Record> before) {
         return entry.changes().stream().anyMatch(change -> switch (change) {
             case Change.Put put ->
-                put.key().equals(command.key()) && isMadeBy(put.record(), command, done, before, entry);
+                put.key().equals(command.key()) && isResultOf(put.record(), command, done, before, entry);
             case Change.Delete delete -> delete.key().equals(command.key()) && command instanceof Command.Delete;
             case Change.Clear _ ->
                 command instanceof Command.Clear && entry.changes().size() == 1;
-            case Change.Expire _, Change.Remember _, Change.Renew _ -> false;
+            case Change.Expire _, Change.RecordOutcome _, Change.RenewSession _ -> false;
             case Change.Barrier _, Change.Checksum _, Change.Time _ -> false;
         });
     }
 
-    private static boolean isMemoryOf(Change change, WriteName name) {
+    private static boolean isIdempotencyRecordOf(Change change, WriteName name) {
         return switch (name) {
             case IdempotencyKey key ->
-                change instanceof Change.Remember remember && remember.id().equals(key.id());
+                change instanceof Change.RecordOutcome remember && remember.id().equals(key.id());
             case SessionSequence numbered ->
-                change instanceof Change.Renew renew
-                        && renew.id().equals(RememberedIds.of(numbered))
+                change instanceof Change.RenewSession renew
+                        && renew.id().equals(IdempotencyIds.of(numbered))
                         && CommittedLog.session(renew.record())
                                 .outcome(numbered.sequence())
                                 .isPresent();
         };
     }
 
-    private static boolean isMadeBy(
+    private static boolean isResultOf(
             Record record, Command command, Outcome.Applied done, Optional<Record> before, Entry entry) {
         return switch (command) {
             case Command.Put put ->
@@ -108,20 +109,20 @@ final class ExpectedEffects {
     }
 
     /** Whether the log has the write, as far as that can be told. */
-    static boolean isAnywhere(CommittedLog log, Asked asked) {
-        Optional<Bytes> named = asked.write().flatMap(WriteIds::of);
-        if (named.isPresent()) {
-            return log.wasDecided(named.get());
+    static boolean isInLog(CommittedLog log, PendingCall call) {
+        Optional<Bytes> writeId = call.write().flatMap(WriteIds::of);
+        if (writeId.isPresent()) {
+            return log.wasExecuted(writeId.get());
         }
-        return asked.commands().stream().anyMatch(command -> switch (command) {
-            case Command.Put put -> isAnywhere(log, put.key(), put.value());
-            case Command.Replicate replicate -> isAnywhere(log, replicate.key(), replicate.value());
+        return call.commands().stream().anyMatch(command -> switch (command) {
+            case Command.Put put -> isInLog(log, put.key(), put.value());
+            case Command.Replicate replicate -> isInLog(log, replicate.key(), replicate.value());
             case Command.Delete _, Command.Add _, Command.Retime _, Command.Get _ -> false;
             case Command.OpenSession _, Command.Clear _ -> false;
         });
     }
 
-    private static boolean isAnywhere(CommittedLog log, Bytes key, Value value) {
+    private static boolean isInLog(CommittedLog log, Bytes key, Value value) {
         return log.versions(key, 0, Long.MAX_VALUE).values().stream()
                 .flatMap(Optional::stream)
                 .anyMatch(record -> record.value().equals(value));

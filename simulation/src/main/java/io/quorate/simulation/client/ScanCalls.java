@@ -14,8 +14,8 @@ import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.KeyPlace;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,34 +30,34 @@ import java.util.stream.IntStream;
 final class ScanCalls {
     private static final List<Bytes> PREFIXES =
             List.of(Bytes.EMPTY, Bytes.utf8("key-"), Bytes.utf8("brief-"), Bytes.utf8("compared-1"));
-    private static final int MOST_KEYS = 6;
+    private static final int MAX_KEYS = 6;
 
     /**
      * A scan that is under way.
      *
-     * @param life of the worker that took it
+     * @param processEpoch of the worker that took it
      * @param acknowledgedIndex the last entry of the partition of which anybody was told before
      * @param establishedTerm the greatest term in which a leader of the partition had served before
-     * @param calm whether there is no reason for it to fail
+     * @param faultFree whether there is no reason for it to fail
      */
     record Scan(
             ScanRequest request,
             SimulatedWorker worker,
-            long life,
-            long askedNanos,
+            long processEpoch,
+            long sentNanos,
             long acknowledgedIndex,
             long establishedTerm,
-            boolean calm) {}
+            boolean faultFree) {}
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Workload workload;
     private final int partitions;
     private final Map<Integer, Long> acknowledged = new TreeMap<>();
-    private final Map<Long, Scan> underWay = new TreeMap<>();
+    private final Map<Long, Scan> inFlight = new TreeMap<>();
 
-    ScanCalls(SimulatedCluster world, ReplicaChecks invariants, Workload workload, int partitions) {
-        this.world = world;
+    ScanCalls(SimulatedCluster cluster, ReplicaChecks invariants, Workload workload, int partitions) {
+        this.cluster = cluster;
         this.invariants = invariants;
         this.workload = workload;
         this.partitions = partitions;
@@ -68,108 +68,111 @@ final class ScanCalls {
         acknowledged.merge(partition, index, Math::max);
     }
 
-    void ask(long ticket, SimulatedWorker worker, boolean calm, long timeoutNanos) {
-        RandomGenerator random = world.time.random();
+    void send(long requestId, SimulatedWorker worker, boolean faultFree, long timeoutNanos) {
+        RandomGenerator random = cluster.time.random();
         int partition = random.nextInt(partitions);
         ScanRequest request = new ScanRequest(
                 partition,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
                 random.nextBoolean() ? Bytes.EMPTY : workload.key(),
-                1 + random.nextInt(MOST_KEYS),
+                1 + random.nextInt(MAX_KEYS),
                 ScanRequest.MAX_BYTES,
                 random.nextInt(4) == 0 ? ScanDetail.KEYS : ScanDetail.VALUES);
-        underWay.put(
-                ticket,
+        inFlight.put(
+                requestId,
                 new Scan(
                         request,
                         worker,
-                        worker.life(),
-                        world.time.nanos(),
+                        worker.processEpoch(),
+                        cluster.time.nanos(),
                         acknowledged.getOrDefault(partition, 0L),
                         invariants.establishedTerm(partition),
-                        calm));
-        worker.request(ticket, new ClientRequest.Scan(request), timeoutNanos);
+                        faultFree));
+        worker.request(requestId, new ClientRequest.Scan(request), timeoutNanos);
     }
 
-    void answered(long ticket, ScanOutcome outcome) {
-        Scan scan = underWay.remove(ticket);
+    void onResponse(long requestId, ScanOutcome outcome) {
+        Scan scan = inFlight.remove(requestId);
         if (scan == null) {
             return;
         }
         switch (outcome) {
             case ScanOutcome.Page page -> check(scan, page);
             case ScanOutcome.NotServed not -> {
-                if (scan.calm()) {
+                if (scan.faultFree()) {
                     throw new Violation(
-                            Promise.CALM_SUCCEEDS, "without faults %s was answered %s".formatted(scan, not));
+                            Invariant.CALM_SUCCEEDS, "without faults %s was answered %s".formatted(scan, not));
                 }
             }
         }
     }
 
     private void check(Scan scan, ScanOutcome.Page page) {
-        world.coverage().happened(Coverage.Happening.PAGE_SCANNED);
-        ReadOutcome.Served by = page.served();
-        List<KeyedRecord> wanted = wanted(scan.request(), by.applied().index());
+        cluster.coverage().record(Coverage.RareEvent.PAGE_SCANNED);
+        ReadOutcome.Served served = page.served();
+        List<KeyedRecord> expected = expected(scan.request(), served.applied().index());
         List<KeyedRecord> first =
-                wanted.subList(0, Math.min(wanted.size(), scan.request().limit()));
+                expected.subList(0, Math.min(expected.size(), scan.request().limit()));
         boolean ends = page.next().isEmpty();
-        boolean right = shows(scan.request().partition(), by.applied().index(), first, page.records())
-                && page.count() == first.size()
-                && (!ends || wanted.size() <= scan.request().limit())
-                && page.next()
-                        .filter(next -> goesWrong(next, wanted, page.count()))
-                        .isEmpty();
-        if (!right) {
+        boolean correct =
+                matchesStored(scan.request().partition(), served.applied().index(), first, page.records())
+                        && page.count() == first.size()
+                        && (!ends || expected.size() <= scan.request().limit())
+                        && page.next()
+                                .filter(next -> skipsOrRepeats(next, expected, page.count()))
+                                .isEmpty();
+        if (!correct) {
             throw new Violation(
-                    Promise.STATE_FOLLOWS_FROM_LOG,
-                    "%s was answered %s, but the log makes it %s".formatted(scan, page, wanted));
+                    Invariant.STATE_FOLLOWS_FROM_LOG,
+                    "%s was answered %s, but the log makes it %s".formatted(scan, page, expected));
         }
-        if (by.applied().term() < scan.establishedTerm()) {
+        if (served.applied().term() < scan.establishedTerm()) {
             throw new Violation(
-                    Promise.READ_UNDER_LEASE,
+                    Invariant.READ_UNDER_LEASE,
                     "%s was answered by %s after a leader of term %d had served"
-                            .formatted(scan, by, scan.establishedTerm()));
+                            .formatted(scan, served, scan.establishedTerm()));
         }
-        if (by.applied().index() < scan.acknowledgedIndex()) {
+        if (served.applied().index() < scan.acknowledgedIndex()) {
             throw new Violation(
-                    Promise.READ_IS_FRESH, "%s was answered by %s, after more was acknowledged".formatted(scan, by));
+                    Invariant.READ_IS_FRESH,
+                    "%s was answered by %s, after more was acknowledged".formatted(scan, served));
         }
     }
 
-    private boolean shows(int partition, long index, List<KeyedRecord> stored, List<KeyedRecord> shown) {
-        return stored.size() == shown.size()
+    private boolean matchesStored(int partition, long index, List<KeyedRecord> stored, List<KeyedRecord> returned) {
+        return stored.size() == returned.size()
                 && IntStream.range(0, stored.size())
-                        .allMatch(i -> stored.get(i).key().equals(shown.get(i).key())
-                                && invariants.shows(
-                                        partition,
-                                        index,
-                                        Optional.of(stored.get(i).record()),
-                                        Optional.of(shown.get(i).record())));
+                        .allMatch(
+                                i -> stored.get(i).key().equals(returned.get(i).key())
+                                        && invariants.matchesStored(
+                                                partition,
+                                                index,
+                                                Optional.of(stored.get(i).record()),
+                                                Optional.of(returned.get(i).record())));
     }
 
     /** Whether going on there would leave a key out or show one twice. */
-    private static boolean goesWrong(Bytes next, List<KeyedRecord> wanted, int shown) {
-        return (shown > 0 && wanted.get(shown - 1).key().compareTo(next) >= 0)
-                || (shown < wanted.size() && wanted.get(shown).key().compareTo(next) < 0);
+    private static boolean skipsOrRepeats(Bytes next, List<KeyedRecord> expected, int returned) {
+        return (returned > 0 && expected.get(returned - 1).key().compareTo(next) >= 0)
+                || (returned < expected.size() && expected.get(returned).key().compareTo(next) < 0);
     }
 
     /** All keys of the range as they were at an index of the log. */
-    private List<KeyedRecord> wanted(ScanRequest request, long index) {
+    private List<KeyedRecord> expected(ScanRequest request, long index) {
         CommittedLog log = invariants.committed(request.partition());
-        List<KeyedRecord> wanted = new ArrayList<>();
-        for (KeyPlace place : log.keys()) {
+        List<KeyedRecord> expected = new ArrayList<>();
+        for (StateKey place : log.keys()) {
             Bytes key = place.key();
-            Optional<Record> there = log.visible(key, index);
-            if (there.isPresent() && key.startsWith(request.prefix()) && key.compareTo(request.start()) >= 0) {
-                wanted.add(new KeyedRecord(key, shown(request, there.get())));
+            Optional<Record> visible = log.visible(key, index);
+            if (visible.isPresent() && key.startsWith(request.prefix()) && key.compareTo(request.start()) >= 0) {
+                expected.add(new KeyedRecord(key, project(request, visible.get())));
             }
         }
-        wanted.sort(Comparator.comparing(KeyedRecord::key));
-        return wanted;
+        expected.sort(Comparator.comparing(KeyedRecord::key));
+        return expected;
     }
 
-    private static Record shown(ScanRequest request, Record record) {
+    private static Record project(ScanRequest request, Record record) {
         if (request.detail() == ScanDetail.VALUES) {
             return record;
         }
@@ -179,10 +182,10 @@ final class ScanCalls {
 
     /** Checks at the end that no scan was left without an answer. */
     void check(long graceNanos) {
-        for (Scan scan : underWay.values()) {
-            boolean due = world.time.nanos() - scan.askedNanos() > graceNanos;
-            if (due && scan.worker().life() == scan.life()) {
-                throw new Violation(Promise.ANSWERED_IN_TIME, "never answered: " + scan);
+        for (Scan scan : inFlight.values()) {
+            boolean due = cluster.time.nanos() - scan.sentNanos() > graceNanos;
+            if (due && scan.worker().processEpoch() == scan.processEpoch()) {
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "never answered: " + scan);
             }
         }
     }

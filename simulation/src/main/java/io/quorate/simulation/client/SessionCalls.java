@@ -21,81 +21,81 @@ import java.util.TreeSet;
 /** A client that has a session for each partition: it opens them, numbers writes, and says which are answered. */
 final class SessionCalls {
     private static final long OPENING_NANOS = 4_000 * Now.NANOS_PER_MILLI;
-    private static final double GIVEN_UP = 0.01;
+    private static final double ABANDON_PROBABILITY = 0.01;
 
     /** The numbers of the writes in the session of one partition. */
-    private static final class Numbering {
-        final long askedNanos;
+    private static final class Sequencer {
+        final long sentNanos;
         Optional<Session> session = Optional.empty();
         long last;
         final TreeSet<Long> unanswered = new TreeSet<>();
 
-        Numbering(long askedNanos) {
-            this.askedNanos = askedNanos;
+        Sequencer(long sentNanos) {
+            this.sentNanos = sentNanos;
         }
     }
 
-    private final SimulatedCluster world;
-    private final Map<Integer, Numbering> current = new HashMap<>();
+    private final SimulatedCluster cluster;
+    private final Map<Integer, Sequencer> current = new HashMap<>();
     private final Map<Long, Integer> openings = new TreeMap<>();
 
-    SessionCalls(SimulatedCluster world) {
-        this.world = world;
+    SessionCalls(SimulatedCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** Opens a session for the key's partition, if there is none. */
-    void tend(SimulatedWorker worker, Bytes key, int partition, long ticket, long timeoutNanos) {
-        Numbering numbering = current.get(partition);
-        boolean waits = numbering != null
-                && (numbering.session.isPresent() || world.time.nanos() - numbering.askedNanos < OPENING_NANOS);
-        if (!waits || world.time.chance(GIVEN_UP)) {
-            current.put(partition, new Numbering(world.time.nanos()));
-            openings.put(ticket, partition);
+    void ensureSession(SimulatedWorker worker, Bytes key, int partition, long requestId, long timeoutNanos) {
+        Sequencer sequencer = current.get(partition);
+        boolean waits = sequencer != null
+                && (sequencer.session.isPresent() || cluster.time.nanos() - sequencer.sentNanos < OPENING_NANOS);
+        if (!waits || cluster.time.chance(ABANDON_PROBABILITY)) {
+            current.put(partition, new Sequencer(cluster.time.nanos()));
+            openings.put(requestId, partition);
             worker.request(
-                    ticket, new ClientRequest.Write(WriteRequest.of(new Command.OpenSession(key))), timeoutNanos);
+                    requestId, new ClientRequest.Write(WriteRequest.of(new Command.OpenSession(key))), timeoutNanos);
         }
     }
 
     /** Takes in what came of an opening, if it is one. */
-    boolean opened(long ticket, Outcome outcome) {
-        Integer partition = openings.remove(ticket);
+    boolean opened(long requestId, Outcome outcome) {
+        Integer partition = openings.remove(requestId);
         if (partition == null) {
             return false;
         }
-        Numbering numbering = current.get(partition);
-        if (numbering != null && outcome instanceof Outcome.Applied applied && numbering.session.isEmpty()) {
-            numbering.session = Optional.of(new Session(partition, applied.revision()));
+        Sequencer sequencer = current.get(partition);
+        if (sequencer != null && outcome instanceof Outcome.Applied applied && sequencer.session.isEmpty()) {
+            sequencer.session = Optional.of(new Session(partition, applied.revision()));
         }
         return true;
     }
 
     /** The name of a further write, if there is a session for it. */
-    Optional<WriteName> name(int partition, Bytes content) {
-        Numbering numbering = current.get(partition);
-        if (numbering == null || numbering.session.isEmpty()) {
+    Optional<WriteName> nextWriteId(int partition, Bytes content) {
+        Sequencer sequencer = current.get(partition);
+        if (sequencer == null || sequencer.session.isEmpty()) {
             return Optional.empty();
         }
-        long sequence = numbering.last + 1;
-        long lowest = numbering.unanswered.isEmpty() ? sequence : numbering.unanswered.first();
+        long sequence = sequencer.last + 1;
+        long lowest = sequencer.unanswered.isEmpty() ? sequence : sequencer.unanswered.first();
         if (!SessionSequence.isValid(sequence, lowest)) {
             return Optional.empty();
         }
-        numbering.last = sequence;
-        numbering.unanswered.add(sequence);
-        return Optional.of(SessionSequence.of(numbering.session.get(), sequence, lowest, content));
+        sequencer.last = sequence;
+        sequencer.unanswered.add(sequence);
+        return Optional.of(SessionSequence.of(sequencer.session.get(), sequence, lowest, content));
     }
 
     /** The client asks no more for what became of a write. */
-    void answered(Asked asked, Outcome outcome) {
-        asked.write().flatMap(WriteRequest::name).ifPresent(name -> {
-            Numbering numbering = current.get(asked.partition());
+    void onCompleted(PendingCall call, Outcome outcome) {
+        call.write().flatMap(WriteRequest::name).ifPresent(name -> {
+            Sequencer sequencer = current.get(call.partition());
             if (name instanceof SessionSequence numbered
-                    && numbering != null
-                    && numbering.session.filter(numbered.session()::equals).isPresent()) {
-                numbering.unanswered.remove(numbered.sequence());
+                    && sequencer != null
+                    && sequencer.session.filter(numbered.session()::equals).isPresent()) {
+                sequencer.unanswered.remove(numbered.sequence());
                 if (outcome instanceof Outcome.NotApplied(Problem problem, String _)
                         && problem == Problem.SESSION_ENDED) {
-                    current.remove(asked.partition());
+                    current.remove(call.partition());
                 }
             }
         });

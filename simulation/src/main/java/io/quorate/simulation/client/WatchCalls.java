@@ -8,7 +8,7 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,58 +23,58 @@ final class WatchCalls {
     private static final List<Bytes> PREFIXES = List.of(Bytes.EMPTY, Bytes.utf8("key-"));
     private static final UUID CLUSTER = new UUID(0, 1);
     private static final long SLACK_NANOS = 2_000 * Now.NANOS_PER_MILLI;
-    private static final double LEAVES = 0.004;
-    private static final int END_LOOKS = 40;
+    private static final double RECONNECT_PROBABILITY = 0.004;
+    private static final int END_POLLS = 40;
     private static final long END_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
-    private record Poll(Watcher watcher, long stay, int partition) {}
+    private record Poll(Watcher watcher, long connection, int partition) {}
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final int partitions;
-    private final LongSupplier tickets;
+    private final LongSupplier requestIds;
     private final List<Watcher> watchers = new ArrayList<>();
-    private final Map<Long, Poll> underWay = new TreeMap<>();
+    private final Map<Long, Poll> inFlight = new TreeMap<>();
 
-    WatchCalls(SimulatedCluster world, ReplicaChecks invariants, int partitions, LongSupplier tickets) {
-        this.world = world;
+    WatchCalls(SimulatedCluster cluster, ReplicaChecks invariants, int partitions, LongSupplier requestIds) {
+        this.cluster = cluster;
         this.invariants = invariants;
         this.partitions = partitions;
-        this.tickets = tickets;
+        this.requestIds = requestIds;
     }
 
     /** Looks after the watchers: some are sent to another worker, and some have lost theirs. */
-    void tend(SimulatedWorker any) {
+    void maintain(SimulatedWorker any) {
         while (watchers.size() < PREFIXES.size()) {
-            watchers.add(new Watcher(world, invariants, CLUSTER, partitions, PREFIXES.get(watchers.size()), any));
+            watchers.add(new Watcher(cluster, invariants, CLUSTER, partitions, PREFIXES.get(watchers.size()), any));
         }
         for (Watcher watcher : watchers) {
-            if (!watcher.hasItsWorker() || world.time.chance(LEAVES)) {
-                watcher.goTo(any);
+            if (!watcher.isConnected() || cluster.time.chance(RECONNECT_PROBABILITY)) {
+                watcher.reconnect(any);
             }
             watcher.retry();
-            ask(watcher);
+            poll(watcher);
         }
     }
 
-    private void ask(Watcher watcher) {
-        for (WatchRequest request : watcher.ask()) {
-            long ticket = tickets.getAsLong();
-            underWay.put(ticket, new Poll(watcher, watcher.stay(), request.partition()));
+    private void poll(Watcher watcher) {
+        for (WatchRequest request : watcher.nextRequests()) {
+            long requestId = requestIds.getAsLong();
+            inFlight.put(requestId, new Poll(watcher, watcher.connection(), request.partition()));
             long timeoutNanos = request.waitMillis() * Now.NANOS_PER_MILLI + SLACK_NANOS;
-            watcher.worker().request(ticket, new ClientRequest.Watch(request), timeoutNanos);
+            watcher.worker().request(requestId, new ClientRequest.Watch(request), timeoutNanos);
         }
     }
 
-    void answered(long ticket, WatchOutcome outcome) {
-        Poll poll = underWay.remove(ticket);
-        if (poll == null || poll.watcher().stay() != poll.stay()) {
+    void onResponse(long requestId, WatchOutcome outcome) {
+        Poll poll = inFlight.remove(requestId);
+        if (poll == null || poll.watcher().connection() != poll.connection()) {
             return;
         }
-        poll.watcher().answered(poll.partition(), outcome);
-        world.time.within(1_000, 40_000, () -> {
-            if (poll.watcher().stay() == poll.stay()) {
-                ask(poll.watcher());
+        poll.watcher().onResponse(poll.partition(), outcome);
+        cluster.time.within(1_000, 40_000, () -> {
+            if (poll.watcher().connection() == poll.connection()) {
+                poll(poll.watcher());
             }
         });
     }
@@ -86,16 +86,16 @@ final class WatchCalls {
             ends[partition] = invariants.committed(partition).last();
         }
         Optional<String> behind = behind(ends);
-        for (int look = 1; look < END_LOOKS && behind.isPresent(); look++) {
-            world.time.runUntil(world.time.nanos() + END_PAUSE_NANOS);
+        for (int attempt = 1; attempt < END_POLLS && behind.isPresent(); attempt++) {
+            cluster.time.runUntil(cluster.time.nanos() + END_PAUSE_NANOS);
             watchers.forEach(watcher -> {
                 watcher.retry();
-                ask(watcher);
+                poll(watcher);
             });
             behind = behind(ends);
         }
-        behind.ifPresent(words -> {
-            throw new Violation(Promise.CALM_SUCCEEDS, words);
+        behind.ifPresent(message -> {
+            throw new Violation(Invariant.CALM_SUCCEEDS, message);
         });
     }
 

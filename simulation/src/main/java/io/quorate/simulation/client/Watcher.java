@@ -18,7 +18,7 @@ import io.quorate.simulation.check.TimeChecks;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.Arrays;
 import java.util.List;
@@ -29,38 +29,38 @@ import java.util.UUID;
 final class Watcher {
     private static final int WAIT_MILLIS = 1_000;
     private static final double SLOW = 0.1;
-    private static final double NO_ROOM = 0.02;
+    private static final double BUFFER_FULL = 0.02;
 
     /** The place after the last entry is always kept. */
-    private static final long LEAST_PASSED = 1;
+    private static final long MIN_ENTRIES_BEHIND = 1;
 
     /** The last change that was shown, or the last entry before the watch began. */
-    private record Place(long index, int item) {}
+    private record Position(long index, int item) {}
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final WatchScope scope;
     private final Bytes prefix;
-    private final Place[] shown;
+    private final Position[] delivered;
     private SimulatedWorker worker;
-    private long life;
-    private long stay;
+    private long processEpoch;
+    private long connection;
     private ClusterWatch watch;
 
     Watcher(
-            SimulatedCluster world,
+            SimulatedCluster cluster,
             ReplicaChecks invariants,
-            UUID cluster,
+            UUID clusterId,
             int partitions,
             Bytes prefix,
             SimulatedWorker worker) {
-        this.world = world;
+        this.cluster = cluster;
         this.invariants = invariants;
-        this.scope = new WatchScope(cluster, partitions, 0, partitions);
+        this.scope = new WatchScope(clusterId, partitions, 0, partitions);
         this.prefix = prefix;
-        this.shown = new Place[partitions];
+        this.delivered = new Position[partitions];
         this.worker = worker;
-        this.life = worker.life();
+        this.processEpoch = worker.processEpoch();
         this.watch = new ClusterWatch(scope, prefix, Optional.empty(), WAIT_MILLIS);
     }
 
@@ -69,96 +69,96 @@ final class Watcher {
     }
 
     /** Which of its stays at workers this is: answers to an earlier one are not for it. */
-    long stay() {
-        return stay;
+    long connection() {
+        return connection;
     }
 
-    boolean hasItsWorker() {
-        return worker.life() == life;
+    boolean isConnected() {
+        return worker.processEpoch() == processEpoch;
     }
 
     /** Goes on at another worker, with nothing but the text of the position if it has one. */
-    void goTo(SimulatedWorker other) {
-        boolean hasPosition = watch.hasBegun() && watch.failure().isEmpty();
-        begin(other, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
+    void reconnect(SimulatedWorker other) {
+        boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
+        start(other, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
     }
 
-    private void begin(SimulatedWorker other, Optional<String> position) {
+    private void start(SimulatedWorker other, Optional<String> position) {
         worker = other;
-        life = other.life();
-        stay++;
+        processEpoch = other.processEpoch();
+        connection++;
         Optional<WatchPosition> from =
                 position.map(text -> WatchPosition.parse(text).orElseThrow());
         if (from.isEmpty()) {
-            Arrays.fill(shown, null);
+            Arrays.fill(delivered, null);
         }
         watch = new ClusterWatch(scope, prefix, from, WAIT_MILLIS);
     }
 
     void retry() {
         if (watch.failure().isPresent()) {
-            begin(worker, Optional.empty());
+            start(worker, Optional.empty());
         }
         watch.retry();
-        take();
+        consume();
     }
 
-    List<WatchRequest> ask() {
-        return watch.ask();
+    List<WatchRequest> nextRequests() {
+        return watch.nextRequests();
     }
 
-    void answered(int partition, WatchOutcome outcome) {
-        watch.answered(partition, outcome, !world.time.chance(NO_ROOM));
-        take();
+    void onResponse(int partition, WatchOutcome outcome) {
+        watch.onReply(partition, outcome, !cluster.time.chance(BUFFER_FULL));
+        consume();
         switch (outcome) {
-            case WatchOutcome.Changes _ -> seen(partition);
-            case WatchOutcome.NotServed failure -> failed(partition, failure);
+            case WatchOutcome.Changes _ -> checkPosition(partition);
+            case WatchOutcome.NotServed failure -> checkFailure(partition, failure);
         }
     }
 
     /** Some of what there is, or all: a client that is slow leaves in the middle of an entry now and then. */
-    private void take() {
-        int most = world.time.chance(SLOW) ? world.time.random().nextInt(3) : Integer.MAX_VALUE;
-        for (int taken = 0; taken < most; taken++) {
-            Optional<ClusterWatch.Given> next = watch.next();
+    private void consume() {
+        int max = cluster.time.chance(SLOW) ? cluster.time.random().nextInt(3) : Integer.MAX_VALUE;
+        for (int taken = 0; taken < max; taken++) {
+            Optional<ClusterWatch.Delivery> next = watch.next();
             if (next.isEmpty()) {
                 return;
             }
-            show(next.get());
+            deliver(next.get());
         }
     }
 
     /** A place that was shown is refused for no other reason than that it is not kept. */
-    private void failed(int partition, WatchOutcome.NotServed failure) {
+    private void checkFailure(int partition, WatchOutcome.NotServed failure) {
         if (failure.problem() != Problem.POSITION_GONE) {
             return;
         }
-        world.coverage().happened(Coverage.Happening.WATCH_GONE);
+        cluster.coverage().record(Coverage.RareEvent.WATCH_POSITION_GONE);
         CommittedLog log = invariants.committed(partition);
-        long passed = watch.position()
+        long entriesBehind = watch.position()
                 .after(partition)
-                .map(after -> log.last() - after.index() + (watch.isWhole(partition) ? 0 : 1))
+                .map(after -> log.last() - after.index() + (watch.isAtEntryBoundary(partition) ? 0 : 1))
                 .orElse(0L);
-        boolean isReason = failure.detail().contains("keeps its changes")
+        boolean justified = failure.detail().contains("keeps its changes")
                 || (failure.detail().contains("were deleted at once") && wasCleared(partition, log.last()));
-        if (!isReason || passed < LEAST_PASSED) {
+        if (!justified || entriesBehind < MIN_ENTRIES_BEHIND) {
             throw new Violation(
-                    Promise.WATCH_IS_WHOLE,
-                    "a place that was shown, %d entries ago, is refused: %s".formatted(passed, failure));
+                    Invariant.WATCH_IS_WHOLE,
+                    "a place that was shown, %d entries ago, is refused: %s".formatted(entriesBehind, failure));
         }
     }
 
-    private void show(ClusterWatch.Given given) {
-        world.coverage().happened(Coverage.Happening.CHANGE_WATCHED);
-        Optional<KeyChange> wanted = next(given.partition(), Long.MAX_VALUE);
-        if (!wanted.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(given.change())))) {
+    private void deliver(ClusterWatch.Delivery given) {
+        cluster.coverage().record(Coverage.RareEvent.CHANGE_WATCHED);
+        Optional<KeyChange> expected = next(given.partition(), Long.MAX_VALUE);
+        if (!expected.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(given.change())))) {
             throw new Violation(
-                    Promise.WATCH_IS_WHOLE,
+                    Invariant.WATCH_IS_WHOLE,
                     "a watch of partition %d after %s was shown %s where the log has %s"
-                            .formatted(given.partition(), shown[given.partition()], given.change(), wanted));
+                            .formatted(given.partition(), delivered[given.partition()], given.change(), expected));
         }
-        shown[given.partition()] =
-                new Place(given.change().revision().index(), given.change().item());
+        delivered[given.partition()] =
+                new Position(given.change().revision().index(), given.change().item());
     }
 
     private static KeyChange withoutOffset(KeyChange change) {
@@ -171,36 +171,37 @@ final class Watcher {
     }
 
     /** All up to the position was shown. */
-    private void seen(int partition) {
+    private void checkPosition(int partition) {
         Revision upTo = watch.position().after(partition).orElseThrow();
         if (upTo.index() > invariants.committed(partition).last()) {
-            throw new Violation(Promise.WATCH_IS_WHOLE, "a watch of partition %d got to %s".formatted(partition, upTo));
+            throw new Violation(
+                    Invariant.WATCH_IS_WHOLE, "a watch of partition %d got to %s".formatted(partition, upTo));
         }
-        if (shown[partition] == null) {
-            shown[partition] = new Place(upTo.index(), Integer.MAX_VALUE);
+        if (delivered[partition] == null) {
+            delivered[partition] = new Position(upTo.index(), Integer.MAX_VALUE);
         }
         if (wasCleared(partition, upTo.index())) {
             throw new Violation(
-                    Promise.WATCH_IS_WHOLE,
+                    Invariant.WATCH_IS_WHOLE,
                     "a watch of partition %d got to %s, and not by way of all keys' end".formatted(partition, upTo));
         }
-        next(partition, watch.isWhole(partition) ? upTo.index() : upTo.index() - 1)
+        next(partition, watch.isAtEntryBoundary(partition) ? upTo.index() : upTo.index() - 1)
                 .ifPresent(missed -> {
                     throw new Violation(
-                            Promise.WATCH_IS_WHOLE,
+                            Invariant.WATCH_IS_WHOLE,
                             "a watch of partition %d got to %s and missed %s".formatted(partition, upTo, missed));
                 });
     }
 
     /** Whether all keys were removed at once after what was shown, up to that entry. */
     private boolean wasCleared(int partition, long upTo) {
-        Place after = shown[partition];
+        Position after = delivered[partition];
         return after != null && invariants.committed(partition).wasCleared(after.index(), upTo);
     }
 
     /** The next change after what was shown, up to that entry. */
     private Optional<KeyChange> next(int partition, long upTo) {
-        Place after = shown[partition];
+        Position after = delivered[partition];
         if (after == null) {
             return Optional.empty();
         }
@@ -238,7 +239,7 @@ final class Watcher {
     Optional<String> behind(long[] ends) {
         for (int partition = 0; partition < ends.length; partition++) {
             long upTo = watch.position().after(partition).map(Revision::index).orElse(0L);
-            if (upTo < ends[partition] || !watch.isWhole(partition)) {
+            if (upTo < ends[partition] || !watch.isAtEntryBoundary(partition)) {
                 return Optional.of("without faults a watch of partition %d at %s stays at %d of %d"
                         .formatted(partition, worker.id, upTo, ends[partition]));
             }

@@ -26,11 +26,11 @@ final class Workload {
     private static final int BRIEF = 3;
     private static final int PAIRED = 4;
     private static final int ALL_KEYS = PLAIN + MOVED + COUNTED + COMPARED + BRIEF + PAIRED;
-    private static final double REPEATABLE = 0.4;
-    private static final double WIDE = 0.03;
+    private static final double IDEMPOTENT = 0.4;
+    private static final double ALL_ACKS = 0.03;
     private static final double CLEARS = 0.003;
     private static final double EXPLAINED = 0.03;
-    private static final int LONGEST_LIFE_MILLIS = 4_000;
+    private static final int MAX_TTL_MILLIS = 4_000;
 
     /** These keys have one tag, and so one partition. */
     private static final String PAIRED_KIND = "{paired}";
@@ -73,13 +73,13 @@ final class Workload {
     /**
      * A write of a key.
      *
-     * @param name no other call has it
+     * @param callId no other call has it
      * @param last the last revision of a key that anybody was told of
      * @param numbered names a write of that content in a session, if there is one
      */
     WriteRequest write(
             Bytes key,
-            long name,
+            long callId,
             Function<Bytes, Revision> last,
             long wallMillis,
             Function<Bytes, Optional<WriteName>> numbered) {
@@ -87,20 +87,20 @@ final class Workload {
             return WriteRequest.of(new Command.Clear(key));
         }
         List<Command> commands = key.toString().startsWith(PAIRED_KIND)
-                ? together(key, name, last)
-                : List.of(command(key, name, last.apply(key), wallMillis));
-        boolean named = random.nextDouble() < REPEATABLE;
-        Bytes text = Bytes.utf8("call-" + name);
-        Optional<WriteName> inSession = named && random.nextBoolean() ? numbered.apply(text) : Optional.empty();
+                ? atomicBatch(key, callId, last)
+                : List.of(command(key, callId, last.apply(key), wallMillis));
+        boolean idempotent = random.nextDouble() < IDEMPOTENT;
+        Bytes text = Bytes.utf8("call-" + callId);
+        Optional<WriteName> inSession = idempotent && random.nextBoolean() ? numbered.apply(text) : Optional.empty();
         Optional<WriteName> keyed =
-                named ? Optional.of(IdempotencyKey.of(key, text.toString(), text)) : Optional.empty();
+                idempotent ? Optional.of(IdempotencyKey.of(key, text.toString(), text)) : Optional.empty();
         return new WriteRequest(commands, inSession.or(() -> keyed))
-                .withAcks(random.nextDouble() < WIDE ? WriteRequest.ALL : WriteRequest.AS_THE_CLUSTER)
+                .withAcks(random.nextDouble() < ALL_ACKS ? WriteRequest.ALL : WriteRequest.AS_THE_CLUSTER)
                 .explained(random.nextDouble() < EXPLAINED);
     }
 
     /** Two or three commands, each on a key of its own, some of them with a condition. */
-    private List<Command> together(Bytes key, long name, Function<Bytes, Revision> last) {
+    private List<Command> atomicBatch(Bytes key, long callId, Function<Bytes, Revision> last) {
         int first = PLAIN + MOVED + COUNTED + COMPARED + BRIEF;
         int from = Integer.parseInt(key.toString().substring(PAIRED_KIND.length() + 1)) - first;
         int count = 2 + random.nextInt(2);
@@ -108,12 +108,12 @@ final class Workload {
         for (int i = 0; i < count; i++) {
             Bytes each = Bytes.utf8(PAIRED_KIND + "-" + (first + (from + i) % PAIRED));
             Condition condition = random.nextInt(6) == 0 ? expected(last.apply(each)) : Condition.ALWAYS;
-            commands.add(oneOfThem(each, "value-" + name + "-" + i, condition));
+            commands.add(batchCommand(each, "value-" + callId + "-" + i, condition));
         }
         return commands;
     }
 
-    private Command oneOfThem(Bytes key, String value, Condition condition) {
+    private Command batchCommand(Bytes key, String value, Condition condition) {
         double kind = random.nextDouble();
         if (kind < 0.15) {
             return new Command.Delete(key, condition);
@@ -123,24 +123,24 @@ final class Workload {
                 : new Command.Put(key, Value.json(value), condition, Lifetime.FOREVER);
     }
 
-    private Command command(Bytes key, long name, Revision last, long wallMillis) {
-        Value value = Value.json("value-" + name);
+    private Command command(Bytes key, long callId, Revision last, long wallMillis) {
+        Value value = Value.json("value-" + callId);
         boolean removes = random.nextDouble() < 0.15;
         return switch (key.toString().split("-", 2)[0]) {
-            case "moved" -> removes ? new Command.Put(key, value) : moved(key, value, name, wallMillis);
+            case "moved" -> removes ? new Command.Put(key, value) : replicated(key, value, callId, wallMillis);
             case "counted" -> new Command.Add(key, random.nextInt(-3, 10));
             case "compared" ->
                 removes
                         ? new Command.Delete(key, expected(last))
                         : new Command.Put(key, value, expected(last), Lifetime.FOREVER);
-            case "brief" -> removes ? new Command.Delete(key) : brief(key, value, wallMillis);
+            case "brief" -> removes ? new Command.Delete(key) : withTtl(key, value, wallMillis);
             default -> removes ? new Command.Delete(key) : new Command.Put(key, value);
         };
     }
 
-    private Command moved(Bytes key, Value value, long name, long wallMillis) {
+    private Command replicated(Bytes key, Value value, long callId, long wallMillis) {
         long time = wallMillis + random.nextLong(-200, 200);
-        return new Command.Replicate(key, value, time, name % 2 == 0 ? "elsewhere" : "there");
+        return new Command.Replicate(key, value, time, callId % 2 == 0 ? "elsewhere" : "there");
     }
 
     private Condition expected(Revision last) {
@@ -149,17 +149,17 @@ final class Workload {
                 : new Condition.AnyOf(List.of(last));
     }
 
-    private Command brief(Bytes key, Value value, long wallMillis) {
+    private Command withTtl(Bytes key, Value value, long wallMillis) {
         return switch (random.nextInt(6)) {
-            case 0 -> new Command.Retime(key, lifetime(wallMillis), Condition.ALWAYS);
+            case 0 -> new Command.Retime(key, ttl(wallMillis), Condition.ALWAYS);
             case 1 -> new Command.Put(key, value, new Condition.Exists(), new Lifetime.Keep());
-            case 2 -> new Command.Put(key, value, new Condition.Absent(), lifetime(wallMillis));
-            default -> new Command.Put(key, value, Condition.ALWAYS, lifetime(wallMillis));
+            case 2 -> new Command.Put(key, value, new Condition.Absent(), ttl(wallMillis));
+            default -> new Command.Put(key, value, Condition.ALWAYS, ttl(wallMillis));
         };
     }
 
-    private Lifetime lifetime(long wallMillis) {
-        long millis = 1L + random.nextInt(LONGEST_LIFE_MILLIS);
+    private Lifetime ttl(long wallMillis) {
+        long millis = 1L + random.nextInt(MAX_TTL_MILLIS);
         return random.nextInt(4) == 0 ? new Lifetime.Until(wallMillis + millis) : new Lifetime.For(millis);
     }
 }

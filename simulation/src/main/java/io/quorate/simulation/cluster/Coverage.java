@@ -3,10 +3,10 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.KeptConfiguration;
 import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.message.OrderAnswer;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.controller.state.RetainedConfiguration;
+import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.worker.WorkerCore;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -35,9 +35,9 @@ public final class Coverage {
         /** So much waits for the disk that entries of other leaders are not taken. */
         DISK_BEHIND,
         /** A granted lease has not run out. */
-        INSIDE_PROMISE,
+        LEASE_GRANTED,
         /** A fence waits for a lease to run out. */
-        FENCE_AWAITS_PROMISE,
+        FENCE_AWAITS_LEASE,
         /** A key is being read from the store. */
         LOADING,
         /** A checkpoint is under way. */
@@ -55,7 +55,7 @@ public final class Coverage {
         /** Fewer than a fence needs have answered it. */
         MINORITY_FENCED,
         /** Several configurations have to be fenced. */
-        SEVERAL_KEPT,
+        SEVERAL_CONFIGURATIONS,
         /** Learners are being fed for a replacement. */
         LEARNING,
         /** A replacement's new configuration is not established yet. */
@@ -63,9 +63,9 @@ public final class Coverage {
     }
 
     /** Something that is rare enough to be counted. */
-    public enum Happening {
+    public enum RareEvent {
         /** A worker was busy, and what arrived meanwhile made one turn. */
-        SEVERAL_IN_ONE_TURN,
+        INPUTS_BATCHED,
         /** A term ended before it had a leader. */
         TERM_WITHOUT_LEADER,
         /** A leader never committed its barrier. */
@@ -77,17 +77,17 @@ public final class Coverage {
         /** A snapshot was installed. */
         SNAPSHOT_INSTALLED,
         /** An entry that waited for long to be applied was written again at the log's end. */
-        ENTRY_WRITTEN_AGAIN,
+        ENTRY_REWRITTEN,
         /** A worker was told that its disk is an old copy. */
-        OLD_COPY_FOUND,
+        STALE_DISK_DETECTED,
         /** A damaged log was found by the worker that started on it. */
-        DAMAGE_FOUND,
+        CORRUPTION_DETECTED,
         /** A client was told that the fate of its write is unknown. */
         OUTCOME_UNKNOWN,
         /** A write was refused as surely not applied. */
-        WRITE_REFUSED,
+        WRITE_REJECTED,
         /** A write was refused because the disk was full. */
-        REFUSED_FOR_DISK,
+        REJECTED_DISK_FULL,
         /** A condition did not hold. */
         CONDITION_FAILED,
         /** A bounded read was answered by a replica that need not lead. */
@@ -103,31 +103,31 @@ public final class Coverage {
         /** A change was shown to a watch. */
         CHANGE_WATCHED,
         /** A watch was told that the place at which it wanted to go on is not kept. */
-        WATCH_GONE,
+        WATCH_POSITION_GONE,
         /** A record was removed because it had expired. */
         KEY_EXPIRED,
         /** The repetition of a write was answered. */
-        REPEAT_ANSWERED,
+        RETRY_DEDUPLICATED,
         /** The repetition of a write was answered by another leader than the one that logged it. */
-        REPEAT_ANSWERED_BY_ANOTHER,
+        RETRY_DEDUPLICATED_AFTER_FAILOVER,
         /** A write was refused because too many were remembered. */
-        REMEMBERED_FULL,
+        IDEMPOTENCY_FULL,
         /** A write was refused because its session had ended. */
         SESSION_ENDED,
         /** A write was repeated that its session had forgotten. */
-        WRITE_FORGOTTEN,
+        OUTCOME_DISCARDED,
         /** Somebody's change of REPLICAS or WRITE_QUORUM was decided. */
         SETTINGS_CHANGED,
         /** A drained worker had given everything away, and was stopped. */
         DRAIN_DONE,
         /** A drain was called off while the worker was still needed. */
-        DRAIN_CALLED_OFF,
+        DRAIN_CANCELLED,
         /** A controller joined the group. */
         CONTROLLER_ADDED,
         /** A controller left the group. */
         CONTROLLER_REMOVED,
         /** A process went back to the older release. */
-        RELEASE_TAKEN_BACK,
+        UPGRADE_ROLLED_BACK,
         /** The last process of the older release was replaced. */
         UPGRADE_DONE,
         /** The cluster went on after the loss of its controllers. */
@@ -137,8 +137,8 @@ public final class Coverage {
     private record Fenced(long term, Set<Member> members) {}
 
     private final Map<FaultKind, Map<Step, Long>> hits = new EnumMap<>(FaultKind.class);
-    private final Map<FaultKind, Long> made = new EnumMap<>(FaultKind.class);
-    private final Map<Happening, Long> happenings = new EnumMap<>(Happening.class);
+    private final Map<FaultKind, Long> injected = new EnumMap<>(FaultKind.class);
+    private final Map<RareEvent, Long> rareEvents = new EnumMap<>(RareEvent.class);
     private final Map<Integer, Fenced> fenced = new HashMap<>();
 
     /** How often a fault of that kind met that step. */
@@ -154,34 +154,34 @@ public final class Coverage {
     }
 
     /** How many faults of that kind were made. */
-    public long made(FaultKind kind) {
-        return made.getOrDefault(kind, 0L);
+    public long injected(FaultKind kind) {
+        return injected.getOrDefault(kind, 0L);
     }
 
     /** How many faults were made. */
-    public int made() {
-        return (int) made.values().stream().mapToLong(Long::longValue).sum();
+    public int injected() {
+        return (int) injected.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    public long count(Happening happening) {
-        return happenings.getOrDefault(happening, 0L);
+    public long count(RareEvent rareEvent) {
+        return rareEvents.getOrDefault(rareEvent, 0L);
     }
 
     /** Adds what another run covered. */
     public void add(Coverage other) {
-        other.made.forEach((kind, count) -> made.merge(kind, count, Long::sum));
-        other.happenings.forEach((happening, count) -> happenings.merge(happening, count, Long::sum));
+        other.injected.forEach((kind, count) -> injected.merge(kind, count, Long::sum));
+        other.rareEvents.forEach((rareEvent, count) -> rareEvents.merge(rareEvent, count, Long::sum));
         other.hits.forEach((kind, steps) -> steps.forEach((step, count) ->
                 hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, count, Long::sum)));
     }
 
-    public void happened(Happening happening) {
-        happenings.merge(happening, 1L, Long::sum);
+    public void record(RareEvent rareEvent) {
+        rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
     /** Takes in a worker's answer to an order. */
-    void answered(OrderAnswer answer) {
-        if (answer instanceof OrderAnswer.Fenced done) {
+    void answered(DirectiveReply answer) {
+        if (answer instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
             if (before == null || before.term() < done.term()) {
                 before = new Fenced(done.term(), new HashSet<>());
@@ -199,75 +199,75 @@ public final class Coverage {
      * @param core empty while the worker is down
      * @param unsynced whether its disk has not synced everything that was written
      */
-    public void strikes(
-            FaultKind kind, Member member, Optional<WorkerCore> core, boolean unsynced, ClusterState decided) {
+    public void recordFault(
+            FaultKind kind, Member member, Optional<WorkerCore> core, boolean unsynced, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
-        core.ifPresent(running -> stepsOf(running, decided, steps));
+        core.ifPresent(running -> stepsOf(running, state, steps));
         addIf(steps, Step.UNSYNCED_TAIL, unsynced);
-        decided.partitions().values().stream()
+        state.partitions().values().stream()
                 .filter(partition -> partition.needs(member))
                 .forEach(partition -> stepsOf(partition, steps));
-        note(kind, steps);
+        recordHits(kind, steps);
     }
 
     /** A fault is about to meet those who decide. */
-    public void strikes(FaultKind kind, ClusterState decided) {
+    public void recordFault(FaultKind kind, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
-        decided.partitions().values().forEach(partition -> stepsOf(partition, steps));
-        note(kind, steps);
+        state.partitions().values().forEach(partition -> stepsOf(partition, steps));
+        recordHits(kind, steps);
     }
 
-    private void note(FaultKind kind, Set<Step> steps) {
-        made.merge(kind, 1L, Long::sum);
+    private void recordHits(FaultKind kind, Set<Step> steps) {
+        injected.merge(kind, 1L, Long::sum);
         steps.forEach(step ->
                 hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, 1L, Long::sum));
     }
 
     /** Whether the controllers are in the middle of the step with some partition. */
-    public boolean isIn(Step step, ClusterState decided) {
+    public boolean isIn(Step step, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
-        decided.partitions().values().forEach(partition -> stepsOf(partition, steps));
+        state.partitions().values().forEach(partition -> stepsOf(partition, steps));
         return steps.contains(step);
     }
 
     /** Whether a worker is in the middle of the step. */
-    public static boolean isIn(WorkerCore core, Step step, ClusterState decided) {
-        for (Inspection replica : core.inspect()) {
-            if (isIn(core, replica, step, decided)) {
+    public static boolean isIn(WorkerCore core, Step step, ClusterState state) {
+        for (ReplicaInspector replica : core.inspect()) {
+            if (isIn(core, replica, step, state)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isIn(WorkerCore core, Inspection replica, Step step, ClusterState decided) {
+    private static boolean isIn(WorkerCore core, ReplicaInspector replica, Step step, ClusterState state) {
         return switch (step) {
             case LEADING -> replica.established();
             case BEFORE_BARRIER -> replica.leads() && !replica.established();
-            case SUPERSEDED -> replica.leads() && isSuperseded(replica, decided);
+            case SUPERSEDED -> replica.leads() && isSuperseded(replica, state);
             case FOLLOWING -> !replica.leads();
             case UNCOMMITTED_TAIL -> replica.last().index() > replica.applied().index();
-            case INSIDE_PROMISE -> replica.hasPromised();
-            case FENCE_AWAITS_PROMISE -> replica.awaitsPromise();
+            case LEASE_GRANTED -> replica.hasPromised();
+            case FENCE_AWAITS_LEASE -> replica.awaitsPromise();
             case LOADING -> replica.isLoading();
-            case CHECKPOINT -> core.checkpointRuns();
+            case CHECKPOINT -> core.isCheckpointRunning();
             case DISK_BEHIND -> core.diskIsBehind();
             case SENDING_SNAPSHOT -> replica.isSending();
             case CATCHING_UP -> replica.isCatchingUp();
             case RECEIVING_SNAPSHOT -> replica.isReceiving();
             case INSTALLING_SNAPSHOT -> replica.isInstalling();
-            case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_KEPT, LEARNING, NEW_CONFIGURATION -> false;
+            case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_CONFIGURATIONS, LEARNING, NEW_CONFIGURATION -> false;
         };
     }
 
-    private static void stepsOf(WorkerCore core, ClusterState decided, Set<Step> steps) {
+    private static void stepsOf(WorkerCore core, ClusterState state, Set<Step> steps) {
         for (Step step : Step.values()) {
-            addIf(steps, step, isIn(core, step, decided));
+            addIf(steps, step, isIn(core, step, state));
         }
     }
 
-    private static boolean isSuperseded(Inspection replica, ClusterState decided) {
-        return decided.partition(replica.partition())
+    private static boolean isSuperseded(ReplicaInspector replica, ClusterState state) {
+        return state.partition(replica.partition())
                 .filter(partition -> partition.term() > replica.term())
                 .isPresent();
     }
@@ -276,7 +276,7 @@ public final class Coverage {
         boolean election = partition.elected().isEmpty();
         addIf(steps, Step.ELECTION, election);
         addIf(steps, Step.MINORITY_FENCED, election && minorityAnswered(partition));
-        addIf(steps, Step.SEVERAL_KEPT, partition.kept().size() > 1);
+        addIf(steps, Step.SEVERAL_CONFIGURATIONS, partition.retained().size() > 1);
         addIf(steps, Step.LEARNING, partition.inLearningPhase());
         addIf(steps, Step.NEW_CONFIGURATION, partition.inLastPhase() && !partition.established());
     }
@@ -285,8 +285,8 @@ public final class Coverage {
         Fenced answers = fenced.get(partition.partition());
         return answers != null
                 && answers.term() == partition.term()
-                && partition.kept().stream()
-                        .map(KeptConfiguration::configuration)
+                && partition.retained().stream()
+                        .map(RetainedConfiguration::configuration)
                         .anyMatch(each -> answered(each, answers) > 0 && answered(each, answers) < each.fenceQuorum());
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.simulation.cluster.Coverage.Happening;
+import io.quorate.simulation.cluster.Coverage.RareEvent;
 import io.quorate.simulation.cluster.Coverage.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class CoverageTable {
         }
         lines.add(head.toString());
         for (FaultKind kind : FaultKind.values()) {
-            StringBuilder row = new StringBuilder("%-17s %7d".formatted(kind.written(), coverage.made(kind)));
+            StringBuilder row = new StringBuilder("%-17s %7d".formatted(kind.cliName(), coverage.injected(kind)));
             for (Step step : Step.values()) {
                 row.append(" %6d".formatted(coverage.hits(kind, step)));
             }
@@ -27,10 +27,10 @@ public final class CoverageTable {
         }
         int column = 0;
         for (Step step : Step.values()) {
-            lines.add("%s  %s, met %d times".formatted(letter(column++), words(step), coverage.hits(step)));
+            lines.add("%s  %s, met %d times".formatted(letter(column++), label(step), coverage.hits(step)));
         }
-        for (Happening happening : Happening.values()) {
-            lines.add("%d times: %s".formatted(coverage.count(happening), words(happening)));
+        for (RareEvent rareEvent : RareEvent.values()) {
+            lines.add("%d times: %s".formatted(coverage.count(rareEvent), label(rareEvent)));
         }
         return lines;
     }
@@ -39,7 +39,7 @@ public final class CoverageTable {
         return (char) ('a' + column);
     }
 
-    private static String words(Enum<?> value) {
+    private static String label(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

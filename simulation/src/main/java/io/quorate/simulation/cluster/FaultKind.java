@@ -75,7 +75,7 @@ public enum FaultKind {
     }
 
     /** Whether it meets no worker of its own. */
-    public boolean isOfCluster() {
+    public boolean isClusterWide() {
         return switch (this) {
             case CONTROLLER_CRASH,
                     CONTROLLER_PAUSE,
@@ -93,14 +93,14 @@ public enum FaultKind {
     }
 
     /** The name on the command line. */
-    public String written() {
+    public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The kind with that name. */
-    public static Optional<FaultKind> named(String written) {
+    public static Optional<FaultKind> named(String name) {
         return Arrays.stream(values())
-                .filter(kind -> kind.written().equals(written))
+                .filter(kind -> kind.cliName().equals(name))
                 .findFirst();
     }
 }

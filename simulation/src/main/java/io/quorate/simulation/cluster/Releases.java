@@ -1,8 +1,8 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
 import java.util.Set;
@@ -19,12 +19,12 @@ public final class Releases {
 
     /** A third of the seeds begin on an older release. */
     Releases(long seed, Stream<String> processes) {
-        olderLevel = Math.floorMod(seed / 7, 3 * Level.CURRENT);
-        processes.filter(_ -> olderLevel < Level.CURRENT).forEach(older::add);
+        olderLevel = Math.floorMod(seed / 7, 3 * FeatureLevel.CURRENT);
+        processes.filter(_ -> olderLevel < FeatureLevel.CURRENT).forEach(older::add);
     }
 
     public Software of(String process) {
-        return new Software("simulated", older.contains(process) ? olderLevel : Level.CURRENT);
+        return new Software("simulated", older.contains(process) ? olderLevel : FeatureLevel.CURRENT);
     }
 
     /** The processes that run the older release. */
@@ -37,14 +37,14 @@ public final class Releases {
         return older.remove(process);
     }
 
-    public void takeBack(String process) {
+    public void rollBack(String process) {
         older.add(process);
     }
 
     void checkReadBy(Stream<String> processes, int level) {
         processes.filter(process -> of(process).level() < level).findFirst().ifPresent(process -> {
             throw new Violation(
-                    Promise.EVERY_PROCESS_READS,
+                    Invariant.EVERY_PROCESS_READS,
                     "level %d is written while %s has level %d".formatted(level, process, olderLevel));
         });
     }

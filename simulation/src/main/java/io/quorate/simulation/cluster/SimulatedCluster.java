@@ -3,14 +3,14 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.KeptConfiguration;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedNetwork;
-import io.quorate.simulation.machine.SnapshotPieces;
+import io.quorate.simulation.machine.SnapshotChunks;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,42 +21,46 @@ import java.util.stream.Stream;
 
 /** Workers and controllers with production cores, on simulated machines and one simulated network. */
 public final class SimulatedCluster {
-    private static final int MOST_FURTHER_WORKERS = 2;
+    private static final int MAX_ADDED_WORKERS = 2;
 
     public final Timeline time;
     public final SimulatedNetwork network;
     private final long seed;
-    private final Shape shape;
+    private final Topology topology;
     private final boolean drift;
-    private final Optional<Plant> plant;
+    private final Optional<InjectedBug> bug;
     private final Rules rules;
-    private final Conditions conditions;
+    private final RunProfile profile;
     private final List<SimulatedWorker> workers = new ArrayList<>();
     private final SimulatedControllers controllers;
     private final Releases releases;
     private final Coverage coverage = new Coverage();
-    private final SnapshotPieces pieces = new SnapshotPieces();
+    private final SnapshotChunks chunks = new SnapshotChunks();
     private Observer observer = new Observer() {};
 
     /**
      * @param drift whether monotonic clocks go at different rates
      */
     public SimulatedCluster(
-            long seed, Shape shape, boolean drift, Optional<Plant> plant, Function<Timeline, Conditions> conditions) {
+            long seed,
+            Topology topology,
+            boolean drift,
+            Optional<InjectedBug> bug,
+            Function<Timeline, RunProfile> profile) {
         this.seed = seed;
-        this.shape = shape;
+        this.topology = topology;
         this.drift = drift;
-        this.plant = plant;
-        this.rules = plant.map(Plant::rules).orElse(Rules.STANDARD);
+        this.bug = bug;
+        this.rules = bug.map(InjectedBug::rules).orElse(Rules.STANDARD);
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
-        this.conditions = conditions.apply(time);
-        for (int i = 1; i <= shape.workers(); i++) {
+        this.profile = profile.apply(time);
+        for (int i = 1; i <= topology.workers(); i++) {
             workers.add(newWorker(i));
         }
-        this.controllers = new SimulatedControllers(this, shape.controllers(), shape);
+        this.controllers = new SimulatedControllers(this, topology.controllers(), topology);
         Stream<String> processes = Stream.concat(workers.stream().map(worker -> worker.id), controllers.ids().stream());
-        this.releases = new Releases(seed, this.conditions.steady() ? Stream.empty() : processes);
+        this.releases = new Releases(seed, this.profile.steady() ? Stream.empty() : processes);
     }
 
     /** Starts every process; from now on somebody hears what they do. */
@@ -83,16 +87,16 @@ public final class SimulatedCluster {
      * @param replicas REPLICAS at the beginning
      * @param writeQuorum WRITE_QUORUM at the beginning
      */
-    public record Shape(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
-        private static final int LEAST_WORKERS = 4;
+    public record Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
+        private static final int MIN_WORKERS = 4;
 
         /** A shape that follows from a seed. */
-        public static Shape of(long seed) {
+        public static Topology of(long seed) {
             int replicas = 1 + (int) Math.floorMod(seed, 5L);
             int writeQuorum = 1 + (int) Math.floorMod(seed / 5, (long) replicas);
             int spare = (int) Math.floorMod(seed / 3, 3L);
             int controllers = Math.floorMod(seed, 2L) == 0 ? 1 : 3;
-            return new Shape(Math.max(LEAST_WORKERS, replicas + spare), controllers, 4, replicas, writeQuorum);
+            return new Topology(Math.max(MIN_WORKERS, replicas + spare), controllers, 4, replicas, writeQuorum);
         }
     }
 
@@ -100,16 +104,16 @@ public final class SimulatedCluster {
         return releases;
     }
 
-    public Shape shape() {
-        return shape;
+    public Topology topology() {
+        return topology;
     }
 
-    public Conditions conditions() {
-        return conditions;
+    public RunProfile profile() {
+        return profile;
     }
 
     WorkerSettings workerSettings() {
-        return conditions.workerSettings();
+        return profile.workerSettings();
     }
 
     Rules rules() {
@@ -117,16 +121,16 @@ public final class SimulatedCluster {
     }
 
     ControllerRules controllerRules() {
-        return new WrongControllerRules(plant);
+        return new BuggyControllerRules(bug);
     }
 
-    public boolean isPlanted(Plant wrong) {
-        return plant.filter(wrong::equals).isPresent();
+    public boolean hasBug(InjectedBug candidate) {
+        return bug.filter(candidate::equals).isPresent();
     }
 
     /** Whether a start takes notice of a record of the log. */
     boolean recovers(LogRecord record) {
-        return !(record instanceof LogRecord.TermRaised) || !isPlanted(Plant.FORGET_TERM_AT_RESTART);
+        return !(record instanceof LogRecord.TermRaised) || !hasBug(InjectedBug.FORGET_TERM_AT_RESTART);
     }
 
     public SimulatedControllers controllers() {
@@ -146,7 +150,7 @@ public final class SimulatedCluster {
 
     /** A further worker joins, unless there are enough. */
     public void join() {
-        if (workers.size() < shape.workers() + MOST_FURTHER_WORKERS) {
+        if (workers.size() < topology.workers() + MAX_ADDED_WORKERS) {
             SimulatedWorker worker = newWorker(workers.size() + 1);
             workers.add(worker);
             worker.start();
@@ -167,15 +171,16 @@ public final class SimulatedCluster {
                         .allMatch(partition -> configurations(partition)
                                 .filter(each -> each.contains(worker.member()))
                                 .allMatch(each -> each.writeQuorum() > 1
-                                        && each.members().stream().allMatch(this::isThere)));
+                                        && each.members().stream().allMatch(this::hasDisk)));
     }
 
     private static Stream<Configuration> configurations(PartitionState partition) {
         return Stream.concat(
-                Stream.of(partition.configuration()), partition.kept().stream().map(KeptConfiguration::configuration));
+                Stream.of(partition.configuration()),
+                partition.retained().stream().map(RetainedConfiguration::configuration));
     }
 
-    private boolean isThere(Member member) {
+    private boolean hasDisk(Member member) {
         return worker(member.worker()).runsOn(member);
     }
 
@@ -183,8 +188,8 @@ public final class SimulatedCluster {
         return coverage;
     }
 
-    SnapshotPieces pieces() {
-        return pieces;
+    SnapshotChunks chunks() {
+        return chunks;
     }
 
     Observer observer() {
@@ -193,6 +198,6 @@ public final class SimulatedCluster {
 
     /** Every eleventh seed has its workers in two regions. */
     String zone(String worker) {
-        return seed % 11 == 0 && !conditions.steady() ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
+        return seed % 11 == 0 && !profile.steady() ? "region-" + worker.hashCode() % 2 + "/" + worker : "";
     }
 }

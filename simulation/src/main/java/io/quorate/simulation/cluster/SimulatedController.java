@@ -10,7 +10,7 @@ import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.machine.Event;
@@ -29,26 +29,27 @@ import org.jspecify.annotations.Nullable;
 /** A controller's production core between the simulated metadata log and the simulated network. */
 public final class SimulatedController implements SimulatedNetwork.Receiver {
     public final String id;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final SimulatedControllers group;
     private final Timeline time;
-    private final SimulatedCluster.Shape shape;
-    private final Map<Long, Consumer<HeartbeatAnswer>> heartbeats = new HashMap<>();
+    private final SimulatedCluster.Topology shape;
+    private final Map<Long, Consumer<HeartbeatResponse>> heartbeats = new HashMap<>();
     private final TreeSet<String> dialled = new TreeSet<>();
     private @Nullable ControllerCore core;
     private int appliedCommands;
-    private OptionalLong survivedMillis = OptionalLong.empty();
-    private long life;
-    private long lastTicket;
+    private OptionalLong recoveredMillis = OptionalLong.empty();
+    private long incarnation;
+    private long lastRequestId;
     private long pausedUntilNanos;
     private long lastTickNanos = -Now.NANOS_PER_MILLI * 1_000;
     private long lastInboxNanos;
 
-    SimulatedController(String id, SimulatedCluster world, SimulatedControllers group, SimulatedCluster.Shape shape) {
+    SimulatedController(
+            String id, SimulatedCluster cluster, SimulatedControllers group, SimulatedCluster.Topology shape) {
         this.id = id;
-        this.world = world;
+        this.cluster = cluster;
         this.group = group;
-        this.time = world.time;
+        this.time = cluster.time;
         this.shape = shape;
     }
 
@@ -65,7 +66,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     public void start() {
-        life++;
+        incarnation++;
         appliedCommands = 0;
         dialled.clear();
         heartbeats.clear();
@@ -82,25 +83,25 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                         6_000,
                         2_000,
                         2,
-                        Zones.region(world.zone("w1"))),
+                        Zones.region(cluster.zone("w1"))),
                 new UUID(shape.replicas(), time.random().nextLong()),
-                world.controllerRules());
-        world.network.connect(id, this);
-        survivedMillis.ifPresent(millis -> handle(new ControllerInput.Survived(millis)));
-        later(1, new ControllerInput.CaughtUp());
-        long now = life;
+                cluster.controllerRules());
+        cluster.network.connect(id, this);
+        recoveredMillis.ifPresent(millis -> handle(new ControllerInput.Recovered(millis)));
+        deliverLater(1, new ControllerInput.CaughtUp());
+        long now = incarnation;
         time.after(Now.NANOS_PER_MILLI, () -> tick(now));
     }
 
     /** From its next start on it knows that it has outlived its group. */
-    void survived() {
-        survivedMillis = OptionalLong.of(time.now().wallMillis());
+    void markRecovered() {
+        recoveredMillis = OptionalLong.of(time.now().wallMillis());
     }
 
     public void crash() {
         core = null;
-        life++;
-        world.network.disconnect(id);
+        incarnation++;
+        cluster.network.disconnect(id);
     }
 
     /** Does nothing for a while; what arrives waits. A pause is not prolonged, so that what waits stays in order. */
@@ -110,27 +111,27 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
     }
 
-    private void tick(long ofLife) {
+    private void tick(long scheduledIn) {
         ControllerCore running = core;
-        if (ofLife != life || running == null) {
+        if (scheduledIn != incarnation || running == null) {
             return;
         }
         boolean due = time.nanos() - lastTickNanos >= running.tickMillis() * Now.NANOS_PER_MILLI;
         if (time.nanos() >= pausedUntilNanos && due) {
             lastTickNanos = time.nanos();
-            if (!running.controllers().equals(group.heard())) {
-                handle(new ControllerInput.ControllersHeard(group.heard()));
+            if (!running.controllers().equals(group.releases())) {
+                handle(new ControllerInput.ControllersProbed(group.releases()));
             }
             handle(new ControllerInput.Tick());
         }
-        time.after(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> tick(ofLife));
+        time.after(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> tick(scheduledIn));
     }
 
     /** Takes committed commands in, in order, after a while. */
     void catchUp(long micros) {
-        long now = life;
+        long now = incarnation;
         time.after(micros * 1_000, () -> {
-            while (now == life && appliedCommands < group.committed().size()) {
+            while (now == incarnation && appliedCommands < group.committed().size()) {
                 SimulatedControllers.Command command = group.committed().get(appliedCommands++);
                 handle(new ControllerInput.Committed(command.index(), command.epoch(), command.bytes()));
             }
@@ -138,11 +139,11 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     /** An input from the metadata log, which speaks in order. */
-    void later(long micros, ControllerInput input) {
-        long now = life;
+    void deliverLater(long micros, ControllerInput input) {
+        long now = incarnation;
         lastInboxNanos = Math.max(lastInboxNanos + 1, time.nanos() + micros * 1_000);
         time.after(lastInboxNanos - time.nanos(), () -> {
-            if (now == life) {
+            if (now == incarnation) {
                 catchUpNow();
                 handle(input);
             }
@@ -150,24 +151,24 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     /** Takes a command for committed that no other controller knows of. */
-    void alone(SimulatedControllers.Command command, long proposal) {
+    void commitLocally(SimulatedControllers.Command command, long proposal) {
         handle(new ControllerInput.Committed(command.index(), command.epoch(), command.bytes()));
-        handle(new ControllerInput.ProposalDecided(proposal, new ProposalOutcome.Committed(command.index())));
+        handle(new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(command.index())));
     }
 
     /** Asks for other settings of the cluster. */
     public void configure(SettingChange change) {
-        handle(new ControllerInput.SettingRequested(++lastTicket, change));
+        handle(new ControllerInput.SettingRequested(++lastRequestId, change));
     }
 
     /** Asks that a worker leaves, or stays after all. */
     public void drain(String worker, boolean leave) {
-        handle(new ControllerInput.DrainRequested(++lastTicket, new WorkersDrained(List.of(worker), leave)));
+        handle(new ControllerInput.DrainRequested(++lastRequestId, new WorkersDrained(List.of(worker), leave)));
     }
 
     /** Confirms a salvage. */
     public void salvage(List<String> gone) {
-        handle(new ControllerInput.SalvageRequested(++lastTicket, gone));
+        handle(new ControllerInput.SalvageRequested(++lastRequestId, gone));
     }
 
     private void catchUpNow() {
@@ -177,15 +178,15 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
     }
 
-    void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenDone) {
-        heartbeats.put(++lastTicket, whenDone);
-        handle(new ControllerInput.HeartbeatArrived(lastTicket, heartbeat));
+    void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
+        heartbeats.put(++lastRequestId, callback);
+        handle(new ControllerInput.HeartbeatArrived(lastRequestId, heartbeat));
     }
 
     @Override
     public void receive(String from, Message message) {
-        if (message instanceof Message.OrderAnswers answers) {
-            handle(new ControllerInput.AnswersArrived(from, answers.answers()));
+        if (message instanceof Message.DirectiveReplies answers) {
+            handle(new ControllerInput.RepliesArrived(from, answers.replies()));
         }
     }
 
@@ -197,9 +198,9 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
 
     private void handle(ControllerInput input) {
         if (time.nanos() < pausedUntilNanos) {
-            long now = life;
+            long now = incarnation;
             time.after(pausedUntilNanos - time.nanos(), () -> {
-                if (now == life) {
+                if (now == incarnation) {
                     handle(input);
                 }
             });
@@ -207,38 +208,38 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         }
         ControllerCore running = core;
         if (running != null) {
-            running.handle(input, time.now(), this::carryOut);
+            running.handle(input, time.now(), this::execute);
         }
     }
 
-    private void carryOut(ControllerEffect effect) {
+    private void execute(ControllerEffect effect) {
         switch (effect) {
             case ControllerEffect.Propose propose -> group.propose(this, propose.proposal(), propose.command());
-            case ControllerEffect.SendOrders send -> world.network.send(id, send.worker(), send.orders());
+            case ControllerEffect.SendOrders send -> cluster.network.send(id, send.worker(), send.orders());
             case ControllerEffect.SendMap send ->
-                send.workers().forEach(worker -> world.network.send(id, worker, new Message.MapChanged(send.map())));
-            case ControllerEffect.AnswerHeartbeat answer -> {
-                Consumer<HeartbeatAnswer> waiting = heartbeats.remove(answer.ticket());
+                send.workers().forEach(worker -> cluster.network.send(id, worker, new Message.MapChanged(send.map())));
+            case ControllerEffect.HeartbeatReply answer -> {
+                Consumer<HeartbeatResponse> waiting = heartbeats.remove(answer.requestId());
                 if (waiting != null) {
                     waiting.accept(answer.answer());
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);
-            case ControllerEffect.Contradiction contradiction ->
+            case ControllerEffect.SettingsConflict contradiction ->
                 throw new IllegalStateException(
                         "controller %s was started rightly: %s".formatted(id, contradiction.line()));
-            case ControllerEffect.Note note -> time.tell(new Event.Said(id, note));
-            case ControllerEffect.CallWorkers _, ControllerEffect.AnswerSetting _ -> {}
+            case ControllerEffect.Log note -> time.publish(new Event.ControllerLogged(id, note));
+            case ControllerEffect.RequestHeartbeats _, ControllerEffect.AdminReply _ -> {}
         }
     }
 
     private void connect(ControllerEffect.Connect connect) {
         for (String worker : connect.workers().keySet()) {
             if (dialled.add(worker)) {
-                long now = life;
+                long now = incarnation;
                 time.after(500_000, () -> {
-                    if (now == life) {
-                        link(worker, world.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED);
+                    if (now == incarnation) {
+                        link(worker, cluster.worker(worker).isUp() ? Link.CONNECTED : Link.REFUSED);
                     }
                 });
             }

@@ -2,18 +2,18 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
-import io.quorate.core.controller.MetadataLog.Refusal;
-import io.quorate.core.controller.state.Changes;
+import io.quorate.core.controller.MetadataLog.RejectReason;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.GroupChange;
 import io.quorate.core.controller.state.MetadataCodec;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.core.controller.state.StateChanges;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.ArrayList;
@@ -38,12 +38,12 @@ public final class SimulatedControllers {
     /** One committed command. */
     record Command(long index, long epoch, Bytes bytes) {}
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
-    private final SimulatedCluster.Shape shape;
+    private final SimulatedCluster.Topology shape;
     private final List<SimulatedController> controllers = new ArrayList<>();
     private final List<Command> committed = new ArrayList<>();
-    private Decisions decisions;
+    private CommittedMetadata decisions;
     /** The controllers that are sure to have every committed command. */
     private List<SimulatedController> holders = List.of();
 
@@ -55,11 +55,11 @@ public final class SimulatedControllers {
     private long epoch = 1;
     private Optional<SimulatedController> active = Optional.empty();
 
-    SimulatedControllers(SimulatedCluster world, int count, SimulatedCluster.Shape shape) {
-        this.world = world;
-        this.time = world.time;
+    SimulatedControllers(SimulatedCluster cluster, int count, SimulatedCluster.Topology shape) {
+        this.cluster = cluster;
+        this.time = cluster.time;
         this.shape = shape;
-        this.decisions = new Decisions(world.coverage());
+        this.decisions = new CommittedMetadata(cluster.coverage());
         for (int i = 1; i <= count; i++) {
             controllers.add(newController());
         }
@@ -81,8 +81,8 @@ public final class SimulatedControllers {
     }
 
     /** The one that a heartbeat goes to. One that wrongly goes on deciding does not send workers away. */
-    Optional<SimulatedController> asked() {
-        if (!world.isPlanted(Plant.TWO_CONTROLLERS_DECIDE) || time.chance(0.5)) {
+    Optional<SimulatedController> heartbeatTarget() {
+        if (!cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) || time.chance(0.5)) {
             return active;
         }
         return controllers.stream()
@@ -111,16 +111,16 @@ public final class SimulatedControllers {
                 commit(entry);
                 controllers.forEach(
                         controller -> controller.catchUp(time.random().nextLong(50, 3_000)));
-                proposer.later(
+                proposer.deliverLater(
                         3_000,
-                        new ControllerInput.ProposalDecided(proposal, new ProposalOutcome.Committed(entry.index())));
-            } else if (world.isPlanted(Plant.TWO_CONTROLLERS_DECIDE)) {
-                proposer.alone(new Command(committed.size() + 1L, proposedIn, command), proposal);
+                        new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(entry.index())));
+            } else if (cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE)) {
+                proposer.commitLocally(new Command(committed.size() + 1L, proposedIn, command), proposal);
             } else {
-                proposer.later(
+                proposer.deliverLater(
                         100,
-                        new ControllerInput.ProposalDecided(
-                                proposal, new ProposalOutcome.Refused(Refusal.NOT_ACTIVE, Optional.empty())));
+                        new ControllerInput.ProposalCompleted(
+                                proposal, new ProposalOutcome.Rejected(RejectReason.NOT_ACTIVE, Optional.empty())));
             }
         });
     }
@@ -128,20 +128,20 @@ public final class SimulatedControllers {
     private void commit(Command entry) {
         committed.add(entry);
         store();
-        List<SalvageMark> marks = decided().salvages();
-        Changes changes = decisions.committed(entry.bytes(), entry.epoch());
+        List<SalvageRecord> marks = decided().salvages();
+        StateChanges changes = decisions.committed(entry.bytes(), entry.epoch());
         if (!marks.equals(decided().salvages())) {
             stale = false;
             oldestSurvivor = committed.size();
-            world.coverage().happened(Coverage.Happening.SALVAGED);
+            cluster.coverage().record(Coverage.RareEvent.SALVAGED);
         }
-        world.releases()
+        cluster.releases()
                 .checkReadBy(
                         Stream.concat(ids().stream(), decided().workers().keySet().stream()),
                         Math.max(
                                 decided().level(),
                                 MetadataCodec.decodeCommand(entry.bytes()).level()));
-        world.observer().decided(changes);
+        cluster.observer().onMetadataCommitted(changes);
     }
 
     private void store() {
@@ -161,27 +161,27 @@ public final class SimulatedControllers {
     }
 
     private SimulatedController newController() {
-        return new SimulatedController("c" + ++lastNumber, world, this, shape);
+        return new SimulatedController("c" + ++lastNumber, cluster, this, shape);
     }
 
     Set<String> ids() {
-        return heardOf(controllers, _ -> Software.UNKNOWN).keySet();
+        return releasesOf(controllers, _ -> Software.UNKNOWN).keySet();
     }
 
     /** What each member answers when it is asked what it runs. */
-    public SortedMap<String, Software> heard() {
-        return heardOf(controllers, this::answer);
+    public SortedMap<String, Software> releases() {
+        return releasesOf(controllers, this::release);
     }
 
-    private Software answer(SimulatedController controller) {
-        return controller.isUp() ? world.releases().of(controller.id) : Software.UNKNOWN;
+    private Software release(SimulatedController controller) {
+        return controller.isUp() ? cluster.releases().of(controller.id) : Software.UNKNOWN;
     }
 
-    private static SortedMap<String, Software> heardOf(
+    private static SortedMap<String, Software> releasesOf(
             List<SimulatedController> asked, Function<SimulatedController, Software> answer) {
-        SortedMap<String, Software> heard = new TreeMap<>();
-        asked.forEach(each -> heard.put(each.id, answer.apply(each)));
-        return heard;
+        SortedMap<String, Software> releases = new TreeMap<>();
+        asked.forEach(each -> releases.put(each.id, answer.apply(each)));
+        return releases;
     }
 
     /**
@@ -200,35 +200,37 @@ public final class SimulatedControllers {
         List<SimulatedController> next = new ArrayList<>(controllers);
         next.removeAll(leaving);
         next.addAll(fresh);
-        SortedMap<String, Software> heard = heardOf(
+        SortedMap<String, Software> releases = releasesOf(
                 next,
-                each -> world.isPlanted(Plant.GROUP_COUNTS_THE_DEAD)
-                        ? world.releases().of(each.id)
-                        : answer(each));
-        boolean atOnce = world.isPlanted(Plant.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
+                each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
+                        ? cluster.releases().of(each.id)
+                        : release(each));
+        boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce
                 && (decided().level() < GroupChange.LEVEL
-                        || new GroupChange(ids(), heard.keySet())
-                                .problem(decided().level(), heard)
+                        || new GroupChange(ids(), releases.keySet())
+                                .problem(decided().level(), releases)
                                 .isPresent())) {
             fresh.forEach(SimulatedController::crash);
             return;
         }
-        world.coverage()
-                .happened(joining > 0 ? Coverage.Happening.CONTROLLER_ADDED : Coverage.Happening.CONTROLLER_REMOVED);
-        world.releases().checkReadBy(ids().stream(), GroupChange.LEVEL);
-        become(next);
+        cluster.coverage()
+                .record(joining > 0 ? Coverage.RareEvent.CONTROLLER_ADDED : Coverage.RareEvent.CONTROLLER_REMOVED);
+        cluster.releases().checkReadBy(ids().stream(), GroupChange.LEVEL);
+        setMembers(next);
         if (!hasMajority()
                 || next.stream().filter(each -> !holders.contains(each)).count() >= majority()) {
             throw new Violation(
-                    Promise.GROUP_KEEPS_DECISIONS,
+                    Invariant.GROUP_KEEPS_DECISIONS,
                     "the group is %s, and only %s have all decisions"
-                            .formatted(heard(), heardOf(holders, this::answer).keySet()));
+                            .formatted(
+                                    releases(),
+                                    releasesOf(holders, this::release).keySet()));
         }
         store();
     }
 
-    private void become(List<SimulatedController> next) {
+    private void setMembers(List<SimulatedController> next) {
         controllers.stream().filter(each -> !next.contains(each)).forEach(SimulatedController::crash);
         controllers.clear();
         controllers.addAll(next);
@@ -245,14 +247,14 @@ public final class SimulatedControllers {
         committed
                 .subList(random.nextInt(oldestSurvivor, committed.size() + 1), committed.size())
                 .clear();
-        decisions = new Decisions(world.coverage());
+        decisions = new CommittedMetadata(cluster.coverage());
         committed.forEach(command -> decided().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
         SimulatedController survivor = newController();
-        if (!world.isPlanted(Plant.SURVIVOR_DOES_NOT_LISTEN)) {
-            survivor.survived();
+        if (!cluster.hasBug(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)) {
+            survivor.markRecovered();
         }
         stale = true;
-        become(List.of(survivor));
+        setMembers(List.of(survivor));
         survivor.start();
     }
 
@@ -266,10 +268,10 @@ public final class SimulatedControllers {
         epoch++;
         Optional<SimulatedController> before = active;
         active = Optional.empty();
-        long heardAfterMicros =
-                time.random().nextLong(100, world.isPlanted(Plant.TWO_CONTROLLERS_DECIDE) ? 8_000_000 : 400_000);
-        before.ifPresent(old -> old.later(
-                heardAfterMicros,
+        long delayMicros =
+                time.random().nextLong(100, cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) ? 8_000_000 : 400_000);
+        before.ifPresent(old -> old.deliverLater(
+                delayMicros,
                 new ControllerInput.ActivityChanged(new Activity(false, epoch, Optional.empty()), Optional.empty())));
         long electedIn = epoch;
         time.after(ELECTION_NANOS, () -> {
@@ -288,7 +290,7 @@ public final class SimulatedControllers {
         active = Optional.of(controller);
         store();
         controller.catchUp(1);
-        controller.later(
+        controller.deliverLater(
                 2,
                 new ControllerInput.ActivityChanged(
                         new Activity(true, epoch, Optional.of(controller.id)), Optional.of(controller.id)));

@@ -3,11 +3,11 @@ package io.quorate.simulation.cluster;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
-import io.quorate.core.worker.HeartbeatPace;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.worker.HeartbeatSchedule;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.machine.Event;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
@@ -22,57 +22,57 @@ final class SimulatedHeartbeats {
     private static final long TIMEOUT_NANOS = 1_500 * Now.NANOS_PER_MILLI;
 
     private final SimulatedWorker worker;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
     private final TreeSet<String> unreachable = new TreeSet<>();
-    private Optional<UUID> cluster = Optional.empty();
-    private HeartbeatPace pace = new HeartbeatPace(INTERVAL_MILLIS);
-    private long life;
+    private Optional<UUID> clusterId = Optional.empty();
+    private HeartbeatSchedule pace = new HeartbeatSchedule(INTERVAL_MILLIS);
+    private long processEpoch;
     private long sequence;
     private boolean full;
-    private boolean underWay;
-    private boolean again;
+    private boolean inFlight;
+    private boolean sendAgain;
 
-    SimulatedHeartbeats(SimulatedWorker worker, SimulatedCluster world) {
+    SimulatedHeartbeats(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
-        this.world = world;
-        this.time = world.time;
+        this.cluster = cluster;
+        this.time = cluster.time;
     }
 
-    void begin() {
-        life++;
+    void start() {
+        processEpoch++;
         sequence = 0;
         full = true;
-        pace = new HeartbeatPace(INTERVAL_MILLIS);
-        underWay = false;
+        pace = new HeartbeatSchedule(INTERVAL_MILLIS);
+        inFlight = false;
         unreachable.clear();
-        regularly(life);
+        schedule(processEpoch);
     }
 
-    void end() {
-        life++;
+    void stop() {
+        processEpoch++;
     }
 
     void forgetCluster() {
-        cluster = Optional.empty();
+        clusterId = Optional.empty();
     }
 
-    private void regularly(long ofLife) {
-        if (ofLife == life) {
+    private void schedule(long epoch) {
+        if (epoch == processEpoch) {
             if (worker.core()
                     .filter(core -> pace.dueInMillis(core, worker.now()) <= INTERVAL_MILLIS / 2)
                     .isPresent()) {
                 send();
             }
-            time.after(INTERVAL_MILLIS * Now.NANOS_PER_MILLI, () -> regularly(ofLife));
+            time.after(INTERVAL_MILLIS * Now.NANOS_PER_MILLI, () -> schedule(epoch));
         }
     }
 
-    void now() {
-        again = true;
-        long ofLife = life;
+    void sendSoon() {
+        sendAgain = true;
+        long epoch = processEpoch;
         time.within(50, 500, () -> {
-            if (ofLife == life && again) {
+            if (epoch == processEpoch && sendAgain) {
                 send();
             }
         });
@@ -80,7 +80,7 @@ final class SimulatedHeartbeats {
 
     void refusedConnection(String other) {
         if (unreachable.add(other)) {
-            now();
+            sendSoon();
         }
     }
 
@@ -89,108 +89,108 @@ final class SimulatedHeartbeats {
     }
 
     private void send() {
-        Optional<SimulatedController> controller = world.controllers().asked();
-        if (underWay || controller.isEmpty() || worker.isPaused()) {
+        Optional<SimulatedController> controller = cluster.controllers().heartbeatTarget();
+        if (inFlight || controller.isEmpty() || worker.isPaused()) {
             return;
         }
         worker.core().ifPresent(core -> {
-            underWay = true;
-            again = false;
+            inFlight = true;
+            sendAgain = false;
             Heartbeat heartbeat = heartbeat(core);
-            long ofLife = life;
+            long epoch = processEpoch;
             long number = sequence;
-            exchange(controller.get(), heartbeat, answer -> answered(ofLife, number, answer));
-            time.after(TIMEOUT_NANOS, () -> givenUp(ofLife, number));
+            exchange(controller.get(), heartbeat, answer -> onResponse(epoch, number, answer));
+            time.after(TIMEOUT_NANOS, () -> onTimeout(epoch, number));
         });
     }
 
-    private void exchange(SimulatedController controller, Heartbeat heartbeat, Consumer<HeartbeatAnswer> whenAnswered) {
-        time.tell(new Event.Beat(worker.id, controller.id));
-        if (world.network.reaches(worker.id, controller.id)) {
-            Consumer<HeartbeatAnswer> back = world.network.isCut(controller.id, worker.id)
+    private void exchange(SimulatedController controller, Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
+        time.publish(new Event.HeartbeatSent(worker.id, controller.id));
+        if (cluster.network.reaches(worker.id, controller.id)) {
+            Consumer<HeartbeatResponse> back = cluster.network.isCut(controller.id, worker.id)
                     ? _ -> {}
-                    : answer -> travel(controller.id, worker.id, () -> whenAnswered.accept(answer));
-            travel(worker.id, controller.id, () -> controller.heartbeat(heartbeat, back));
+                    : answer -> deliver(controller.id, worker.id, () -> callback.accept(answer));
+            deliver(worker.id, controller.id, () -> controller.heartbeat(heartbeat, back));
         }
     }
 
-    private void travel(String from, String to, Runnable arrive) {
-        long lag = world.network.lagMicros(from, to);
+    private void deliver(String from, String to, Runnable arrive) {
+        long lag = cluster.network.lagMicros(from, to);
         time.within(lag + 100, lag + 2_000, arrive);
     }
 
     private Heartbeat heartbeat(WorkerCore core) {
         sequence++;
         List<Integer> stalled = core.stalled(worker.now());
-        boolean everything = full || core.fullReportDue();
-        boolean calm = !everything && unreachable.isEmpty() && stalled.isEmpty();
-        long quietMillis = pace.sent(core, calm, worker.now());
+        boolean fullReport = full || core.fullReportDue();
+        boolean healthy = !fullReport && unreachable.isEmpty() && stalled.isEmpty();
+        long quietMillis = pace.sent(core, healthy, worker.now());
         return new Heartbeat(
                 worker.id,
-                cluster,
+                clusterId,
                 worker.member().disk(),
                 worker.incarnation(),
                 new WorkerAddress("http://" + worker.id, worker.id + ":1"),
-                world.zone(worker.id),
+                cluster.zone(worker.id),
                 false,
                 Optional.empty(),
                 worker.now().wallMillis(),
                 core.map().version(),
                 quietMillis,
                 sequence,
-                everything,
-                everything ? core.fullReport() : core.takeReports(1_024),
+                fullReport,
+                fullReport ? core.fullReport() : core.takeReports(1_024),
                 List.copyOf(unreachable),
                 stalled,
-                world.releases().of(worker.id),
+                cluster.releases().of(worker.id),
                 0,
                 worker.diskIsFull(),
                 0,
                 worker.watermark(core));
     }
 
-    private void answered(long ofLife, long number, HeartbeatAnswer answer) {
-        if (ofLife != life || number != sequence || !underWay) {
+    private void onResponse(long epoch, long number, HeartbeatResponse answer) {
+        if (epoch != processEpoch || number != sequence || !inFlight) {
             return;
         }
-        underWay = false;
-        if (!(answer instanceof HeartbeatAnswer.Heard)) {
+        inFlight = false;
+        if (!(answer instanceof HeartbeatResponse.Accepted)) {
             worker.core().ifPresent(WorkerCore::reportsLost);
         }
         switch (answer) {
-            case HeartbeatAnswer.Heard heard -> {
+            case HeartbeatResponse.Accepted heard -> {
                 full = heard.fullReportWanted();
-                cluster = Optional.of(heard.cluster());
+                clusterId = Optional.of(heard.cluster());
                 worker.core().ifPresent(core -> core.level(heard.level()));
-                again |= !worker.isConfirmed();
+                sendAgain |= !worker.isConfirmed();
                 worker.registered();
                 heard.map().ifPresent(worker::map);
             }
-            case HeartbeatAnswer.NotActive _, HeartbeatAnswer.NotYet _ -> {}
-            case HeartbeatAnswer.Refused refused -> refused(refused);
+            case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
+            case HeartbeatResponse.Rejected refused -> onRejected(refused);
         }
-        if (again) {
+        if (sendAgain) {
             send();
         }
     }
 
     /** Takes in a refusal. A worker that comes back on another disk too soon tries again; an old copy is given up. */
-    private void refused(HeartbeatAnswer.Refused refused) {
+    private void onRejected(HeartbeatResponse.Rejected refused) {
         switch (refused.kind()) {
             case DUPLICATE_ID -> {}
-            case OLD_COPY -> worker.startsOver();
+            case OLD_COPY -> worker.restartEmpty();
             case OTHER_CLUSTER, OTHER_SETTINGS -> {
                 // A worker that the cluster did not count on may have been left behind by an upgrade.
-                if (!world.releases().upgrade(worker.id)) {
-                    throw new Violation(Promise.CORE_CHECK, worker.id + " was refused: " + refused);
+                if (!cluster.releases().upgrade(worker.id)) {
+                    throw new Violation(Invariant.CORE_CHECK, worker.id + " was refused: " + refused);
                 }
             }
         }
     }
 
-    private void givenUp(long ofLife, long number) {
-        if (ofLife == life && number == sequence && underWay) {
-            underWay = false;
+    private void onTimeout(long epoch, long number) {
+        if (epoch == processEpoch && number == sequence && inFlight) {
+            inFlight = false;
             worker.core().ifPresent(WorkerCore::reportsLost);
         }
     }

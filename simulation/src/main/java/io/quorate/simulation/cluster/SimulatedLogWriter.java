@@ -6,30 +6,30 @@ import io.quorate.core.replica.state.Effect;
 
 /** Writes a worker's log to its disk, one block at a time: what was appended before a block began is in it. */
 final class SimulatedLogWriter {
-    private static final long LEAST_SYNC_NANOS = 100_000;
+    private static final long MIN_SYNC_NANOS = 100_000;
 
     private final SimulatedWorker worker;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private boolean syncing;
 
-    SimulatedLogWriter(SimulatedWorker worker, SimulatedCluster world) {
+    SimulatedLogWriter(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
-        this.world = world;
+        this.cluster = cluster;
     }
 
     /** Begins with a start of the worker's process. */
-    void begin() {
+    void start() {
         syncing = false;
     }
 
     void persist(Effect.Persist persist) {
         LogRecord record = persist.record();
         if (worker.disk().holdsEntryOf(record)) {
-            world.coverage().happened(Coverage.Happening.ENTRY_WRITTEN_AGAIN);
+            cluster.coverage().record(Coverage.RareEvent.ENTRY_REWRITTEN);
         }
         worker.disk().append(persist.sequence(), record);
         if (record instanceof LogRecord.EntryWritten(int partition, Entry entry)) {
-            world.observer().entryWritten(partition, entry);
+            cluster.observer().onEntryWritten(partition, entry);
         }
         write();
     }
@@ -38,9 +38,9 @@ final class SimulatedLogWriter {
         if (!syncing) {
             syncing = true;
             long upTo = worker.disk().lastSequence();
-            long mostNanos = worker.longestSyncMicros() * 1_000;
-            long leastNanos = world.conditions().steady() ? mostNanos * 3 / 4 : LEAST_SYNC_NANOS;
-            worker.whileAlive(world.time.random().nextLong(leastNanos, mostNanos), () -> written(upTo));
+            long maxNanos = worker.maxSyncMicros() * 1_000;
+            long minNanos = cluster.profile().steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
+            worker.whileAlive(cluster.time.random().nextLong(minNanos, maxNanos), () -> written(upTo));
         }
     }
 
@@ -50,6 +50,6 @@ final class SimulatedLogWriter {
         if (upTo < worker.disk().lastSequence()) {
             write();
         }
-        worker.act(running -> running.durable(upTo, worker.now()));
+        worker.submit(running -> running.durable(upTo, worker.now()));
     }
 }

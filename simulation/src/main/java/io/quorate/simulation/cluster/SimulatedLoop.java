@@ -11,25 +11,25 @@ import java.util.function.Consumer;
  * product.
  */
 final class SimulatedLoop {
-    private static final long LEAST_BUSY_NANOS = 1_000;
-    private static final long MOST_BUSY_NANOS = 3_000_000;
+    private static final long MIN_BUSY_NANOS = 1_000;
+    private static final long MAX_BUSY_NANOS = 3_000_000;
 
     private final SimulatedWorker worker;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
-    private final List<Consumer<WorkerCore>> arrived = new ArrayList<>();
+    private final List<Consumer<WorkerCore>> queued = new ArrayList<>();
     private long busyUntilNanos;
     private long pausedUntilNanos;
 
-    SimulatedLoop(SimulatedWorker worker, SimulatedCluster world) {
+    SimulatedLoop(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
-        this.world = world;
-        this.time = world.time;
+        this.cluster = cluster;
+        this.time = cluster.time;
     }
 
     /** Loses what waited, as the process ended. */
-    void end() {
-        arrived.clear();
+    void stop() {
+        queued.clear();
         busyUntilNanos = 0;
         pausedUntilNanos = 0;
     }
@@ -47,7 +47,7 @@ final class SimulatedLoop {
     void resume() {
         pausedUntilNanos = 0;
         busyUntilNanos = 0;
-        later();
+        scheduleDrain();
     }
 
     /** Takes no input for that long. */
@@ -56,14 +56,14 @@ final class SimulatedLoop {
     }
 
     /** Takes an input into a turn, at once or later together with others. */
-    void take(Consumer<WorkerCore> input) {
-        if (arrived.isEmpty() && !isBusy()) {
-            turn(List.of(input));
+    void submit(Consumer<WorkerCore> input) {
+        if (queued.isEmpty() && !isBusy()) {
+            runIteration(List.of(input));
             return;
         }
-        arrived.add(input);
-        if (arrived.size() == 1) {
-            later();
+        queued.add(input);
+        if (queued.size() == 1) {
+            scheduleDrain();
         }
     }
 
@@ -71,27 +71,27 @@ final class SimulatedLoop {
         return time.nanos() < busyUntilNanos;
     }
 
-    private void later() {
-        worker.whileAlive(busyUntilNanos - time.nanos(), this::takeArrived);
+    private void scheduleDrain() {
+        worker.whileAlive(busyUntilNanos - time.nanos(), this::drain);
     }
 
-    private void takeArrived() {
+    private void drain() {
         if (isBusy()) {
-            later();
+            scheduleDrain();
             return;
         }
-        List<Consumer<WorkerCore>> inputs = List.copyOf(arrived);
-        arrived.clear();
+        List<Consumer<WorkerCore>> inputs = List.copyOf(queued);
+        queued.clear();
         if (inputs.size() > 1) {
-            world.coverage().happened(Coverage.Happening.SEVERAL_IN_ONE_TURN);
+            cluster.coverage().record(Coverage.RareEvent.INPUTS_BATCHED);
         }
-        turn(inputs);
+        runIteration(inputs);
     }
 
-    private void turn(List<Consumer<WorkerCore>> inputs) {
-        if (time.chance(world.conditions().busyTurns())) {
-            busyFor(time.random().nextLong(LEAST_BUSY_NANOS, MOST_BUSY_NANOS));
+    private void runIteration(List<Consumer<WorkerCore>> inputs) {
+        if (time.chance(cluster.profile().busyProbability())) {
+            busyFor(time.random().nextLong(MIN_BUSY_NANOS, MAX_BUSY_NANOS));
         }
-        worker.turn(inputs);
+        worker.runIteration(inputs);
     }
 }

@@ -6,8 +6,8 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.table.ScannedPage;
-import io.quorate.simulation.machine.KeyPlace;
 import io.quorate.simulation.machine.SimulatedDisk;
+import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,77 +17,78 @@ import java.util.TreeMap;
 
 /** What a worker's process does with the store on its disk: one thing after the other, loads beside it. */
 final class SimulatedStore {
-    private static final int PIECES = 3;
-    private static final int CHUNK = 2;
+    private static final int CHUNKS = 3;
+    private static final int SCAN_BATCH = 2;
 
     private final SimulatedWorker worker;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
-    private final Map<String, List<Map<KeyPlace, Record>>> open = new TreeMap<>();
-    private final Map<Integer, Map<KeyPlace, Record>> staged = new TreeMap<>();
+    private final Map<String, List<Map<StateKey, Record>>> open = new TreeMap<>();
+    private final Map<Integer, Map<StateKey, Record>> staged = new TreeMap<>();
     private long busyUntilNanos;
 
-    SimulatedStore(SimulatedWorker worker, SimulatedCluster world) {
+    SimulatedStore(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
-        this.world = world;
-        this.time = world.time;
+        this.cluster = cluster;
+        this.time = cluster.time;
     }
 
-    void begin() {
+    void start() {
         busyUntilNanos = 0;
     }
 
-    void end() {
+    void stop() {
         open.clear();
         staged.clear();
     }
 
     void load(Effect.Load load) {
         worker.whileAlive(time.random().nextLong(20_000, 400_000), () -> {
-            boolean reads = worker.disk().reads(load.partition(), load.space(), load.key());
-            if (!reads && !world.isPlanted(Plant.DAMAGED_IS_ABSENT)) {
-                worker.act(core -> core.unread(load.partition(), load.load(), worker.now()));
+            boolean readable = worker.disk().isReadable(load.partition(), load.space(), load.key());
+            if (!readable && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT)) {
+                worker.submit(core -> core.loadFailed(load.partition(), load.load(), worker.now()));
                 return;
             }
             Optional<Record> found =
-                    reads ? worker.disk().read(load.partition(), load.space(), load.key()) : Optional.empty();
-            worker.act(core -> core.loaded(load.partition(), load.load(), found, worker.now()));
+                    readable ? worker.disk().read(load.partition(), load.space(), load.key()) : Optional.empty();
+            worker.submit(core -> core.loaded(load.partition(), load.load(), found, worker.now()));
         });
     }
 
     void scan(Effect.Scan scan) {
         worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
             if (isDamaged(scan.partition())) {
-                worker.act(core -> core.unread(scan.partition(), scan.load(), worker.now()));
+                worker.submit(core -> core.loadFailed(scan.partition(), scan.load(), worker.now()));
                 return;
             }
             ScannedPage page = scan.memory()
                     .page(
                             scan.request(),
-                            (from, limit) -> worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, CHUNK)));
-            worker.act(core -> core.scanned(scan.partition(), scan.load(), page, worker.now()));
+                            (from, limit) ->
+                                    worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH)));
+            worker.submit(core -> core.scanned(scan.partition(), scan.load(), page, worker.now()));
         });
     }
 
     void submit(Effect.StoreWork work) {
-        later(() -> carryOut(work));
+        enqueue(() -> execute(work));
     }
 
     void sync(Effect.SyncStore sync) {
-        later(() -> {
+        enqueue(() -> {
             worker.disk().sync();
-            worker.act(core -> core.storeSynced(sync.checkpoint(), worker.now()));
+            worker.submit(core -> core.storeSynced(sync.checkpoint(), worker.now()));
         });
     }
 
-    private void later(Runnable work) {
+    private void enqueue(Runnable work) {
         long start = Math.max(busyUntilNanos, time.nanos());
-        busyUntilNanos = start + time.random().nextLong(20_000, Math.max(800_000, worker.longestSyncMicros() * 500));
+        busyUntilNanos = start + time.random().nextLong(20_000, Math.max(800_000, worker.maxSyncMicros() * 500));
         worker.whileAlive(busyUntilNanos - time.nanos(), work);
     }
 
     private boolean isDamaged(int partition) {
-        return worker.disk().damaged().contains(partition) && !world.isPlanted(Plant.DAMAGED_IS_ABSENT);
+        return worker.disk().damaged().contains(partition) && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT);
     }
 
     private static boolean readsAll(Effect.StoreWork work) {
@@ -96,89 +97,89 @@ final class SimulatedStore {
                 || work instanceof Effect.Digest;
     }
 
-    private void carryOut(Effect.StoreWork work) {
+    private void execute(Effect.StoreWork work) {
         int partition = work.partition();
         SimulatedDisk disk = worker.disk();
         if (readsAll(work) && isDamaged(partition)) {
-            worker.act(core -> core.damaged(partition, worker.now()));
+            worker.submit(core -> core.damaged(partition, worker.now()));
             return;
         }
         switch (work) {
             case Effect.Flush flush -> {
                 disk.write(flush.meta(), flush.table().clears(), flush.table().sorted());
-                worker.act(core -> core.flushed(partition, flush.table(), worker.now()));
+                worker.submit(core -> core.flushed(partition, flush.table(), worker.now()));
             }
             case Effect.OpenSnapshot opened -> {
-                open.put(partition + "/" + opened.transfer(), pieces(disk.content(partition)));
-                readPiece(partition, opened.transfer());
+                open.put(partition + "/" + opened.transfer(), chunks(disk.content(partition)));
+                readChunk(partition, opened.transfer());
             }
-            case Effect.ReadPiece read -> readPiece(partition, read.transfer());
+            case Effect.ReadChunk read -> readChunk(partition, read.transfer());
             case Effect.CloseSnapshot closed -> open.remove(partition + "/" + closed.transfer());
-            case Effect.StagePiece piece -> {
-                if (piece.sequence() == 0) {
+            case Effect.StageChunk chunk -> {
+                if (chunk.sequence() == 0) {
                     staged.put(partition, new TreeMap<>());
                 }
                 Optional.ofNullable(staged.get(partition))
-                        .ifPresent(into -> into.putAll(world.pieces().get(piece.piece())));
-                worker.act(core -> core.pieceStaged(partition, piece.transfer(), piece.sequence(), worker.now()));
+                        .ifPresent(into -> into.putAll(cluster.chunks().get(chunk.chunk())));
+                worker.submit(core -> core.chunkStaged(partition, chunk.transfer(), chunk.sequence(), worker.now()));
             }
             case Effect.InstallSnapshot install -> install(install);
             case Effect.AbandonSnapshot _ -> staged.remove(partition);
             case Effect.FindExpired find -> {
                 Expiries found = disk.expired(partition, find.logTimeMillis(), find.limit());
-                worker.act(core -> core.expired(partition, find.logTimeMillis(), found, worker.now()));
+                worker.submit(core -> core.expired(partition, find.logTimeMillis(), found, worker.now()));
             }
-            case Effect.LendSnapshot _ -> {}
+            case Effect.OpenBackupSnapshot _ -> {}
             case Effect.Digest digest -> {
-                long ofContent = disk.content(partition).hashCode();
-                worker.act(
-                        core -> core.digested(partition, digest.comparison(), digest.index(), ofContent, worker.now()));
+                long hash = disk.content(partition).hashCode();
+                worker.submit(
+                        core -> core.digested(partition, digest.comparison(), digest.index(), hash, worker.now()));
             }
         }
     }
 
     /** The switch to the new state is one write. */
     private void install(Effect.InstallSnapshot install) {
-        Map<KeyPlace, Record> records =
+        Map<StateKey, Record> records =
                 Optional.ofNullable(staged.remove(install.partition())).orElseThrow();
-        if (world.isPlanted(Plant.SNAPSHOT_NOT_ATOMIC)) {
-            Map<KeyPlace, Record> half = new TreeMap<>();
+        if (cluster.hasBug(InjectedBug.SNAPSHOT_NOT_ATOMIC)) {
+            Map<StateKey, Record> half = new TreeMap<>();
             records.entrySet().stream()
                     .limit(records.size() / 2)
                     .forEach(each -> half.put(each.getKey(), each.getValue()));
             worker.disk().install(install.meta(), half);
-            later(() -> installed(install, records));
+            enqueue(() -> installed(install, records));
         } else {
             installed(install, records);
         }
     }
 
-    private void installed(Effect.InstallSnapshot install, Map<KeyPlace, Record> records) {
+    private void installed(Effect.InstallSnapshot install, Map<StateKey, Record> records) {
         worker.disk().install(install.meta(), records);
-        world.coverage().happened(Coverage.Happening.SNAPSHOT_INSTALLED);
-        worker.act(core -> core.snapshotInstalled(install.partition(), install.transfer(), worker.now()));
+        cluster.coverage().record(Coverage.RareEvent.SNAPSHOT_INSTALLED);
+        worker.submit(core -> core.snapshotInstalled(install.partition(), install.transfer(), worker.now()));
     }
 
-    private void readPiece(int partition, long transfer) {
-        List<Map<KeyPlace, Record>> pieces = open.get(partition + "/" + transfer);
-        if (pieces != null && !pieces.isEmpty()) {
-            Map<KeyPlace, Record> piece = pieces.removeFirst();
-            if (world.isPlanted(Plant.SNAPSHOT_FORGETS_REPEATS)) {
-                piece.keySet().removeIf(place -> place.space() == Space.REMEMBERED);
+    private void readChunk(int partition, long transfer) {
+        List<Map<StateKey, Record>> chunks = open.get(partition + "/" + transfer);
+        if (chunks != null && !chunks.isEmpty()) {
+            Map<StateKey, Record> chunk = chunks.removeFirst();
+            if (cluster.hasBug(InjectedBug.SNAPSHOT_FORGETS_REPEATS)) {
+                chunk.keySet().removeIf(place -> place.space() == Space.IDEMPOTENCY);
             }
-            Bytes name = world.pieces().put(piece);
-            boolean last = pieces.isEmpty();
-            worker.act(core -> core.pieceRead(partition, transfer, name, last, PIECES * 8L, worker.now()));
+            Bytes name = cluster.chunks().put(chunk);
+            boolean last = chunks.isEmpty();
+            worker.submit(core -> core.chunkRead(partition, transfer, name, last, CHUNKS * 8L, worker.now()));
         }
     }
 
-    private static List<Map<KeyPlace, Record>> pieces(Map<KeyPlace, Record> content) {
-        List<Map<KeyPlace, Record>> pieces = new ArrayList<>();
-        for (int i = 0; i < PIECES; i++) {
-            pieces.add(new TreeMap<>());
+    private static List<Map<StateKey, Record>> chunks(Map<StateKey, Record> content) {
+        List<Map<StateKey, Record>> chunks = new ArrayList<>();
+        for (int i = 0; i < CHUNKS; i++) {
+            chunks.add(new TreeMap<>());
         }
         int[] at = {0};
-        content.forEach((key, record) -> pieces.get(at[0]++ % PIECES).put(key, record));
-        return pieces;
+        content.forEach((key, record) -> chunks.get(at[0]++ % CHUNKS).put(key, record));
+        return chunks;
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
-import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -10,12 +10,12 @@ import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.replica.Inspection;
+import io.quorate.core.replica.ReplicaInspector;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.machine.Event;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Timeline;
@@ -33,46 +33,46 @@ import org.jspecify.annotations.Nullable;
 /** A worker's production core between a simulated disk and a simulated network; it can crash and start again. */
 public final class SimulatedWorker {
     private static final long NORMAL_SYNC_MICROS = 1_500;
-    private static final long GATHERING_NANOS = 100_000;
+    private static final long BATCHING_NANOS = 100_000;
     private static final int MAX_IMAGES = 4;
 
     public final String id;
     public final SimulatedClock clock;
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
     private final SimulatedLoop loop;
     private final SimulatedLogWriter log;
     private final SimulatedStore store;
     private final SimulatedHeartbeats heartbeats;
-    private final SimulatedHousekeeping housekeeping;
+    private final SimulatedMaintenance maintenance;
     private SimulatedDisk disk = new SimulatedDisk();
     private UUID diskId;
     private long incarnation;
     private long confirmed;
-    private long life;
-    private long turns;
+    private long processEpoch;
+    private long iterations;
     private @Nullable WorkerCore core;
-    private @Nullable Map<Integer, RecoveredReplica> whileDown;
+    private @Nullable Map<Integer, RecoveredReplica> recoveredWhileDown;
     private final Deque<Image> images = new ArrayDeque<>();
     private long wakeAt = Long.MAX_VALUE;
     private long plannedTick;
-    private long longestSyncMicros = NORMAL_SYNC_MICROS;
+    private long maxSyncMicros = NORMAL_SYNC_MICROS;
     private @Nullable Image restored;
 
     /** A copy of a disk as it was. */
     private record Image(SimulatedDisk disk, long incarnation, long confirmed) {}
 
-    SimulatedWorker(String id, SimulatedCluster world, UUID diskId) {
+    SimulatedWorker(String id, SimulatedCluster cluster, UUID diskId) {
         this.id = id;
-        this.world = world;
-        this.time = world.time;
+        this.cluster = cluster;
+        this.time = cluster.time;
         this.clock = new SimulatedClock(time);
         this.diskId = diskId;
-        this.loop = new SimulatedLoop(this, world);
-        this.log = new SimulatedLogWriter(this, world);
-        this.store = new SimulatedStore(this, world);
-        this.heartbeats = new SimulatedHeartbeats(this, world);
-        this.housekeeping = new SimulatedHousekeeping(this, world);
+        this.loop = new SimulatedLoop(this, cluster);
+        this.log = new SimulatedLogWriter(this, cluster);
+        this.store = new SimulatedStore(this, cluster);
+        this.heartbeats = new SimulatedHeartbeats(this, cluster);
+        this.maintenance = new SimulatedMaintenance(this, cluster);
     }
 
     public Member member() {
@@ -89,13 +89,13 @@ public final class SimulatedWorker {
     }
 
     /** Grows with every start and every end. */
-    public long life() {
-        return life;
+    public long processEpoch() {
+        return processEpoch;
     }
 
     /** How many turns its cores have taken; between two, a core does not change. */
-    public long turns() {
-        return turns;
+    public long iterations() {
+        return iterations;
     }
 
     public boolean isUp() {
@@ -116,7 +116,7 @@ public final class SimulatedWorker {
     }
 
     /** Whether it was started on an old copy and has not been told so yet. */
-    public boolean isOnOldCopy() {
+    public boolean hasStaleDisk() {
         return restored != null;
     }
 
@@ -126,61 +126,63 @@ public final class SimulatedWorker {
                 ? inspect(partition)
                         .filter(replica -> replica.holdsOnDisk(position))
                         .isPresent()
-                : atRest(partition).filter(replica -> replica.holds(position)).isPresent();
+                : recoverable(partition)
+                        .filter(replica -> replica.holds(position))
+                        .isPresent();
     }
 
     /** The end of the log of that partition on its disk, as it is now. */
     public LogPosition lastOnDisk(int partition) {
         Optional<LogPosition> last = isUp()
-                ? inspect(partition).map(Inspection::durable)
-                : atRest(partition).map(RecoveredReplica::last);
+                ? inspect(partition).map(ReplicaInspector::durable)
+                : recoverable(partition).map(RecoveredReplica::last);
         return last.orElse(LogPosition.START);
     }
 
     /** Its replica of that partition, while it runs. */
-    public Optional<Inspection> inspect(int partition) {
+    public Optional<ReplicaInspector> inspect(int partition) {
         return core().flatMap(running -> running.inspect().stream()
                 .filter(replica -> replica.partition() == partition)
                 .findFirst());
     }
 
     /** While it is down: what a start would find of that partition. */
-    public Optional<RecoveredReplica> atRest(int partition) {
-        Map<Integer, RecoveredReplica> found = whileDown;
+    public Optional<RecoveredReplica> recoverable(int partition) {
+        Map<Integer, RecoveredReplica> found = recoveredWhileDown;
         if (found == null) {
-            found = disk.recover(world::recovers).held().stream()
+            found = disk.recover(cluster::recovers).held().stream()
                     .collect(Collectors.toMap(RecoveredReplica::partition, held -> held));
-            whileDown = found;
+            recoveredWhileDown = found;
         }
         return Optional.ofNullable(found.get(partition));
     }
 
     public void start() {
-        incarnation = Incarnation.next(incarnation, time.random().nextInt(Incarnation.DRAWS));
-        life++;
+        incarnation = Incarnation.next(incarnation, time.random().nextInt(Incarnation.NONCES));
+        processEpoch++;
         wakeAt = Long.MAX_VALUE;
-        log.begin();
-        whileDown = null;
-        store.begin();
+        log.start();
+        recoveredWhileDown = null;
+        store.start();
         core = new WorkerCore(
                 member(),
                 incarnation,
-                world.workerSettings(),
-                world.rules(),
+                cluster.workerSettings(),
+                cluster.rules(),
                 disk.lastSequence(),
-                disk.recover(world::recovers),
+                disk.recover(cluster::recovers),
                 now());
-        world.network.connect(id, this::receive);
-        world.workers().forEach(other -> {
+        cluster.network.connect(id, this::receive);
+        cluster.workers().forEach(other -> {
             if (other != this && other.isUp()) {
-                act(running -> running.linkUp(other.id, now()));
-                other.act(running -> running.linkUp(id, other.now()));
+                submit(running -> running.linkUp(other.id, now()));
+                other.submit(running -> running.linkUp(id, other.now()));
             }
         });
-        world.controllers().all().forEach(controller -> controller.link(id, Link.CONNECTED));
-        world.workers().forEach(other -> other.heartbeats.reached(id));
-        heartbeats.begin();
-        housekeeping.begin();
+        cluster.controllers().all().forEach(controller -> controller.link(id, Link.CONNECTED));
+        cluster.workers().forEach(other -> other.heartbeats.reached(id));
+        heartbeats.start();
+        maintenance.start();
     }
 
     /** Suspends the process for a while; what arrives waits and is taken in one turn. */
@@ -193,8 +195,8 @@ public final class SimulatedWorker {
     }
 
     /** What arrives from now on is taken together, a moment later. */
-    public void gather() {
-        loop.busyFor(GATHERING_NANOS);
+    public void batchNextInputs() {
+        loop.busyFor(BATCHING_NANOS);
     }
 
     public boolean isPaused() {
@@ -203,31 +205,31 @@ public final class SimulatedWorker {
 
     /** Ends the process at once. Of what was not synced, some prefix of the log may survive. */
     public void crash() {
-        end(disk.lastSequence() - time.random().nextLong(0, 6));
+        stop(disk.lastSequence() - time.random().nextLong(0, 6));
         refuseConnections();
     }
 
     /** Nothing survives that was not synced, and nobody is told: no machine is left to refuse a connection. */
     public void losePower() {
-        end(0);
+        stop(0);
     }
 
-    private void end(long survivingSequence) {
+    private void stop(long survivingSequence) {
         core = null;
-        life++;
-        whileDown = null;
-        loop.end();
-        store.end();
+        processEpoch++;
+        recoveredWhileDown = null;
+        loop.stop();
+        store.stop();
         disk.crash(survivingSequence);
-        world.network.disconnect(id);
-        heartbeats.end();
+        cluster.network.disconnect(id);
+        heartbeats.stop();
     }
 
     /** The others find that its process is gone. */
     public void refuseConnections() {
-        world.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
-        world.workers().forEach(other -> {
-            other.act(running -> running.linkDown(id, other.now()));
+        cluster.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
+        cluster.workers().forEach(other -> {
+            other.submit(running -> running.linkDown(id, other.now()));
             other.heartbeats.refusedConnection(id);
         });
     }
@@ -240,15 +242,15 @@ public final class SimulatedWorker {
         confirmed = 0;
         restored = null;
         images.clear();
-        whileDown = null;
+        recoveredWhileDown = null;
         heartbeats.forgetCluster();
     }
 
     /** Starts on an empty disk, as the worker was told that its disk is an old copy. */
-    void startsOver() {
-        world.coverage().happened(Coverage.Happening.OLD_COPY_FOUND);
+    void restartEmpty() {
+        cluster.coverage().record(Coverage.RareEvent.STALE_DISK_DETECTED);
         crash();
-        loseDisk(world.newDisk());
+        loseDisk(cluster.newDisk());
         start();
     }
 
@@ -263,39 +265,39 @@ public final class SimulatedWorker {
     }
 
     /** How many of the disk's snapshots are certain to be recognized as old copies. */
-    public int oldImages() {
-        return (int) images.stream().filter(this::isRecognizable).count();
+    public int staleImages() {
+        return (int) images.stream().filter(this::isDetectable).count();
     }
 
     /** Whether the newest snapshot lacks something that the controllers have recorded. */
-    public boolean isLastImageOld() {
+    public boolean isLastImageStale() {
         return !images.isEmpty() && isBelowWatermark(images.getFirst());
     }
 
-    /** While the worker is down, rolls its disk back to one of the {@link #oldImages}, counted from the newest. */
+    /** While the worker is down, rolls its disk back to one of the {@link #staleImages}, counted from the newest. */
     public void restoreImage(int number) {
         Image copy = images.stream()
-                .filter(this::isRecognizable)
+                .filter(this::isDetectable)
                 .skip(number)
                 .findFirst()
                 .orElseThrow();
         disk = copy.disk().durableCopy();
-        whileDown = null;
+        recoveredWhileDown = null;
         restored = copy;
-        if (!world.isPlanted(Plant.OLD_DISK_VOTES)) {
+        if (!cluster.hasBug(InjectedBug.OLD_DISK_VOTES)) {
             incarnation = copy.incarnation();
             confirmed = copy.confirmed();
         }
     }
 
-    private boolean isRecognizable(Image image) {
+    private boolean isDetectable(Image image) {
         return isBelowWatermark(image)
-                || Incarnation.isLater(world.controllers().decided().incarnationOf(member()), image.incarnation());
+                || Incarnation.isLater(cluster.controllers().decided().incarnationOf(member()), image.incarnation());
     }
 
     /** Whether the snapshot is outside the window that the manual describes: it lacks something that was recorded. */
     private boolean isBelowWatermark(Image image) {
-        Watermark recorded = world.controllers().decided().watermarkOf(member());
+        Watermark recorded = cluster.controllers().decided().watermarkOf(member());
         return image.confirmed() < recorded.confirmed() || image.disk().lastSequence() < recorded.sequence();
     }
 
@@ -314,72 +316,72 @@ public final class SimulatedWorker {
 
     /** What the next heartbeat says of the disk. */
     Watermark watermark(WorkerCore running) {
-        return world.releases().of(id).level() < Level.V0_3
+        return cluster.releases().of(id).level() < FeatureLevel.V0_3
                 ? Watermark.NONE
                 : new Watermark(confirmed, running.durableSequence());
     }
 
     /** Every write to its disk takes up to so long; 0 for as long as usual. */
     public void slowDisk(long micros) {
-        longestSyncMicros = micros == 0 ? NORMAL_SYNC_MICROS : micros;
+        maxSyncMicros = micros == 0 ? NORMAL_SYNC_MICROS : micros;
     }
 
-    long longestSyncMicros() {
-        return Math.max(longestSyncMicros, world.conditions().longestSyncMicros());
+    long maxSyncMicros() {
+        return Math.max(maxSyncMicros, cluster.profile().maxSyncMicros());
     }
 
     public boolean diskIsSlow() {
-        return longestSyncMicros > NORMAL_SYNC_MICROS;
+        return maxSyncMicros > NORMAL_SYNC_MICROS;
     }
 
     public boolean diskIsFull() {
-        return housekeeping.diskIsFull();
+        return maintenance.diskIsFull();
     }
 
     public void fullDisk(boolean full) {
-        housekeeping.fullDisk(full);
+        maintenance.fullDisk(full);
     }
 
     void receive(String from, Message message) {
-        act(running -> running.received(from, message, now()));
+        submit(running -> running.received(from, message, now()));
     }
 
     void registered() {
         confirmed = incarnation;
         if (restored != null) {
             restored = null;
-            world.observer().oldCopyRegistered(this);
+            cluster.observer().onStaleDiskRegistered(this);
         }
-        act(running -> running.registered(now()));
+        submit(running -> running.registered(now()));
     }
 
     void map(ClusterMap map) {
-        act(running -> running.map(map, now()));
+        submit(running -> running.map(map, now()));
     }
 
-    public void request(long ticket, ClientRequest request, long timeoutNanos) {
-        time.tell(new Event.Called(ticket, id, request));
-        act(running -> running.request(ticket, request, now().monotonicNanos() + timeoutNanos, now()));
+    public void request(long requestId, ClientRequest request, long timeoutNanos) {
+        time.publish(new Event.RequestReceived(requestId, id, request));
+        submit(running -> running.request(requestId, request, now().monotonicNanos() + timeoutNanos, now()));
     }
 
     /** Gives the core an input, unless it is down. */
-    public void act(Consumer<WorkerCore> input) {
+    public void submit(Consumer<WorkerCore> input) {
         if (core != null) {
-            loop.take(input);
+            loop.submit(input);
         }
     }
 
     /** Gives the core its inputs, then carries their effects out. */
-    void turn(List<Consumer<WorkerCore>> inputs) {
+    void runIteration(List<Consumer<WorkerCore>> inputs) {
         WorkerCore running = core;
         if (running == null) {
             return;
         }
-        turns++;
+        iterations++;
         inputs.forEach(input -> input.accept(running));
-        List<Effect> effects = running.endTurn(now());
-        world.observer().turnEnded(this, running);
-        effects.forEach(effect -> carryOut(effect));
+        List<Effect> effects = running.endIteration(now());
+        cluster.observer().onIterationEnd(this, running);
+        effects.forEach(effect -> execute(effect));
         long wake = running.wakeAtNanos();
         if (wake < wakeAt) {
             wakeAt = wake;
@@ -392,50 +394,50 @@ public final class SimulatedWorker {
     private void tick(long planned) {
         if (planned == plannedTick) {
             wakeAt = Long.MAX_VALUE;
-            act(running -> running.tick(now()));
+            submit(running -> running.tick(now()));
         }
     }
 
     /** Does something later, unless this process ends before. */
     void whileAlive(long nanos, Runnable action) {
-        long now = life;
+        long now = processEpoch;
         time.after(nanos, () -> {
-            if (now == life) {
+            if (now == processEpoch) {
                 action.run();
             }
         });
     }
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         switch (effect) {
             case Effect.Persist persist -> log.persist(persist);
             case Effect.ReleaseLog release -> disk.release(release.belowSequence());
             case Effect.SendRequest send ->
-                world.network.send(id, send.worker(), new Message.ReplicationRequests(List.of(send.request())));
+                cluster.network.send(id, send.worker(), new Message.ReplicationRequests(List.of(send.request())));
             case Effect.SendReply send ->
-                world.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
-            case Effect.AnswerOrder answer -> {
-                world.coverage().answered(answer.answer());
-                world.network.send(id, answer.controller(), new Message.OrderAnswers(List.of(answer.answer())));
+                cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
+            case Effect.ReplyToController answer -> {
+                cluster.coverage().answered(answer.answer());
+                cluster.network.send(id, answer.controller(), new Message.DirectiveReplies(List.of(answer.answer())));
             }
             case Effect.SendForward forward ->
-                world.network.send(id, forward.worker(), new Message.Forward(forward.request()));
+                cluster.network.send(id, forward.worker(), new Message.Forward(forward.request()));
             case Effect.SendForwardReply reply ->
-                world.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
-            case Effect.Answer done -> {
-                time.tell(new Event.Answered(done.ticket(), done.answer()));
-                world.observer().answered(done.ticket(), done.answer());
+                cluster.network.send(id, reply.worker(), new Message.ForwardReply(reply.reply()));
+            case Effect.Respond done -> {
+                time.publish(new Event.ResponseSent(done.requestId(), done.answer()));
+                cluster.observer().onResponse(done.requestId(), done.answer());
             }
             case Effect.Load load -> store.load(load);
             case Effect.Scan scan -> store.scan(scan);
-            case Effect.ReportNow _ -> heartbeats.now();
+            case Effect.ReportNow _ -> heartbeats.sendSoon();
             case Effect.StoreWork work -> store.submit(work);
             case Effect.SyncStore sync -> store.sync(sync);
-            case Effect.BackUp _, Effect.TellEnd _ -> {}
+            case Effect.BackUp _, Effect.ReportEnd _ -> {}
             case Effect.PullDone done -> {
                 if (done.repaired() > 0) {
                     throw new Violation(
-                            Promise.STATE_FOLLOWS_FROM_LOG, id + " differed from a leader at one index: " + done);
+                            Invariant.STATE_FOLLOWS_FROM_LOG, id + " differed from a leader at one index: " + done);
                 }
             }
         }

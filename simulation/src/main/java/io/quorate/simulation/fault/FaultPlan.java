@@ -19,26 +19,26 @@ import java.util.stream.Stream;
  *
  * @param faults in the order in which they were drawn
  * @param lossProbability of each message
- * @param repetitionProbability of each message that may be repeated
- * @param longestDelayMicros of a message
+ * @param duplicationProbability of each message that may be repeated
+ * @param maxDelayMicros of a message
  * @param drift whether monotonic clocks go at different rates
  */
 public record FaultPlan(
         List<Planned> faults,
         double lossProbability,
-        double repetitionProbability,
-        long longestDelayMicros,
+        double duplicationProbability,
+        long maxDelayMicros,
         boolean drift) {
     private static final long SALT = 0x51_0D_A7E5L;
     private static final long RARE_SALT = 0x57_0E_DA_3AL;
     private static final double SHARE_OF_KINDS = 0.6;
     private static final double SHARE_OF_RARE = 0.4;
-    private static final long LONGEST_GROUP_NANOS = 200_000 * Now.NANOS_PER_MILLI;
-    private static final long LONGEST_RARE_NANOS = 20_000 * Now.NANOS_PER_MILLI;
-    private static final double SHARE_OF_AIMED = 0.3;
+    private static final long MAX_GROUP_NANOS = 200_000 * Now.NANOS_PER_MILLI;
+    private static final long MAX_RARE_NANOS = 20_000 * Now.NANOS_PER_MILLI;
+    private static final double SHARE_OF_TARGETED = 0.3;
 
     /** What matters most in the middle of something. */
-    private static final Set<FaultKind> AIMABLE = EnumSet.of(
+    private static final Set<FaultKind> TARGETABLE = EnumSet.of(
             FaultKind.CRASH,
             FaultKind.ABSENCE,
             FaultKind.CRASH_OTHERS,
@@ -51,19 +51,19 @@ public record FaultPlan(
             FaultKind.TAKEOVER);
 
     /** Steps that are over so soon that chance alone would hardly ever meet them. */
-    private static final List<Step> AIMS = List.of(
+    private static final List<Step> WORKER_TRIGGERS = List.of(
             Step.BEFORE_BARRIER,
             Step.LOADING,
             Step.CHECKPOINT,
             Step.SENDING_SNAPSHOT,
             Step.RECEIVING_SNAPSHOT,
             Step.INSTALLING_SNAPSHOT,
-            Step.FENCE_AWAITS_PROMISE,
+            Step.FENCE_AWAITS_LEASE,
             Step.SUPERSEDED);
 
     /** What a controller that takes over may find half done. */
-    private static final List<Step> AIMS_OF_CONTROLLERS =
-            List.of(Step.ELECTION, Step.MINORITY_FENCED, Step.SEVERAL_KEPT, Step.NEW_CONFIGURATION);
+    private static final List<Step> CONTROLLER_TRIGGERS =
+            List.of(Step.ELECTION, Step.MINORITY_FENCED, Step.SEVERAL_CONFIGURATIONS, Step.NEW_CONFIGURATION);
 
     private static final long[] PAUSES_MILLIS = {700, 1_500, 4_000};
 
@@ -76,10 +76,10 @@ public record FaultPlan(
      *
      * @param number its place in the plan
      * @param atNanos simulated time
-     * @param aim from then on it waits a while for a worker in the middle of this step
+     * @param trigger from then on it waits a while for a worker in the middle of this step
      * @param seed decides everything else about it
      */
-    public record Planned(int number, long atNanos, FaultKind kind, Optional<Step> aim, long seed) {
+    public record Planned(int number, long atNanos, FaultKind kind, Optional<Step> trigger, long seed) {
         RandomGenerator random() {
             return generator(seed);
         }
@@ -102,53 +102,49 @@ public record FaultPlan(
             kinds.add(FaultKind.CRASH);
         }
         double loss = random.nextBoolean() ? 0.03 : 0;
-        double repetition = random.nextBoolean() ? 0.05 : 0;
+        double duplication = random.nextBoolean() ? 0.05 : 0;
         long delay = random.nextBoolean() ? 20_000 : 2_000;
         boolean drift = random.nextBoolean();
-        long longestPause = PAUSES_MILLIS[random.nextInt(PAUSES_MILLIS.length)];
+        long maxPause = PAUSES_MILLIS[random.nextInt(PAUSES_MILLIS.length)];
         List<Planned> planned = new ArrayList<>();
-        long at = pause(random, longestPause);
+        long at = pause(random, maxPause);
         while (at < nanos) {
-            FaultKind kind = drawn(kinds, random);
-            planned.add(new Planned(planned.size(), at, kind, aim(kind, random), random.nextLong()));
-            at += pause(random, longestPause);
+            FaultKind kind = pickKind(kinds, random);
+            planned.add(new Planned(planned.size(), at, kind, trigger(kind, random), random.nextLong()));
+            at += pause(random, maxPause);
         }
         RandomGenerator rare = generator(seed ^ RARE_SALT);
         Stream.of(FaultKind.DAMAGED_STORE, FaultKind.DRAIN, FaultKind.GROUP)
-                .forEach(kind -> nowAndThen(kind, LONGEST_RARE_NANOS, rare, nanos, planned));
-        nowAndThen(FaultKind.LOST_CONTROLLERS, LONGEST_GROUP_NANOS, rare, nanos, planned);
+                .forEach(kind -> planRare(kind, MAX_RARE_NANOS, rare, nanos, planned));
+        planRare(FaultKind.LOST_CONTROLLERS, MAX_GROUP_NANOS, rare, nanos, planned);
         planned.add(new Planned(
-                planned.size(),
-                rare.nextLong(LONGEST_RARE_NANOS),
-                FaultKind.RELEASE,
-                Optional.empty(),
-                rare.nextLong()));
-        return new FaultPlan(planned, loss, repetition, delay, drift);
+                planned.size(), rare.nextLong(MAX_RARE_NANOS), FaultKind.RELEASE, Optional.empty(), rare.nextLong()));
+        return new FaultPlan(planned, loss, duplication, delay, drift);
     }
 
     /** Plans, in some runs, what is rare because it takes a while to be over. */
-    private static void nowAndThen(
-            FaultKind kind, long longestPauseNanos, RandomGenerator random, long nanos, List<Planned> planned) {
+    private static void planRare(
+            FaultKind kind, long maxPauseNanos, RandomGenerator random, long nanos, List<Planned> planned) {
         if (random.nextDouble() >= SHARE_OF_RARE) {
             return;
         }
-        for (long at = random.nextLong(longestPauseNanos); at < nanos; at += random.nextLong(longestPauseNanos)) {
+        for (long at = random.nextLong(maxPauseNanos); at < nanos; at += random.nextLong(maxPauseNanos)) {
             planned.add(new Planned(planned.size(), at, kind, Optional.empty(), random.nextLong()));
         }
     }
 
-    private static long pause(RandomGenerator random, long longestMillis) {
-        return random.nextLong(20, longestMillis) * Now.NANOS_PER_MILLI;
+    private static long pause(RandomGenerator random, long maxMillis) {
+        return random.nextLong(20, maxMillis) * Now.NANOS_PER_MILLI;
     }
 
-    private static Optional<Step> aim(FaultKind kind, RandomGenerator random) {
-        boolean aimed =
-                kind == FaultKind.CRASH_OTHERS || (random.nextDouble() < SHARE_OF_AIMED && AIMABLE.contains(kind));
-        List<Step> aims = kind.isOfCluster() ? AIMS_OF_CONTROLLERS : AIMS;
-        return aimed ? Optional.of(aims.get(random.nextInt(aims.size()))) : Optional.empty();
+    private static Optional<Step> trigger(FaultKind kind, RandomGenerator random) {
+        boolean targeted = kind == FaultKind.CRASH_OTHERS
+                || (random.nextDouble() < SHARE_OF_TARGETED && TARGETABLE.contains(kind));
+        List<Step> triggers = kind.isClusterWide() ? CONTROLLER_TRIGGERS : WORKER_TRIGGERS;
+        return targeted ? Optional.of(triggers.get(random.nextInt(triggers.size()))) : Optional.empty();
     }
 
-    private static FaultKind drawn(Set<FaultKind> kinds, RandomGenerator random) {
+    private static FaultKind pickKind(Set<FaultKind> kinds, RandomGenerator random) {
         int left = random.nextInt(kinds.stream().mapToInt(FaultKind::weight).sum());
         for (FaultKind kind : kinds) {
             left -= kind.weight();
@@ -160,12 +156,12 @@ public record FaultPlan(
     }
 
     /** The plan with only those faults; the network and the clocks stay as they are. */
-    public FaultPlan only(Predicate<Planned> kept) {
+    public FaultPlan only(Predicate<Planned> filter) {
         return new FaultPlan(
-                faults.stream().filter(kept).toList(),
+                faults.stream().filter(filter).toList(),
                 lossProbability,
-                repetitionProbability,
-                longestDelayMicros,
+                duplicationProbability,
+                maxDelayMicros,
                 drift);
     }
 

@@ -9,28 +9,28 @@ import java.util.random.RandomGenerator;
 
 /** What goes wrong between processes. */
 final class LinkFaults {
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final Timeline time;
 
-    LinkFaults(SimulatedCluster world) {
-        this.world = world;
-        this.time = world.time;
+    LinkFaults(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.time = cluster.time;
     }
 
     /** Drops all messages from one worker to another for a while. */
     void cut(SimulatedWorker from, SimulatedWorker to, RandomGenerator random) {
-        world.network.cut(from.id, to.id);
+        cluster.network.cut(from.id, to.id);
         later(random, 100_000, 2_000_000, () -> {
-            world.network.mend(from.id, to.id);
-            from.act(core -> core.linkUp(to.id, from.now()));
+            cluster.network.repair(from.id, to.id);
+            from.submit(core -> core.linkUp(to.id, from.now()));
         });
     }
 
     /** Delays messages between two workers for a while. */
     void slow(SimulatedWorker one, SimulatedWorker other, RandomGenerator random) {
         long micros = random.nextLong(20_000, 1_000_000);
-        world.network.slow(one.id, other.id, micros);
-        later(random, 500_000, 5_000_000, () -> world.network.slow(one.id, other.id, 0));
+        cluster.network.slow(one.id, other.id, micros);
+        later(random, 500_000, 5_000_000, () -> cluster.network.slow(one.id, other.id, 0));
     }
 
     /** A worker reaches nobody, or no controller, or no worker, and is reached by none of them; clients reach it. */
@@ -46,10 +46,10 @@ final class LinkFaults {
     private void isolate(SimulatedWorker worker, int from, RandomGenerator random) {
         List<String> others = new ArrayList<>();
         if (from != 1) {
-            world.workers().forEach(other -> others.add(other.id));
+            cluster.workers().forEach(other -> others.add(other.id));
         }
         if (from != 2) {
-            world.controllers().all().forEach(controller -> others.add(controller.id));
+            cluster.controllers().all().forEach(controller -> others.add(controller.id));
         }
         others.remove(worker.id);
         separate(List.of(worker.id), others, random.nextLong(300_000, 8_000_000));
@@ -59,23 +59,23 @@ final class LinkFaults {
     void split(RandomGenerator random) {
         List<String> one = new ArrayList<>();
         List<String> other = new ArrayList<>();
-        world.workers().forEach(worker -> (random.nextBoolean() ? one : other).add(worker.id));
-        world.controllers().all().forEach(controller -> (random.nextBoolean() ? one : other).add(controller.id));
+        cluster.workers().forEach(worker -> (random.nextBoolean() ? one : other).add(worker.id));
+        cluster.controllers().all().forEach(controller -> (random.nextBoolean() ? one : other).add(controller.id));
         separate(one, other, random.nextLong(300_000, 8_000_000));
     }
 
     private void separate(List<String> some, List<String> others, long micros) {
         for (String one : some) {
             for (String other : others) {
-                world.network.cut(one, other);
-                world.network.cut(other, one);
+                cluster.network.cut(one, other);
+                cluster.network.cut(other, one);
             }
         }
         time.after(micros * 1_000, () -> {
             for (String one : some) {
                 for (String other : others) {
-                    world.network.mend(one, other);
-                    world.network.mend(other, one);
+                    cluster.network.repair(one, other);
+                    cluster.network.repair(other, one);
                 }
             }
             announceAll();
@@ -84,10 +84,10 @@ final class LinkFaults {
 
     /** Whoever reaches whom learns that there is a link. */
     void announceAll() {
-        for (SimulatedWorker one : world.workers()) {
-            for (SimulatedWorker other : world.workers()) {
-                if (one != other && world.network.reaches(one.id, other.id)) {
-                    one.act(core -> core.linkUp(other.id, one.now()));
+        for (SimulatedWorker one : cluster.workers()) {
+            for (SimulatedWorker other : cluster.workers()) {
+                if (one != other && cluster.network.reaches(one.id, other.id)) {
+                    one.submit(core -> core.linkUp(other.id, one.now()));
                 }
             }
         }

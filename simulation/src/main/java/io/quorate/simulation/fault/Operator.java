@@ -1,6 +1,6 @@
 package io.quorate.simulation.fault;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
@@ -10,7 +10,7 @@ import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
 import io.quorate.simulation.cluster.SimulatedControllers;
 import io.quorate.simulation.cluster.SimulatedWorker;
-import io.quorate.simulation.machine.Promise;
+import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
 import java.util.List;
 import java.util.Map;
@@ -22,34 +22,35 @@ import java.util.random.RandomGenerator;
 
 /** Somebody who drains, upgrades and salvages by the manual, while everything else goes wrong. */
 public final class Operator {
-    private static final long LOOK_NANOS = 500 * Now.NANOS_PER_MILLI;
-    private static final int LOOKS_AT_A_DRAIN = 60;
-    private static final double SHARE_TAKEN_BACK = 0.3;
+    private static final long POLL_NANOS = 500 * Now.NANOS_PER_MILLI;
+    private static final int MAX_DRAIN_POLLS = 60;
+    private static final double SHARE_ROLLED_BACK = 0.3;
 
-    private final SimulatedCluster world;
+    private final SimulatedCluster cluster;
     private final SimulatedControllers controllers;
-    private boolean over;
+    private boolean stopped;
 
-    public Operator(SimulatedCluster world) {
-        this.world = world;
-        this.controllers = world.controllers();
+    public Operator(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.controllers = cluster.controllers();
     }
 
     /** Drains the worker, and stops it if it is empty before patience runs out; otherwise calls the drain off. */
     void drain(SimulatedWorker worker, RandomGenerator random, Runnable stop) {
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
-        long untilNanos = world.time.nanos() + random.nextInt(random.nextBoolean() ? 3 : LOOKS_AT_A_DRAIN) * LOOK_NANOS;
-        lookUntil(() -> {
-            if (over || !controllers.decided().drained().contains(worker.id)) {
+        long untilNanos =
+                cluster.time.nanos() + random.nextInt(random.nextBoolean() ? 3 : MAX_DRAIN_POLLS) * POLL_NANOS;
+        pollUntil(() -> {
+            if (stopped || !controllers.decided().drained().contains(worker.id)) {
                 return true;
             }
             if (!controllers.decided().needs(worker.id)) {
-                world.coverage().happened(Coverage.Happening.DRAIN_DONE);
+                cluster.coverage().record(Coverage.RareEvent.DRAIN_DONE);
                 stop.run();
                 return true;
             }
-            if (world.time.nanos() > untilNanos) {
-                world.coverage().happened(Coverage.Happening.DRAIN_CALLED_OFF);
+            if (cluster.time.nanos() > untilNanos) {
+                cluster.coverage().record(Coverage.RareEvent.DRAIN_CANCELLED);
                 controllers.active().ifPresent(active -> active.drain(worker.id, false));
             }
             return false;
@@ -57,18 +58,18 @@ public final class Operator {
     }
 
     /** Without faults, drains a worker if one can be spared: within a while it holds nothing. */
-    public void drainInCalm() {
-        SimulatedWorker worker = world.workers().getFirst();
+    public void checkDrainCompletes() {
+        SimulatedWorker worker = cluster.workers().getFirst();
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
-        for (int look = 0; look < LOOKS_AT_A_DRAIN; look++) {
-            world.time.runUntil(world.time.nanos() + LOOK_NANOS);
+        for (int attempt = 0; attempt < MAX_DRAIN_POLLS; attempt++) {
+            cluster.time.runUntil(cluster.time.nanos() + POLL_NANOS);
             if (!controllers.decided().drained().contains(worker.id)
                     || worker.core().orElseThrow().inspect().isEmpty()) {
                 return;
             }
         }
         throw new Violation(
-                Promise.DRAIN_ENDS,
+                Invariant.DRAIN_ENDS,
                 worker.id + " still has replicas: " + controllers.decided().partitions());
     }
 
@@ -83,22 +84,22 @@ public final class Operator {
 
     /** Replaces one process after the other, each when the active controller has seen the one before. */
     void upgrade(RandomGenerator random, Consumer<String> restart) {
-        Releases releases = world.releases();
+        Releases releases = cluster.releases();
         List<String> all = releases.older();
-        lookUntil(() -> {
+        pollUntil(() -> {
             List<String> older = releases.older();
-            if (over || older.isEmpty()) {
+            if (stopped || older.isEmpty()) {
                 return true;
             }
-            if (active().filter(this::knowsTheOlder).isPresent()) {
-                boolean back = random.nextDouble() < SHARE_TAKEN_BACK;
+            if (active().filter(this::seesOlderNodes).isPresent()) {
+                boolean back = random.nextDouble() < SHARE_ROLLED_BACK;
                 List<String> among = back ? all : older;
                 String process = among.get(random.nextInt(among.size()));
                 if (!releases.upgrade(process)) {
-                    releases.takeBack(process);
-                    world.coverage().happened(Coverage.Happening.RELEASE_TAKEN_BACK);
+                    releases.rollBack(process);
+                    cluster.coverage().record(Coverage.RareEvent.UPGRADE_ROLLED_BACK);
                 } else if (older.size() == 1) {
-                    world.coverage().happened(Coverage.Happening.UPGRADE_DONE);
+                    cluster.coverage().record(Coverage.RareEvent.UPGRADE_DONE);
                 }
                 restart.accept(process);
             }
@@ -106,21 +107,21 @@ public final class Operator {
         });
     }
 
-    private boolean knowsTheOlder(ControllerCore core) {
+    private boolean seesOlderNodes(ControllerCore core) {
         Map<String, Software> known = new TreeMap<>(core.controllers());
-        core.workers(world.time.now()).forEach(worker -> known.put(worker.worker(), worker.software()));
-        return world.releases().older().stream()
-                .allMatch(id -> known.containsKey(id) && known.get(id).level() < Level.CURRENT);
+        core.workers(cluster.time.now()).forEach(worker -> known.put(worker.worker(), worker.software()));
+        return cluster.releases().older().stream()
+                .allMatch(id -> known.containsKey(id) && known.get(id).level() < FeatureLevel.CURRENT);
     }
 
     /** Confirms the salvage when its plan says that nothing is lost, or every worker is heard: then all promises hold. */
     void loseControllers(RandomGenerator random) {
         controllers.loseMajority(random);
-        lookUntil(() -> {
-            active().filter(ControllerCore::hearing)
-                    .ifPresent(core -> core.salvagePlan(world.time.now())
+        pollUntil(() -> {
+            active().filter(ControllerCore::awaitsSalvage)
+                    .ifPresent(core -> core.salvagePlan(cluster.time.now())
                             .filter(plan -> plan.losses().isEmpty()
-                                    || core.workersUp() == world.workers().size())
+                                    || core.workersUp() == cluster.workers().size())
                             .ifPresent(
                                     plan -> controllers.active().orElseThrow().salvage(plan.gone())));
             return !controllers.isStale();
@@ -128,14 +129,15 @@ public final class Operator {
     }
 
     /** Begins nothing further, and calls every drain off. */
-    void end() {
-        over = true;
-        lookUntil(() -> {
+    void stop() {
+        stopped = true;
+        pollUntil(() -> {
             List<String> drained = List.copyOf(controllers.decided().drained());
             controllers.active().ifPresent(active -> drained.forEach(id -> active.drain(id, false)));
             // A forgotten worker that returns is drained when it registers.
             return drained.isEmpty()
-                    && controllers.decided().workers().size() == world.workers().size();
+                    && controllers.decided().workers().size()
+                            == cluster.workers().size();
         });
     }
 
@@ -143,10 +145,10 @@ public final class Operator {
         return controllers.active().filter(controller -> !controller.isPaused()).flatMap(SimulatedController::core);
     }
 
-    private void lookUntil(BooleanSupplier done) {
-        world.time.after(LOOK_NANOS, () -> {
+    private void pollUntil(BooleanSupplier done) {
+        cluster.time.after(POLL_NANOS, () -> {
             if (!done.getAsBoolean()) {
-                lookUntil(done);
+                pollUntil(done);
             }
         });
     }

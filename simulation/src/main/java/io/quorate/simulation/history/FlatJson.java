@@ -15,40 +15,40 @@ final class FlatJson {
 
     /** The members of an object; each is taken once. */
     static final class Fields {
-        private final Map<String, Object> left;
+        private final Map<String, Object> remaining;
 
-        private Fields(Map<String, Object> left) {
-            this.left = left;
+        private Fields(Map<String, Object> remaining) {
+            this.remaining = remaining;
         }
 
-        String text(String name) {
-            return required(name, textIfAny(name));
+        String string(String name) {
+            return required(name, optionalString(name));
         }
 
         long number(String name) {
-            return required(name, numberIfAny(name));
+            return required(name, optionalNumber(name));
         }
 
-        Optional<String> textIfAny(String name) {
-            return taken(name, String.class);
+        Optional<String> optionalString(String name) {
+            return remove(name, String.class);
         }
 
-        Optional<Long> numberIfAny(String name) {
-            return taken(name, Long.class);
+        Optional<Long> optionalNumber(String name) {
+            return remove(name, Long.class);
         }
 
-        Optional<Boolean> flagIfAny(String name) {
-            return taken(name, Boolean.class);
+        Optional<Boolean> optionalBoolean(String name) {
+            return remove(name, Boolean.class);
         }
 
-        void nothingElse() {
-            if (!left.isEmpty()) {
-                throw new IllegalArgumentException("these do not belong here: " + left.keySet());
+        void requireNoMore() {
+            if (!remaining.isEmpty()) {
+                throw new IllegalArgumentException("these do not belong here: " + remaining.keySet());
             }
         }
 
-        private <T> Optional<T> taken(String name, Class<T> type) {
-            Object value = left.remove(name);
+        private <T> Optional<T> remove(String name, Class<T> type) {
+            Object value = remaining.remove(name);
             if (value != null && !type.isInstance(value)) {
                 throw new IllegalArgumentException("'%s' is not a %s".formatted(name, type.getSimpleName()));
             }
@@ -84,13 +84,13 @@ final class FlatJson {
     private static void quote(StringBuilder json, String text) {
         json.append('"');
         for (int each = 0; each < text.length(); each++) {
-            char letter = text.charAt(each);
-            if (letter == '"' || letter == '\\') {
-                json.append('\\').append(letter);
-            } else if (letter < ' ' || Character.isSurrogate(letter)) {
-                json.append("\\u%04x".formatted((int) letter));
+            char c = text.charAt(each);
+            if (c == '"' || c == '\\') {
+                json.append('\\').append(c);
+            } else if (c < ' ' || Character.isSurrogate(c)) {
+                json.append("\\u%04x".formatted((int) c));
             } else {
-                json.append(letter);
+                json.append(c);
             }
         }
         json.append('"');
@@ -104,14 +104,14 @@ final class FlatJson {
                 String name = string();
                 expect(':');
                 if (members.put(name, value()) != null) {
-                    throw wrong("'" + name + "' stands twice");
+                    throw syntaxError("'" + name + "' stands twice");
                 }
             } while (accept(','));
             expect('}');
         }
         skipSpace();
         if (at < text.length()) {
-            throw wrong("something follows the object");
+            throw syntaxError("something follows the object");
         }
         return new Fields(members);
     }
@@ -133,64 +133,64 @@ final class FlatJson {
             try {
                 return Long.valueOf(word);
             } catch (NumberFormatException tooLarge) {
-                throw wrong(word + " is too large");
+                throw syntaxError(word + " is too large");
             }
         }
-        throw wrong("a text, a whole number, true or false is expected");
+        throw syntaxError("a text, a whole number, true or false is expected");
     }
 
     private String string() {
         expect('"');
         StringBuilder string = new StringBuilder();
         while (at < text.length() && text.charAt(at) != '"') {
-            char letter = text.charAt(at++);
-            if (letter < ' ') {
-                throw wrong("a control character is not escaped");
+            char c = text.charAt(at++);
+            if (c < ' ') {
+                throw syntaxError("a control character is not escaped");
             }
-            string.append(letter == '\\' ? escaped() : letter);
+            string.append(c == '\\' ? escaped() : c);
         }
         if (at == text.length()) {
-            throw wrong("a text has no end");
+            throw syntaxError("a text has no end");
         }
         at++;
         return string.toString();
     }
 
     private char escaped() {
-        char letter = at < text.length() ? text.charAt(at++) : ' ';
-        return switch (letter) {
-            case '"', '\\', '/' -> letter;
+        char c = at < text.length() ? text.charAt(at++) : ' ';
+        return switch (c) {
+            case '"', '\\', '/' -> c;
             case 'b' -> '\b';
             case 'f' -> '\f';
             case 'n' -> '\n';
             case 'r' -> '\r';
             case 't' -> '\t';
             case 'u' -> unicode();
-            default -> throw wrong("an unknown escape");
+            default -> throw syntaxError("an unknown escape");
         };
     }
 
     private char unicode() {
         int end = at + 4;
         if (end > text.length() || !text.substring(at, end).matches("[0-9a-fA-F]{4}")) {
-            throw wrong("four hexadecimal digits are expected");
+            throw syntaxError("four hexadecimal digits are expected");
         }
-        char letter = (char) Integer.parseInt(text, at, end, 16);
+        char c = (char) Integer.parseInt(text, at, end, 16);
         at = end;
-        return letter;
+        return c;
     }
 
-    private void expect(char letter) {
-        if (!accept(letter)) {
-            throw wrong("'" + letter + "' is expected");
+    private void expect(char c) {
+        if (!accept(c)) {
+            throw syntaxError("'" + c + "' is expected");
         }
     }
 
-    private boolean accept(char letter) {
+    private boolean accept(char c) {
         skipSpace();
-        boolean there = at < text.length() && text.charAt(at) == letter;
-        at += there ? 1 : 0;
-        return there;
+        boolean present = at < text.length() && text.charAt(at) == c;
+        at += present ? 1 : 0;
+        return present;
     }
 
     private void skipSpace() {
@@ -199,7 +199,7 @@ final class FlatJson {
         }
     }
 
-    private IllegalArgumentException wrong(String what) {
+    private IllegalArgumentException syntaxError(String what) {
         return new IllegalArgumentException("%s at character %d".formatted(what, at + 1));
     }
 }

@@ -52,7 +52,7 @@ final class KeyHistory {
     }
 
     /** For each optional write the one before it with an equal step, or -1. */
-    int[] twins() {
+    int[] previousEquivalent() {
         Map<Step, Integer> last = new HashMap<>();
         int[] twins = new int[optional.size()];
         for (int each = 0; each < twins.length; each++) {
@@ -90,15 +90,15 @@ final class KeyHistory {
     private void prepare() {
         List<Operation> all = new ArrayList<>(decided);
         all.addAll(optional);
-        boolean valuesTellWrites = all.stream().noneMatch(operation -> operation.call() instanceof Call.Add);
-        Map<String, Revision> revealed = valuesTellWrites ? revealed(all) : Map.of();
+        boolean valuesIdentifyWrites = all.stream().noneMatch(operation -> operation.call() instanceof Call.Add);
+        Map<String, Revision> revealed = valuesIdentifyWrites ? revealed(all) : Map.of();
         Set<String> read = new HashSet<>();
         for (Operation operation : decided) {
             if (operation.result() instanceof Result.ReadValue seen) {
                 seen.value().ifPresent(read::add);
             }
         }
-        Optional<String> unread = valuesTellWrites
+        Optional<String> unread = valuesIdentifyWrites
                 ? optional.stream()
                         .flatMap(operation -> valueOf(operation.call()).stream())
                         .filter(value -> !read.contains(value))
@@ -117,9 +117,9 @@ final class KeyHistory {
         Optional<Revision> revision = operation.result() instanceof Result.ConditionFailed
                 ? Optional.empty()
                 : own.or(() -> value.map(revealed::get));
-        boolean nobodyRead = operation.isUndecidedWrite()
+        boolean neverRead = operation.isUndecidedWrite()
                 && value.filter(put -> !read.contains(put)).isPresent();
-        Call call = nobodyRead
+        Call call = neverRead
                 ? unread.map(put -> storing(operation.call(), put)).orElse(operation.call())
                 : operation.call();
         return new Step(call, operation.result(), revision);

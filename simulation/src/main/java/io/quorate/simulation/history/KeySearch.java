@@ -25,7 +25,7 @@ final class KeySearch {
     enum End {
         FOUND,
         NONE,
-        GIVEN_UP
+        ABORTED
     }
 
     /**
@@ -47,8 +47,8 @@ final class KeySearch {
 
     private final KeyHistory history;
     private final long maxSteps;
-    private final OpenCalls open;
-    private final int[] twins;
+    private final PendingOperations open;
+    private final int[] previousEquivalent;
     private final int[] olderOfDecided;
     private final int[] olderOfOptional;
     private final BitSet placedDecided = new BitSet();
@@ -56,20 +56,20 @@ final class KeySearch {
     private final Set<Configuration> seen = new HashSet<>();
     private final Deque<Placed> order = new ArrayDeque<>();
     private KeyState state = KeyState.ABSENT;
-    private int place;
+    private int cursor;
     private int nextOptional;
     private long steps;
     private boolean exhausted;
-    private int mostDecided = -1;
-    private List<Operation> longest = List.of();
+    private int maxDecided = -1;
+    private List<Operation> longestPrefix = List.of();
     private List<Operation> stuck = List.of();
     private KeyState reached = KeyState.ABSENT;
 
     KeySearch(KeyHistory history, long maxSteps) {
         this.history = history;
         this.maxSteps = maxSteps;
-        this.open = new OpenCalls(history.decided);
-        this.twins = history.twins();
+        this.open = new PendingOperations(history.decided);
+        this.previousEquivalent = history.previousEquivalent();
         this.olderOfDecided = history.olderOfDecided();
         this.olderOfOptional = history.olderOfOptional();
     }
@@ -78,11 +78,11 @@ final class KeySearch {
         observe();
         while (!open.isEmpty()) {
             if (steps >= maxSteps) {
-                return End.GIVEN_UP;
+                return End.ABORTED;
             }
             if (!placeDecided() && !placeOptional()) {
-                remember();
-                goBack();
+                recordLongestPrefix();
+                backtrack();
                 if (exhausted) {
                     return End.NONE;
                 }
@@ -105,8 +105,8 @@ final class KeySearch {
     }
 
     /** As many operations as fit into one order, in that order. */
-    List<Operation> longest() {
-        return longest;
+    List<Operation> longestPrefix() {
+        return longestPrefix;
     }
 
     /** What the key holds after the longest order. */
@@ -120,8 +120,8 @@ final class KeySearch {
     }
 
     private boolean placeDecided() {
-        for (; !open.isEnd(place); place = open.next(place)) {
-            int operation = open.operation(place);
+        for (; !open.isEnd(cursor); cursor = open.next(cursor)) {
+            int operation = open.operation(cursor);
             steps++;
             if (!isPlaced(olderOfDecided[operation])) {
                 continue;
@@ -129,7 +129,7 @@ final class KeySearch {
             Optional<KeyState> next = state.after(history.step(history.decided.get(operation)));
             if (next.isPresent() && isNew(placedDecided, operation, next.get())) {
                 open.lift(operation);
-                goOn(new Placed(state, operation, Kind.DECIDED), next.get());
+                advance(new Placed(state, operation, Kind.DECIDED), next.get());
                 return true;
             }
         }
@@ -137,21 +137,21 @@ final class KeySearch {
     }
 
     private boolean placeOptional() {
-        long firstEnd = open.nanos(place);
-        for (; nextOptional < twins.length; nextOptional++) {
+        long firstEnd = open.nanos(cursor);
+        for (; nextOptional < previousEquivalent.length; nextOptional++) {
             Operation write = history.optional.get(nextOptional);
             if (write.startNanos() > firstEnd) {
                 return false;
             }
-            boolean itsTurn = isPlaced(olderOfOptional[nextOptional])
-                    && (twins[nextOptional] < 0 || placedOptional.get(twins[nextOptional]));
-            if (!itsTurn || placedOptional.get(nextOptional)) {
+            boolean eligible = isPlaced(olderOfOptional[nextOptional])
+                    && (previousEquivalent[nextOptional] < 0 || placedOptional.get(previousEquivalent[nextOptional]));
+            if (!eligible || placedOptional.get(nextOptional)) {
                 continue;
             }
             steps++;
             Optional<KeyState> next = state.after(history.step(write)).filter(after -> !after.equals(state));
             if (next.isPresent() && isNew(placedOptional, nextOptional, next.get())) {
-                goOn(new Placed(state, nextOptional, Kind.OPTIONAL), next.get());
+                advance(new Placed(state, nextOptional, Kind.OPTIONAL), next.get());
                 return true;
             }
         }
@@ -175,7 +175,7 @@ final class KeySearch {
         return false;
     }
 
-    private void goOn(Placed placed, KeyState next) {
+    private void advance(Placed placed, KeyState next) {
         order.addLast(placed);
         state = next;
         observe();
@@ -184,8 +184,8 @@ final class KeySearch {
 
     /** Places all that sees the state as it is. */
     private void observe() {
-        for (place = open.first(); !open.isEmpty() && !open.isEnd(place); place = open.next(place)) {
-            int operation = open.operation(place);
+        for (cursor = open.first(); !open.isEmpty() && !open.isEnd(cursor); cursor = open.next(cursor)) {
+            int operation = open.operation(cursor);
             Step step = history.step(history.decided.get(operation));
             steps++;
             if (step.isObserver() && state.after(step).filter(state::equals).isPresent()) {
@@ -194,24 +194,24 @@ final class KeySearch {
                 order.addLast(new Placed(state, operation, Kind.OBSERVER));
             }
         }
-        place = open.first();
+        cursor = open.first();
     }
 
     /** Undoes the last choice and all that followed from it. */
-    private void goBack() {
+    private void backtrack() {
         while (!order.isEmpty()) {
             Placed last = order.removeLast();
             state = last.before();
             if (last.kind() == Kind.OPTIONAL) {
                 placedOptional.clear(last.operation());
-                place = open.firstEnd();
+                cursor = open.firstEnd();
                 nextOptional = last.operation() + 1;
                 return;
             }
             placedDecided.clear(last.operation());
-            open.putBack(last.operation());
+            open.unlift(last.operation());
             if (last.kind() == Kind.DECIDED) {
-                place = open.next(open.startOf(last.operation()));
+                cursor = open.next(open.startOf(last.operation()));
                 nextOptional = 0;
                 return;
             }
@@ -219,14 +219,14 @@ final class KeySearch {
         exhausted = true;
     }
 
-    private void remember() {
+    private void recordLongestPrefix() {
         int count = placedDecided.cardinality();
-        if (count <= mostDecided) {
+        if (count <= maxDecided) {
             return;
         }
-        mostDecided = count;
+        maxDecided = count;
         reached = state;
-        longest = order();
+        longestPrefix = order();
         Set<Operation> candidates = new LinkedHashSet<>();
         for (int at = open.first(); !open.isEnd(at); at = open.next(at)) {
             int older = olderOfDecided[open.operation(at)];

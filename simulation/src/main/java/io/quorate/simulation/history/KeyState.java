@@ -62,21 +62,21 @@ record KeyState(Optional<String> value, Optional<Revision> revision, Revision ne
     private Optional<KeyState> added(Step step, long amount) {
         try {
             long total = Math.addExact(Long.parseLong(value.orElse("0")), amount);
-            boolean told = step.result() instanceof Result.Applied applied
+            boolean contradicted = step.result() instanceof Result.Applied applied
                     && applied.total().isPresent()
                     && applied.total().get() != total;
-            return told ? Optional.empty() : written(step, Optional.of(Long.toString(total)));
+            return contradicted ? Optional.empty() : written(step, Optional.of(Long.toString(total)));
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return Optional.empty();
         }
     }
 
     private Optional<KeyState> written(Step step, Optional<String> next) {
-        boolean existedAsTold = !(step.result() instanceof Result.Applied applied)
+        boolean existedMatches = !(step.result() instanceof Result.Applied applied)
                 || applied.existed().isEmpty()
                 || applied.existed().get() == value.isPresent();
         boolean newer = step.revision().isEmpty() || step.revision().get().compareTo(newest) > 0;
-        return existedAsTold && newer
+        return existedMatches && newer
                 ? Optional.of(new KeyState(
                         next,
                         next.isPresent() ? step.revision() : Optional.empty(),

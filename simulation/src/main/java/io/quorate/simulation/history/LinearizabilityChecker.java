@@ -47,7 +47,7 @@ public final class LinearizabilityChecker {
                 case NONE -> {
                     return explain(key.getKey(), key.getValue());
                 }
-                case GIVEN_UP ->
+                case ABORTED ->
                     undecided = undecided.or(() -> Optional.of(new Undecided(key.getKey(), search.steps())));
             }
         }
@@ -85,7 +85,7 @@ public final class LinearizabilityChecker {
         KeySearch search = search(upTo(ends[to], operations));
         search.run();
         return new NotLinearizable(
-                key, ends[to], search.longest(), search.reached().toString(), search.stuck());
+                key, ends[to], search.longestPrefix(), search.reached().toString(), search.stuck());
     }
 
     /** What was known at a moment, except that writes without effect are known from the start. */

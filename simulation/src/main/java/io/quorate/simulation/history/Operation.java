@@ -18,12 +18,12 @@ public record Operation(long id, String client, String key, Call call, long star
         if (endNanos == NEVER && !(result instanceof Result.Unknown)) {
             throw new IllegalArgumentException("operation %d has a result but was never answered".formatted(id));
         }
-        if (!answers(result, call)) {
+        if (!isValidFor(result, call)) {
             throw new IllegalArgumentException("operation %d: %s is no answer to %s".formatted(id, result, call));
         }
     }
 
-    private static boolean answers(Result result, Call call) {
+    private static boolean isValidFor(Result result, Call call) {
         return switch (result) {
             case Result.ReadValue _ -> call instanceof Call.Read;
             case Result.Applied applied ->

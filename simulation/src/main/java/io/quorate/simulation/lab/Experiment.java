@@ -1,11 +1,11 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.core.cluster.Now;
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.SimulatedCluster;
-import io.quorate.simulation.recording.Film;
-import io.quorate.simulation.recording.Judgement;
-import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.CheckResult;
+import io.quorate.simulation.recording.Recording;
+import io.quorate.simulation.recording.RecordingBuilder;
 import io.quorate.simulation.recording.WorkerScene.State;
 import java.util.List;
 import java.util.Optional;
@@ -14,29 +14,29 @@ import java.util.stream.Stream;
 
 /** One model under a person's clicks. The same seed and clicks give the same run, however its time is cut into steps. */
 public final class Experiment {
-    /** The name of the prototype's rules; any other name is that of a {@link Plant}. */
+    /** The name of the prototype's rules; any other name is that of a {@link InjectedBug}. */
     static final String PROTOTYPE = "prototype";
 
     /** How often a run looks whether its reel is full. */
     private static final long STRIDE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private final Model model;
-    private final Wires wires;
-    private final Reel reel;
+    private final LabNetwork links;
+    private final RecordingBuilder recording;
     private final LabClient client;
     private String halted = "";
 
     private Experiment(Model model) {
         this.model = model;
-        this.wires = model.wires();
-        this.reel = wires.reel();
+        this.links = model.links();
+        this.recording = links.recording();
         this.client = new LabClient(model);
-        model.look();
+        model.capture();
     }
 
     /** Quorate as it is, or with a rule made wrong. */
-    public static Experiment ofQuorate(long seed, Optional<Plant> plant) {
-        return new Experiment(new QuorateModel(seed, plant));
+    public static Experiment ofQuorate(long seed, Optional<InjectedBug> bug) {
+        return new Experiment(new QuorateModel(seed, bug));
     }
 
     /** Quorate, and beside it the named rules with the key on the same workers. */
@@ -46,12 +46,15 @@ public final class Experiment {
                 quorate,
                 beside.equals(PROTOTYPE)
                         ? new Experiment(new PrototypeModel(seed, quorate.ring()))
-                        : ofQuorate(seed, Plant.named(beside)));
+                        : ofQuorate(seed, InjectedBug.named(beside)));
     }
 
     /** The leader, the other members, then the spare. */
     List<String> ring() {
-        return Stream.of(List.of(reel.cluster().leader()), reel.cluster().members(), Click.WORKERS)
+        return Stream.of(
+                        List.of(recording.cluster().leader()),
+                        recording.cluster().members(),
+                        Click.WORKERS)
                 .flatMap(List::stream)
                 .filter(Click.WORKERS::contains)
                 .distinct()
@@ -60,11 +63,11 @@ public final class Experiment {
 
     /** The cores, for whoever wants to compare a film with them; none in the prototype. */
     public Optional<SimulatedCluster> cluster() {
-        return model instanceof QuorateModel quorate ? Optional.of(quorate.world) : Optional.empty();
+        return model instanceof QuorateModel quorate ? Optional.of(quorate.cluster) : Optional.empty();
     }
 
-    Reel reel() {
-        return reel;
+    RecordingBuilder recording() {
+        return recording;
     }
 
     boolean isAnswered() {
@@ -74,28 +77,29 @@ public final class Experiment {
     /** Lets everything happen up to that moment of the film. */
     public void runUntil(int millis) {
         long until = millis * Now.NANOS_PER_MILLI;
-        while (reel.nanos() < until && goesOn()) {
-            guarded(() -> wires.time().runUntil(wires.time().nanos() + Math.min(STRIDE_NANOS, until - reel.nanos())));
+        while (recording.nanos() < until && isRunning()) {
+            guarded(() ->
+                    links.time().runUntil(links.time().nanos() + Math.min(STRIDE_NANOS, until - recording.nanos())));
         }
     }
 
     /** Runs up to the click, and does it. One that makes no sense then, such as killing a dead worker, does nothing. */
-    public void take(Click click) {
+    public void apply(Click click) {
         runUntil(click.at());
-        if (goesOn() && makesSense(click)) {
+        if (isRunning() && isApplicable(click)) {
             guarded(() -> {
-                carryOut(click);
-                model.look();
+                execute(click);
+                model.capture();
             });
         }
     }
 
-    Film finish() {
-        return reel.finish(halted, Judgement.of(client.history()));
+    Recording finish() {
+        return recording.finish(halted, CheckResult.of(client.history()));
     }
 
-    private boolean goesOn() {
-        return halted.isEmpty() && !reel.isFull();
+    private boolean isRunning() {
+        return halted.isEmpty() && !recording.isFull();
     }
 
     /** Under a wrong rule the core may find that its own state is impossible. That ends the run, and is worth seeing. */
@@ -107,38 +111,38 @@ public final class Experiment {
         }
     }
 
-    private boolean makesSense(Click click) {
+    private boolean isApplicable(Click click) {
         return switch (click.kind()) {
-            case KILL, POWER_OFF -> !wires.isDown(click.target());
-            case START -> wires.isDown(click.target());
-            case PAUSE -> reel.worker(click.target()).state() == State.UP;
-            case RESUME -> reel.worker(click.target()).state() == State.PAUSED;
+            case KILL, POWER_OFF -> !links.isDown(click.target());
+            case START -> links.isDown(click.target());
+            case PAUSE -> recording.worker(click.target()).state() == State.UP;
+            case RESUME -> recording.worker(click.target()).state() == State.PAUSED;
             default -> true;
         };
     }
 
-    private void carryOut(Click click) {
+    private void execute(Click click) {
         switch (click.kind()) {
             case WRITE -> client.write(click.target());
             case READ -> client.read(click.target());
             case ADD -> client.add(click.target());
-            case BY_ITSELF -> client.byItself();
-            case BY_HAND -> client.byHand();
+            case BY_ITSELF -> client.startAutomatic();
+            case BY_HAND -> client.stopAutomatic();
             case WATCH -> {
-                reel.watched("The client watches a.");
+                recording.watched("The client watches a.");
                 model.watch(click.target());
             }
             case RESTART, LOSE_DISK, COPY_DISK, OLD_DISK -> restart(click);
             case KILL, POWER_OFF, START, PAUSE, RESUME, FULL_DISK, SLOW_DISK, MEND_DISK -> {
-                reel.fault(click.target(), click.sentence());
-                model.strike(click.kind(), click.target());
+                recording.fault(click.target(), click.sentence());
+                model.inject(click.kind(), click.target());
             }
-            case CUT, CUT_ONE_WAY, ISOLATE -> lines(click, wires.network()::cut);
-            case SLOW -> lines(click, (from, to) -> wires.network().lag(from, to, Model.SLOW_MICROS));
+            case CUT, CUT_ONE_WAY, ISOLATE -> changeLinks(click, links.network()::cut);
+            case SLOW -> changeLinks(click, (from, to) -> links.network().lag(from, to, Model.SLOW_MICROS));
             case MEND, RECONNECT ->
-                lines(click, (from, to) -> {
-                    wires.mend(from, to);
-                    model.mended(from, to);
+                changeLinks(click, (from, to) -> {
+                    links.repair(from, to);
+                    model.linkRepaired(from, to);
                 });
         }
     }
@@ -146,24 +150,25 @@ public final class Experiment {
     private void restart(Click click) {
         String worker = click.target();
         if (click.kind() == Click.Kind.OLD_DISK && !model.hasBackup(worker)) {
-            reel.say(worker, "", worker + " has no backup of this disk that the controller could recognize as old.");
+            recording.explain(
+                    worker, "", worker + " has no backup of this disk that the controller could recognize as old.");
             return;
         }
-        reel.fault(worker, click.sentence());
-        if (!wires.isDown(worker)) {
-            model.strike(Click.Kind.KILL, worker);
-            model.look();
+        recording.fault(worker, click.sentence());
+        if (!links.isDown(worker)) {
+            model.inject(Click.Kind.KILL, worker);
+            model.capture();
         }
         if (click.kind() != Click.Kind.RESTART) {
-            model.strike(click.kind(), worker);
+            model.inject(click.kind(), worker);
         }
-        model.strike(Click.Kind.START, worker);
+        model.inject(Click.Kind.START, worker);
     }
 
-    private void lines(Click click, BiConsumer<String, String> change) {
+    private void changeLinks(Click click, BiConsumer<String, String> change) {
         String one = click.target();
-        reel.fault(one, click.sentence());
-        for (String other : click.kind().aim == Click.Aim.LINE ? click.targets() : Click.PROCESSES) {
+        recording.fault(one, click.sentence());
+        for (String other : click.kind().target == Click.Target.LINK ? click.targets() : Click.PROCESSES) {
             if (!other.equals(one)) {
                 change.accept(one, other);
                 if (click.kind() != Click.Kind.CUT_ONE_WAY) {

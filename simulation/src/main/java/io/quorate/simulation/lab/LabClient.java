@@ -5,8 +5,8 @@ import io.quorate.simulation.history.Call;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import io.quorate.simulation.recording.Captions;
-import io.quorate.simulation.recording.Film;
-import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.Recording;
+import io.quorate.simulation.recording.RecordingBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,25 +16,25 @@ import java.util.stream.Collectors;
 
 /** The client of the lab. It repeats nothing, and keeps the history of what it asked and was told. */
 final class LabClient {
-    private static final long PATIENCE_NANOS = Model.TIMEOUT_NANOS + 200 * Now.NANOS_PER_MILLI;
+    private static final long TIMEOUT_NANOS = Model.TIMEOUT_NANOS + 200 * Now.NANOS_PER_MILLI;
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final int AMOUNT = 100;
 
     private final Model model;
-    private final Wires wires;
-    private final Reel reel;
+    private final LabNetwork links;
+    private final RecordingBuilder recording;
     /** Its own, so that it makes the same calls on every model. */
     private final Random random;
 
     private final List<Operation> history = new ArrayList<>();
     private int lastValue;
-    private int spell;
+    private int generation;
 
     LabClient(Model model) {
         this.model = model;
-        this.wires = model.wires();
-        this.reel = wires.reel();
-        this.random = new Random(wires.seed());
+        this.links = model.links();
+        this.recording = links.recording();
+        this.random = new Random(links.seed());
     }
 
     boolean isAnswered() {
@@ -79,51 +79,55 @@ final class LabClient {
     }
 
     /** Writes and reads in turn, through any worker that is not down. */
-    void byItself() {
-        next(++spell, true);
+    void startAutomatic() {
+        next(++generation, true);
     }
 
-    void byHand() {
-        spell++;
+    void stopAutomatic() {
+        generation++;
     }
 
-    private void next(int ofSpell, boolean writes) {
-        if (ofSpell != spell) {
+    private void next(int startedIn, boolean writes) {
+        if (startedIn != generation) {
             return;
         }
-        List<String> there =
-                Click.WORKERS.stream().filter(id -> !wires.isDown(id)).toList();
-        if (!there.isEmpty()) {
-            String worker = there.get(random.nextInt(there.size()));
+        List<String> running =
+                Click.WORKERS.stream().filter(id -> !links.isDown(id)).toList();
+        if (!running.isEmpty()) {
+            String worker = running.get(random.nextInt(running.size()));
             if (writes) {
                 write(worker);
             } else {
                 read(worker);
             }
         }
-        wires.time().after(PAUSE_NANOS, () -> next(ofSpell, !writes));
+        links.time().after(PAUSE_NANOS, () -> next(startedIn, !writes));
     }
 
     private void call(String worker, Call call, String text) {
-        int number = reel.call(worker, text);
-        history.add(
-                new Operation(number, worker, Model.KEY, call, reel.nanos(), Operation.NEVER, new Result.Unknown()));
-        reel.say(Film.CLIENT, "", "The client asks " + worker + " to " + text + ".");
-        if (wires.isDown(worker)) {
-            ended(number, new Result.NotApplied(), "The client cannot connect to " + worker + ".");
+        int number = recording.call(worker, text);
+        history.add(new Operation(
+                number, worker, Model.KEY, call, recording.nanos(), Operation.NEVER, new Result.Unknown()));
+        recording.explain(Recording.CLIENT, "", "The client asks " + worker + " to " + text + ".");
+        if (links.isDown(worker)) {
+            complete(number, new Result.NotApplied(), "The client cannot connect to " + worker + ".");
             return;
         }
-        wires.send(Film.CLIENT, worker, text, () -> model.ask(worker, call, result -> answer(number, worker, result)));
-        wires.time()
+        links.send(
+                Recording.CLIENT,
+                worker,
+                text,
+                () -> model.submit(worker, call, result -> respond(number, worker, result)));
+        links.time()
                 .after(
-                        PATIENCE_NANOS,
-                        () -> ended(
+                        TIMEOUT_NANOS,
+                        () -> complete(
                                 number,
                                 new Result.Unknown(),
                                 "The client gives up on " + worker + ": the outcome of “" + text + "” is unknown."));
     }
 
-    private void answer(int number, String worker, Result result) {
+    private void respond(int number, String worker, Result result) {
         String text = Captions.answer(Model.KEY, result).text();
         String meaning = switch (result) {
             case Result.Applied _ -> ": the write is acknowledged";
@@ -131,22 +135,28 @@ final class LabClient {
             case Result.NotApplied _, Result.ConditionFailed _ -> ": the call had no effect";
             case Result.ReadValue _ -> "";
         };
-        wires.send(
+        links.send(
                 worker,
-                Film.CLIENT,
+                Recording.CLIENT,
                 text,
-                () -> ended(number, result, worker + " answers “" + text + "”" + meaning + "."));
+                () -> complete(number, result, worker + " answers “" + text + "”" + meaning + "."));
     }
 
-    private void ended(int number, Result result, String sentence) {
+    private void complete(int number, Result result, String sentence) {
         Operation call = history.get(number);
         if (call.endNanos() == Operation.NEVER) {
             history.set(
                     number,
                     new Operation(
-                            number, call.client(), call.key(), call.call(), call.startNanos(), reel.nanos(), result));
-            reel.answer(number, Captions.answer(Model.KEY, result));
-            reel.say(Film.CLIENT, "", sentence);
+                            number,
+                            call.client(),
+                            call.key(),
+                            call.call(),
+                            call.startNanos(),
+                            recording.nanos(),
+                            result));
+            recording.answer(number, Captions.answer(Model.KEY, result));
+            recording.explain(Recording.CLIENT, "", sentence);
         }
     }
 }

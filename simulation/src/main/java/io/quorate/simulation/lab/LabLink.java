@@ -1,8 +1,8 @@
 package io.quorate.simulation.lab;
 
 import io.quorate.simulation.SeedRun;
-import io.quorate.simulation.cluster.Plant;
-import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.cluster.InjectedBug;
+import io.quorate.simulation.recording.RecordingBuilder;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,39 +30,38 @@ public final class LabLink {
     private static final Set<String> NAMES =
             Set.of("build", "seed", "beside", "clicks", "stop", "until", "lesson", "simulate", "faults", "partition");
 
-    private final Map<String, List<String>> parts = new HashMap<>();
+    private final Map<String, List<String>> parameters = new HashMap<>();
 
     /** Takes the link apart; each part is checked when it is asked for. */
     public LabLink(String text) throws BadLinkException {
         if (text.length() > MAX_CHARS) {
             throw new BadLinkException("A link has at most " + MAX_CHARS + " characters.");
         }
-        for (String part : split(text, "&")) {
-            String[] pair = part.split("=", 2);
+        for (String parameter : split(text, "&")) {
+            String[] pair = parameter.split("=", 2);
             if (pair.length < 2 || !NAMES.contains(pair[0])) {
-                throw new BadLinkException("'" + part + "' is no part of a link to the lab.");
+                throw new BadLinkException("'" + parameter + "' is no part of a link to the lab.");
             }
             try {
-                parts.computeIfAbsent(pair[0], _ -> new ArrayList<>())
+                parameters
+                        .computeIfAbsent(pair[0], _ -> new ArrayList<>())
                         .add(URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
             } catch (IllegalArgumentException _) {
-                throw new BadLinkException("'" + part + "' is cut off or wrongly encoded.");
+                throw new BadLinkException("'" + parameter + "' is cut off or wrongly encoded.");
             }
         }
     }
 
     /** The link to the moment at which a run of the simulation broke a promise; none if that is beyond the bounds of the lab. */
     public static Optional<String> toFailure(String build, SeedRun run, SeedRun.Report report) {
-        return report.broken()
-                .filter(_ -> report.simulatedMillis() < Reel.MAX_MILLIS)
+        return report.failure()
+                .filter(_ -> report.simulatedMillis() < RecordingBuilder.MAX_MILLIS)
                 .map(broken -> "build=%s&seed=%s&simulate=%s%s%s&partition=%s&until=%s"
                         .formatted(
                                 build,
                                 run.seed(),
                                 run.faultyMillis(),
-                                run.plant()
-                                        .map(plant -> "&beside=" + plant.written())
-                                        .orElse(""),
+                                run.bug().map(bug -> "&beside=" + bug.cliName()).orElse(""),
                                 run.only()
                                         .map(numbers -> numbers.stream()
                                                 .sorted()
@@ -75,7 +74,7 @@ public final class LabLink {
     }
 
     Optional<String> text(String name) {
-        return Optional.ofNullable(parts.get(name)).map(List::getLast);
+        return Optional.ofNullable(parameters.get(name)).map(List::getLast);
     }
 
     long seed() throws BadLinkException {
@@ -83,13 +82,13 @@ public final class LabLink {
     }
 
     /** A number from 0 to {@code most}. */
-    int bounded(String name, int most, int otherwise) throws BadLinkException {
-        return (int) number(name, text(name).orElse("" + otherwise), 0, most);
+    int bounded(String name, int max, int otherwise) throws BadLinkException {
+        return (int) number(name, text(name).orElse("" + otherwise), 0, max);
     }
 
     String beside() throws BadLinkException {
         String name = text("beside").orElse(Experiment.PROTOTYPE);
-        if (!name.equals(Experiment.PROTOTYPE) && Plant.named(name).isEmpty()) {
+        if (!name.equals(Experiment.PROTOTYPE) && InjectedBug.named(name).isEmpty()) {
             throw new BadLinkException(
                     "'" + name + "' is neither the prototype nor one of 'quorate simulate --plants'.");
         }
@@ -99,13 +98,13 @@ public final class LabLink {
     /** In the order of their times. */
     public List<Click> clicks() throws BadLinkException {
         List<Click> clicks = new ArrayList<>();
-        for (String written : split(text("clicks").orElse(""), ",")) {
-            List<String> words = split(written, "\\.");
+        for (String item : split(text("clicks").orElse(""), ",")) {
+            List<String> words = split(item, "\\.");
             Optional<Click> click = words.size() < 2
                     ? Optional.empty()
-                    : Click.of(moment(words.getFirst()), words.get(1), words.subList(2, words.size()));
+                    : Click.of(parseTime(words.getFirst()), words.get(1), words.subList(2, words.size()));
             clicks.add(click.orElseThrow(
-                    () -> new BadLinkException("'" + written + "' is not a click such as 900.kill.w1.")));
+                    () -> new BadLinkException("'" + item + "' is not a click such as 900.kill.w1.")));
         }
         if (clicks.size() > MAX_CLICKS) {
             throw new BadLinkException("A run has at most " + MAX_CLICKS + " clicks.");
@@ -116,18 +115,18 @@ public final class LabLink {
 
     List<Stop> stops() throws BadLinkException {
         SortedMap<Integer, Stop> stops = new TreeMap<>();
-        for (String written : parts.getOrDefault("stop", List.of())) {
-            String[] pair = written.split("\\.", 2);
+        for (String item : parameters.getOrDefault("stop", List.of())) {
+            String[] pair = item.split("\\.", 2);
             if (pair.length < 2 || pair[1].length() > MAX_STOP_CHARS) {
                 throw new BadLinkException("A stop is a time, a dot and at most " + MAX_STOP_CHARS + " characters.");
             }
-            stops.put(moment(pair[0]), new Stop(moment(pair[0]), pair[1], List.of("Go on"), -1));
+            stops.put(parseTime(pair[0]), new Stop(parseTime(pair[0]), pair[1], List.of("Go on"), -1));
         }
         return List.copyOf(stops.values());
     }
 
     /** The run of the simulation that it names, with that rule made wrong. */
-    SeedRun seedRun(Optional<Plant> plant) throws BadLinkException {
+    SeedRun seedRun(Optional<InjectedBug> bug) throws BadLinkException {
         Set<Integer> faults = new HashSet<>();
         for (String each : split(text("faults").orElse(""), ",")) {
             faults.add((int) number("faults", each, 0, Integer.MAX_VALUE));
@@ -135,19 +134,19 @@ public final class LabLink {
         return new SeedRun(
                 seed(),
                 number("simulate", text("simulate").orElse(""), 1, MAX_FAULTY_MILLIS),
-                plant,
+                bug,
                 text("faults").map(_ -> faults));
     }
 
-    private static int moment(String text) throws BadLinkException {
-        return (int) number("a time in milliseconds", text, 0, Reel.MAX_MILLIS);
+    private static int parseTime(String text) throws BadLinkException {
+        return (int) number("a time in milliseconds", text, 0, RecordingBuilder.MAX_MILLIS);
     }
 
-    private static long number(String name, String text, long least, long most) throws BadLinkException {
+    private static long number(String name, String text, long min, long max) throws BadLinkException {
         try {
             long number = Long.parseLong(text);
-            if (number < least || number > most) {
-                throw new BadLinkException("For %s, %s is not from %s to %s.".formatted(name, text, least, most));
+            if (number < min || number > max) {
+                throw new BadLinkException("For %s, %s is not from %s to %s.".formatted(name, text, min, max));
             }
             return number;
         } catch (NumberFormatException _) {

@@ -16,23 +16,23 @@ interface Model {
     /** How long a slow line or disk takes. */
     long SLOW_MICROS = 1_000_000;
 
-    Wires wires();
+    LabNetwork links();
 
     /** Does one thing to a worker that is in the state for it: a disk is changed only while its worker is down. */
-    void strike(Click.Kind kind, String worker);
+    void inject(Click.Kind kind, String worker);
 
     /** Whether a worker has a backup that can be put back. */
     boolean hasBackup(String worker);
 
     /** A line carries messages again. */
-    default void mended(String from, String to) {}
+    default void linkRepaired(String from, String to) {}
 
     /** Gives a call to a worker that is not down. It is answered at most once. */
-    void ask(String worker, Call call, Consumer<Result> answer);
+    void submit(String worker, Call call, Consumer<Result> answer);
 
     /** Watches the key through that worker from now on. */
     void watch(String worker);
 
     /** Films what a click has changed. */
-    void look();
+    void capture();
 }

@@ -6,8 +6,8 @@ import io.quorate.simulation.history.Result;
 import io.quorate.simulation.machine.SimulatedNetwork;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.recording.ClusterScene;
-import io.quorate.simulation.recording.Film;
-import io.quorate.simulation.recording.Reel;
+import io.quorate.simulation.recording.Recording;
+import io.quorate.simulation.recording.RecordingBuilder;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,28 +34,30 @@ final class PrototypeModel implements Model {
     private static final long CHECK_NANOS = 2_000 * Now.NANOS_PER_MILLI;
     private static final long HEARTBEAT_TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
 
-    private record Heard(long nanos, boolean hasKey) {}
+    private record LastHeartbeat(long nanos, boolean hasKey) {}
 
     private final Timeline time;
-    private final Reel reel;
-    private final Wires wires;
+    private final RecordingBuilder recording;
+    private final LabNetwork links;
     private final List<String> ring;
     private final Map<String, PrototypeWorker> workers = new TreeMap<>();
-    private final Map<String, Heard> heard = new HashMap<>();
+    private final Map<String, LastHeartbeat> lastHeartbeat = new HashMap<>();
     private final Set<String> down = new TreeSet<>();
 
     /** @param ring the workers in the order in which they get the key, in place of its hash */
     PrototypeModel(long seed, List<String> ring) {
         this.ring = ring;
         time = new Timeline(seed);
-        reel = new Reel(time, time.nanos());
-        wires = new Wires(seed, time, new SimulatedNetwork(time), reel).laid();
-        ring.forEach(id -> workers.put(id, new PrototypeWorker(id, replicas(), wires)));
+        recording = new RecordingBuilder(time, time.nanos());
+        links = new LabNetwork(seed, time, new SimulatedNetwork(time), recording).connectAll();
+        ring.forEach(id -> workers.put(id, new PrototypeWorker(id, replicas(), links)));
         every(
                 HEARTBEAT_NANOS,
-                () -> workers.values().stream().filter(PrototypeWorker::runs).forEach(this::heartbeat));
+                () -> workers.values().stream()
+                        .filter(PrototypeWorker::isRunning)
+                        .forEach(this::heartbeat));
         every(CHECK_NANOS, this::check);
-        time.listen(_ -> look());
+        time.listen(_ -> capture());
     }
 
     private void every(long nanos, Runnable step) {
@@ -71,10 +73,10 @@ final class PrototypeModel implements Model {
 
     private void heartbeat(PrototypeWorker worker) {
         boolean hasKey = worker.file().isPresent();
-        wires.send(worker.id, Film.CONTROLLER, "", () -> {
-            heard.put(worker.id, new Heard(time.nanos(), hasKey));
+        links.send(worker.id, Recording.CONTROLLER, "", () -> {
+            lastHeartbeat.put(worker.id, new LastHeartbeat(time.nanos(), hasKey));
             down.remove(worker.id);
-            if (!wires.network().isCut(Film.CONTROLLER, worker.id)) {
+            if (!links.network().isCut(Recording.CONTROLLER, worker.id)) {
                 worker.replicas = replicas();
             }
         });
@@ -82,57 +84,57 @@ final class PrototypeModel implements Model {
 
     private void check() {
         for (String id : ring) {
-            if (time.nanos() - heard(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
-                reel.say(
-                        Film.CONTROLLER,
+            if (time.nanos() - lastHeartbeat(id).nanos() > HEARTBEAT_TIMEOUT_NANOS && down.add(id)) {
+                recording.explain(
+                        Recording.CONTROLLER,
                         "",
                         "The controller has not heard from " + id + " for over 6 s, and calls it down.");
             }
         }
         ring.stream()
-                .filter(id -> answers(id) && heard(id).hasKey())
+                .filter(id -> isAlive(id) && lastHeartbeat(id).hasKey())
                 .findFirst()
                 .ifPresent(source -> replicas().stream()
-                        .filter(id -> answers(id) && !heard(id).hasKey())
+                        .filter(id -> isAlive(id) && !lastHeartbeat(id).hasKey())
                         .forEach(id -> pull(worker(id), worker(source))));
     }
 
-    private boolean answers(String id) {
-        return time.nanos() - heard(id).nanos() < 2 * HEARTBEAT_NANOS;
+    private boolean isAlive(String id) {
+        return time.nanos() - lastHeartbeat(id).nanos() < 2 * HEARTBEAT_NANOS;
     }
 
-    private void pull(PrototypeWorker lacking, PrototypeWorker source) {
-        reel.say(
-                Film.CONTROLLER,
+    private void pull(PrototypeWorker target, PrototypeWorker source) {
+        recording.explain(
+                Recording.CONTROLLER,
                 "",
-                "The controller tells " + lacking.id + " to pull missing keys from " + source.id + ".");
+                "The controller tells " + target.id + " to pull missing keys from " + source.id + ".");
         send(
-                Film.CONTROLLER,
-                lacking,
+                Recording.CONTROLLER,
+                target,
                 "pull from " + source.id,
                 () -> fetch(
-                        lacking,
+                        target,
                         source,
-                        found -> found.filter(_ -> lacking.file().isEmpty())
-                                .ifPresent(value -> lacking.store(value, () -> {}))));
+                        found -> found.filter(_ -> target.file().isEmpty())
+                                .ifPresent(value -> target.store(value, () -> {}))));
     }
 
-    private void fetch(PrototypeWorker asking, PrototypeWorker source, Consumer<Optional<String>> found) {
-        send(asking.id, source, "read a", () -> {
+    private void fetch(PrototypeWorker requester, PrototypeWorker source, Consumer<Optional<String>> found) {
+        send(requester.id, source, "read a", () -> {
             Optional<String> file = source.file();
-            send(source.id, asking, file.map(value -> "a=" + value).orElse("nothing"), () -> found.accept(file));
+            send(source.id, requester, file.map(value -> "a=" + value).orElse("nothing"), () -> found.accept(file));
         });
     }
 
     private void send(String from, PrototypeWorker to, String label, Runnable arrive) {
-        wires.send(from, to.id, label, () -> to.act(arrive));
+        links.send(from, to.id, label, () -> to.submit(arrive));
     }
 
     /** There is no way to add but to read, and to write the sum. */
     @Override
-    public void ask(String id, Call call, Consumer<Result> answer) {
+    public void submit(String id, Call call, Consumer<Result> answer) {
         PrototypeWorker worker = worker(id);
-        worker.act(() -> {
+        worker.submit(() -> {
             switch (call) {
                 case Call.Put put -> write(worker, put.value(), Optional.empty(), answer);
                 case Call.Add add ->
@@ -147,7 +149,7 @@ final class PrototypeModel implements Model {
 
     private void read(PrototypeWorker worker, Consumer<Optional<String>> found) {
         if (worker.replicas.contains(worker.id)) {
-            reel.say(worker.id, "", worker.id + " reads its own disk and asks nobody.");
+            recording.explain(worker.id, "", worker.id + " reads its own disk and asks nobody.");
             found.accept(worker.file());
         } else {
             fetch(worker, worker(worker.replicas.getFirst()), found);
@@ -155,7 +157,7 @@ final class PrototypeModel implements Model {
     }
 
     private void write(PrototypeWorker worker, String value, Optional<Long> total, Consumer<Result> answer) {
-        reel.say(worker.id, "", worker.id + " sends a=" + value + " to the replicas, once.");
+        recording.explain(worker.id, "", worker.id + " sends a=" + value + " to the replicas, once.");
         Set<String> acknowledged = new HashSet<>();
         for (String id : worker.replicas) {
             Runnable count = worker.whileAlive(() -> {
@@ -177,12 +179,12 @@ final class PrototypeModel implements Model {
 
     @Override
     public void watch(String worker) {
-        reel.watched("The prototype has no watch.");
+        recording.watched("The prototype has no watch.");
     }
 
     @Override
-    public void strike(Click.Kind kind, String worker) {
-        worker(worker).strike(kind);
+    public void inject(Click.Kind kind, String worker) {
+        worker(worker).inject(kind);
     }
 
     @Override
@@ -191,14 +193,14 @@ final class PrototypeModel implements Model {
     }
 
     @Override
-    public Wires wires() {
-        return wires;
+    public LabNetwork links() {
+        return links;
     }
 
     @Override
-    public void look() {
-        SimulatedNetwork network = wires.network();
-        reel.show(new ClusterScene(
+    public void capture() {
+        SimulatedNetwork network = links.network();
+        recording.capture(new ClusterScene(
                 true,
                 0,
                 "",
@@ -207,11 +209,11 @@ final class PrototypeModel implements Model {
                 List.copyOf(down),
                 network.cuts(),
                 network.slowerThan(ClusterScene.SLOW_MICROS)));
-        workers.forEach((id, worker) -> reel.show(id, worker.scene()));
+        workers.forEach((id, worker) -> recording.capture(id, worker.scene()));
     }
 
-    private Heard heard(String id) {
-        return heard.getOrDefault(id, new Heard(0, false));
+    private LastHeartbeat lastHeartbeat(String id) {
+        return lastHeartbeat.getOrDefault(id, new LastHeartbeat(0, false));
     }
 
     private PrototypeWorker worker(String id) {

@@ -1,6 +1,6 @@
 package io.quorate.simulation.lab;
 
-import io.quorate.simulation.cluster.Conditions;
+import io.quorate.simulation.cluster.RunProfile;
 import io.quorate.simulation.recording.WorkerScene;
 import io.quorate.simulation.recording.WorkerScene.Role;
 import io.quorate.simulation.recording.WorkerScene.State;
@@ -14,27 +14,27 @@ final class PrototypeWorker {
     /** Who keeps the key, as the controller said last. */
     List<String> replicas;
 
-    private final Wires wires;
+    private final LabNetwork links;
     private final List<Runnable> waiting = new ArrayList<>();
     private State state = State.UP;
-    private long life;
+    private long processEpoch;
     private Optional<String> file = Optional.empty();
     private Optional<String> backup = Optional.empty();
     private boolean backedUp;
     private boolean full;
     private boolean slow;
 
-    PrototypeWorker(String id, List<String> replicas, Wires wires) {
+    PrototypeWorker(String id, List<String> replicas, LabNetwork links) {
         this.id = id;
         this.replicas = replicas;
-        this.wires = wires;
+        this.links = links;
     }
 
     Optional<String> file() {
         return file;
     }
 
-    boolean runs() {
+    boolean isRunning() {
         return state == State.UP;
     }
 
@@ -42,11 +42,11 @@ final class PrototypeWorker {
         return backedUp;
     }
 
-    void strike(Click.Kind kind) {
+    void inject(Click.Kind kind) {
         switch (kind) {
             case KILL, POWER_OFF -> {
                 state = State.DOWN;
-                life++;
+                processEpoch++;
                 waiting.clear();
             }
             case PAUSE -> state = State.PAUSED;
@@ -75,8 +75,8 @@ final class PrototypeWorker {
     }
 
     /** Does something now, or when the pause is over. */
-    void act(Runnable step) {
-        if (runs()) {
+    void submit(Runnable step) {
+        if (isRunning()) {
             step.run();
         } else {
             waiting.add(step);
@@ -85,10 +85,10 @@ final class PrototypeWorker {
 
     /** A step for later, which is forgotten if this process ends before. */
     Runnable whileAlive(Runnable step) {
-        long then = life;
+        long then = processEpoch;
         return () -> {
-            if (life == then) {
-                act(step);
+            if (processEpoch == then) {
+                submit(step);
             }
         };
     }
@@ -96,10 +96,10 @@ final class PrototypeWorker {
     /** Writes the file, and goes on once it is on the disk. */
     void store(String value, Runnable stored) {
         if (!full) {
-            long micros = slow ? Model.SLOW_MICROS : Conditions.STEADY.longestSyncMicros();
-            wires.time().after(micros * 1_000, whileAlive(() -> {
-                wires.reel()
-                        .say(
+            long micros = slow ? Model.SLOW_MICROS : RunProfile.STEADY.maxSyncMicros();
+            links.time().after(micros * 1_000, whileAlive(() -> {
+                links.recording()
+                        .explain(
                                 id,
                                 "",
                                 id + " stores a=" + value
@@ -114,6 +114,6 @@ final class PrototypeWorker {
     WorkerScene scene() {
         Role role = replicas.contains(id) ? Role.REPLICA : Role.SPARE;
         return new WorkerScene(
-                state, full, slow, new WorkerScene.Copy(role, 0, List.of(), 0, 0, false, file.orElse("")));
+                state, full, slow, new WorkerScene.ReplicaView(role, 0, List.of(), 0, 0, false, file.orElse("")));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.machine;
 
 import io.quorate.core.controller.ControllerEffect;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import java.util.Optional;
@@ -13,19 +13,21 @@ public sealed interface Event {
     default Optional<String> line() {
         return switch (this) {
             case Arrived(Sent sent) -> Optional.of(sent.from() + " > " + sent.to() + "  " + sent.message());
-            case Called called ->
-                Optional.of("client: call %d, %s at %s".formatted(called.ticket(), called.request(), called.worker()));
-            case Answered answered -> Optional.of("client: call " + answered.ticket() + " is " + answered.answer());
-            case Struck struck ->
+            case RequestReceived called ->
+                Optional.of(
+                        "client: call %d, %s at %s".formatted(called.requestId(), called.request(), called.worker()));
+            case ResponseSent answered ->
+                Optional.of("client: call " + answered.requestId() + " is " + answered.answer());
+            case FaultInjected struck ->
                 Optional.of("fault %d: %s%s"
                         .formatted(
                                 struck.number(),
                                 struck.kind(),
                                 struck.worker().map(id -> " of " + id).orElse("")));
-            case Said said ->
+            case ControllerLogged said ->
                 Optional.of(
                         "controller " + said.controller() + ": " + said.note().line());
-            case Sent _, Blocked _, Missed _, Beat _, Stepped _ -> Optional.empty();
+            case Sent _, Blocked _, Dropped _, HeartbeatSent _, StepCompleted _ -> Optional.empty();
         };
     }
 
@@ -39,23 +41,23 @@ public sealed interface Event {
     record Arrived(Sent sent) implements Event {}
 
     /** A message finds its process gone, or its link was cut meanwhile. */
-    record Missed(Sent sent) implements Event {}
+    record Dropped(Sent sent) implements Event {}
 
     /** A worker sends a heartbeat. */
-    record Beat(String worker, String controller) implements Event {}
+    record HeartbeatSent(String worker, String controller) implements Event {}
 
     /** A worker gets a client's request. */
-    record Called(long ticket, String worker, ClientRequest request) implements Event {}
+    record RequestReceived(long requestId, String worker, ClientRequest request) implements Event {}
 
     /** A worker answers a client. */
-    record Answered(long ticket, ClientAnswer answer) implements Event {}
+    record ResponseSent(long requestId, ClientReply answer) implements Event {}
 
     /** A planned fault strikes a worker, or the whole cluster. */
-    record Struck(int number, String kind, Optional<String> worker) implements Event {}
+    record FaultInjected(int number, String kind, Optional<String> worker) implements Event {}
 
     /** A controller writes a line to its log. */
-    record Said(String controller, ControllerEffect.Note note) implements Event {}
+    record ControllerLogged(String controller, ControllerEffect.Log note) implements Event {}
 
     /** A step is over: nothing is half done, so the cluster can be looked at. */
-    record Stepped() implements Event {}
+    record StepCompleted() implements Event {}
 }

@@ -43,6 +43,6 @@ public final class SimulatedClock {
     /** The wall clock is so far from the true time now. */
     public void wallOffset(long millis) {
         wallOffsetMillis = millis;
-        time.noteClockStep();
+        time.recordClockStep();
     }
 }

@@ -24,11 +24,11 @@ import java.util.random.RandomGenerator;
 
 /** A worker's disk: a log and a store, each of which loses at a crash what was not synced. */
 public final class SimulatedDisk {
-    private static final int LONGEST_DAMAGE = 5;
+    private static final int MAX_DAMAGE = 5;
 
     private record Logged(long sequence, LogRecord record) {}
 
-    private record Stored(ReplicaMeta meta, SortedMap<KeyPlace, Record> records) {
+    private record Stored(ReplicaMeta meta, SortedMap<StateKey, Record> records) {
         Stored copy() {
             return new Stored(meta, new TreeMap<>(records));
         }
@@ -41,11 +41,11 @@ public final class SimulatedDisk {
     private long lastBlockAfter;
     private Map<Integer, Stored> stored = new TreeMap<>();
     private Map<Integer, Stored> synced = new TreeMap<>();
-    private final Map<Integer, Set<KeyPlace>> unreadable = new TreeMap<>();
+    private final Map<Integer, Set<StateKey>> unreadable = new TreeMap<>();
 
     public void append(long sequence, LogRecord record) {
         if (sequence != lastSequence + 1) {
-            throw new Violation(Promise.CORE_CHECK, "log record " + sequence + " after " + lastSequence);
+            throw new Violation(Invariant.CORE_CHECK, "log record " + sequence + " after " + lastSequence);
         }
         lastSequence = sequence;
         log.add(new Logged(sequence, record));
@@ -117,7 +117,7 @@ public final class SimulatedDisk {
             return false;
         }
         int first = random.nextInt(older.size());
-        List<Logged> lost = older.subList(first, Math.min(older.size(), first + 1 + random.nextInt(LONGEST_DAMAGE)));
+        List<Logged> lost = older.subList(first, Math.min(older.size(), first + 1 + random.nextInt(MAX_DAMAGE)));
         log.removeAll(lost);
         return true;
     }
@@ -129,10 +129,10 @@ public final class SimulatedDisk {
                 .toList();
         if (!partitions.isEmpty()) {
             int partition = partitions.get(random.nextInt(partitions.size()));
-            List<KeyPlace> places = List.copyOf(content(partition).keySet());
-            int first = random.nextInt(places.size());
-            int end = Math.min(places.size(), first + 1 + random.nextInt(LONGEST_DAMAGE));
-            unreadable.put(partition, new TreeSet<>(places.subList(first, end)));
+            List<StateKey> keys = List.copyOf(content(partition).keySet());
+            int first = random.nextInt(keys.size());
+            int end = Math.min(keys.size(), first + 1 + random.nextInt(MAX_DAMAGE));
+            unreadable.put(partition, new TreeSet<>(keys.subList(first, end)));
         }
     }
 
@@ -141,16 +141,16 @@ public final class SimulatedDisk {
         return unreadable.keySet();
     }
 
-    public boolean reads(int partition, Space space, Bytes key) {
-        return !unreadable.getOrDefault(partition, Set.of()).contains(new KeyPlace(space, key));
+    public boolean isReadable(int partition, Space space, Bytes key) {
+        return !unreadable.getOrDefault(partition, Set.of()).contains(new StateKey(space, key));
     }
 
     /** What a start finds, records that do not pass left out. */
-    public Recovery recover(Predicate<LogRecord> passes) {
+    public Recovery recover(Predicate<LogRecord> filter) {
         Recovery recovery = new Recovery();
         stored.values().forEach(replica -> recovery.stored(replica.meta()));
         log.stream()
-                .filter(logged -> passes.test(logged.record()))
+                .filter(logged -> filter.test(logged.record()))
                 .forEach(logged -> recovery.read(logged.sequence(), logged.record()));
         return recovery;
     }
@@ -160,7 +160,7 @@ public final class SimulatedDisk {
         if (current != null && meta.generation() < current.meta().generation()) {
             return;
         }
-        SortedMap<KeyPlace, Record> records = new TreeMap<>();
+        SortedMap<StateKey, Record> records = new TreeMap<>();
         if (current != null && current.meta().generation() == meta.generation() && meta.present()) {
             records = current.records();
         }
@@ -170,25 +170,25 @@ public final class SimulatedDisk {
             unreadable.remove(meta.partition());
         }
         if (clears) {
-            records.keySet().removeIf(place -> place.space() == Space.KEYS);
+            records.keySet().removeIf(key -> key.space() == Space.KEYS);
         }
-        SortedMap<KeyPlace, Record> changed = records;
+        SortedMap<StateKey, Record> changed = records;
         for (StoredChange change : changes) {
             change.record()
-                    .ifPresentOrElse(record -> changed.put(place(change), record), () -> changed.remove(place(change)));
+                    .ifPresentOrElse(record -> changed.put(keyOf(change), record), () -> changed.remove(keyOf(change)));
         }
         stored.put(meta.partition(), new Stored(meta, records));
     }
 
-    private static KeyPlace place(StoredChange change) {
-        return new KeyPlace(change.space(), change.key());
+    private static StateKey keyOf(StoredChange change) {
+        return new StateKey(change.space(), change.key());
     }
 
     public void sync() {
         synced = copy(stored);
     }
 
-    public void install(ReplicaMeta meta, Map<KeyPlace, Record> records) {
+    public void install(ReplicaMeta meta, Map<StateKey, Record> records) {
         unreadable.remove(meta.partition());
         Stored replica = new Stored(meta, new TreeMap<>(records));
         stored.put(meta.partition(), replica);
@@ -199,7 +199,7 @@ public final class SimulatedDisk {
         Stored replica = stored.get(partition);
         return replica == null
                 ? Optional.empty()
-                : Optional.ofNullable(replica.records().get(new KeyPlace(space, key)));
+                : Optional.ofNullable(replica.records().get(new StateKey(space, key)));
     }
 
     /** Records of clients' keys, ascending, of keys not less than {@code from}. */
@@ -207,7 +207,7 @@ public final class SimulatedDisk {
         Stored replica = stored.get(partition);
         return replica == null
                 ? List.of()
-                : replica.records().tailMap(new KeyPlace(Space.KEYS, from)).entrySet().stream()
+                : replica.records().tailMap(new StateKey(Space.KEYS, from)).entrySet().stream()
                         .filter(each -> each.getKey().space() == Space.KEYS)
                         .limit(limit)
                         .map(each -> new KeyedRecord(each.getKey().key(), each.getValue()))
@@ -226,7 +226,7 @@ public final class SimulatedDisk {
                 limit);
     }
 
-    public SortedMap<KeyPlace, Record> content(int partition) {
+    public SortedMap<StateKey, Record> content(int partition) {
         Stored replica = stored.get(partition);
         return replica == null ? new TreeMap<>() : new TreeMap<>(replica.records());
     }

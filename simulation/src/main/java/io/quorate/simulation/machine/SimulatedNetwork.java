@@ -18,7 +18,7 @@ public final class SimulatedNetwork {
     }
 
     /** No message is quicker. */
-    public static final long LEAST_DELAY_MICROS = 50;
+    public static final long MIN_DELAY_MICROS = 50;
 
     private final Timeline time;
     private final Map<String, Receiver> receivers = new TreeMap<>();
@@ -26,16 +26,16 @@ public final class SimulatedNetwork {
     private final Map<String, Long> slow = new TreeMap<>();
     private final Map<String, Long> lags = new TreeMap<>();
     private double loss;
-    private double repetition;
+    private double duplication;
     private long maxDelayMicros = 2_000;
 
     public SimulatedNetwork(Timeline time) {
         this.time = time;
     }
 
-    public void faults(double lossProbability, double repetitionProbability, long delayMicros) {
+    public void faults(double lossProbability, double duplicationProbability, long delayMicros) {
         loss = lossProbability;
-        repetition = repetitionProbability;
+        duplication = duplicationProbability;
         maxDelayMicros = delayMicros;
     }
 
@@ -52,7 +52,7 @@ public final class SimulatedNetwork {
         cut.add(from + ">" + to);
     }
 
-    public void mend(String from, String to) {
+    public void repair(String from, String to) {
         cut.remove(from + ">" + to);
     }
 
@@ -109,29 +109,28 @@ public final class SimulatedNetwork {
 
     public void send(String from, String to, Message message) {
         if (isCut(from, to) || time.chance(loss)) {
-            time.tell(new Event.Blocked(from, to, message));
+            time.publish(new Event.Blocked(from, to, message));
             return;
         }
         deliverLater(from, to, message);
         boolean once = message instanceof Message.Forward || message instanceof Message.ForwardReply;
-        if (!once && time.chance(repetition)) {
+        if (!once && time.chance(duplication)) {
             deliverLater(from, to, message);
         }
     }
 
     private void deliverLater(String from, String to, Message message) {
-        long longest = slow.isEmpty() ? 0 : slow.getOrDefault(from + ">" + to, 0L);
-        long micros =
-                lagMicros(from, to) + time.random().nextLong(LEAST_DELAY_MICROS, Math.max(longest, maxDelayMicros) + 1);
+        long max = slow.isEmpty() ? 0 : slow.getOrDefault(from + ">" + to, 0L);
+        long micros = lagMicros(from, to) + time.random().nextLong(MIN_DELAY_MICROS, Math.max(max, maxDelayMicros) + 1);
         Event.Sent sent = new Event.Sent(from, to, message, micros * 1_000);
-        time.tell(sent);
+        time.publish(sent);
         time.after(sent.nanos(), () -> {
             Receiver receiver = receivers.get(to);
             if (receiver != null && !isCut(from, to)) {
-                time.tell(new Event.Arrived(sent));
+                time.publish(new Event.Arrived(sent));
                 receiver.receive(from, message);
             } else {
-                time.tell(new Event.Missed(sent));
+                time.publish(new Event.Dropped(sent));
             }
         });
     }

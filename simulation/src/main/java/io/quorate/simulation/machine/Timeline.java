@@ -22,8 +22,8 @@ public final class Timeline {
     private long nowNanos = Now.NANOS_PER_MILLI;
     private long wallOffsetMillis;
     private long lastClockStepNanos;
-    private long made;
-    private long happened;
+    private long scheduled;
+    private long executedSteps;
     private long hash;
     private Consumer<Event> listener = _ -> {};
 
@@ -46,10 +46,10 @@ public final class Timeline {
     /** Steps the wall clocks of all nodes and clients together, to this distance from the true time. */
     public void wallOffset(long millis) {
         wallOffsetMillis = millis;
-        noteClockStep();
+        recordClockStep();
     }
 
-    void noteClockStep() {
+    void recordClockStep() {
         lastClockStepNanos = nowNanos;
     }
 
@@ -59,8 +59,8 @@ public final class Timeline {
     }
 
     /** How many steps were taken. */
-    public long happened() {
-        return happened;
+    public long executedSteps() {
+        return executedSteps;
     }
 
     /** What happened when, as one number: two runs that have the same did the same. */
@@ -74,12 +74,12 @@ public final class Timeline {
     }
 
     /** Says what happens, to whoever listens. */
-    public void tell(Event event) {
+    public void publish(Event event) {
         listener.accept(event);
     }
 
     public void after(long nanos, Runnable action) {
-        steps.add(new Step(nowNanos + Math.max(nanos, 1), made++, action));
+        steps.add(new Step(nowNanos + Math.max(nanos, 1), scheduled++, action));
     }
 
     /** After a random time between the two, in microseconds. */
@@ -96,10 +96,10 @@ public final class Timeline {
         while (!steps.isEmpty() && steps.peek().nanos() <= nanos) {
             Step step = steps.remove();
             nowNanos = step.nanos();
-            happened++;
+            executedSteps++;
             hash = Long.rotateLeft(hash ^ nowNanos * 0x9E3779B97F4A7C15L, 23) * 0xBF58476D1CE4E5B9L + step.number();
             step.action().run();
-            tell(new Event.Stepped());
+            publish(new Event.StepCompleted());
         }
         nowNanos = Math.max(nowNanos, nanos);
     }

@@ -4,15 +4,15 @@ package io.quorate.simulation.machine;
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final Promise promise;
+    private final Invariant invariant;
 
-    public Violation(Promise promise, String message) {
+    public Violation(Invariant invariant, String message) {
         super(message);
-        this.promise = promise;
+        this.invariant = invariant;
     }
 
     /** The promise that was broken. */
-    public Promise promise() {
-        return promise;
+    public Invariant invariant() {
+        return invariant;
     }
 }

@@ -9,21 +9,21 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.Order;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.Replication;
 import io.quorate.simulation.history.Result;
-import io.quorate.simulation.recording.Film.Answer;
+import io.quorate.simulation.recording.Recording.Answer;
 import java.util.Optional;
 
 /** The few words that stand on an entry, a message or a call. */
 public final class Captions {
-    private static final int LONGEST_VALUE = 8;
+    private static final int MAX_VALUE = 8;
 
     private Captions() {}
 
@@ -34,7 +34,11 @@ public final class Captions {
                     case Change.Delete delete -> "no " + delete.key();
                     case Change.Barrier _ -> "barrier";
                     case Change.Clear _ -> "clear";
-                    case Change.Expire _, Change.Remember _, Change.Renew _, Change.Time _, Change.Checksum _ -> "";
+                    case Change.Expire _,
+                            Change.RecordOutcome _,
+                            Change.RenewSession _,
+                            Change.Time _,
+                            Change.Checksum _ -> "";
                 })
                 .filter(text -> !text.isEmpty())
                 .reduce((_, later) -> later)
@@ -46,7 +50,7 @@ public final class Captions {
     }
 
     private static String text(Value value) {
-        return value.bytes().length() > LONGEST_VALUE ? "…" : value.bytes().toString();
+        return value.bytes().length() > MAX_VALUE ? "…" : value.bytes().toString();
     }
 
     /** The label of a message, empty for mere upkeep; none if the message names only other partitions. */
@@ -62,20 +66,20 @@ public final class Captions {
                         .filter(each -> each.partition() == partition)
                         .map(Captions::reply)
                         .findFirst();
-            case Message.Orders all ->
-                all.orders().reversed().stream()
+            case Message.Directives all ->
+                all.directives().reversed().stream()
                         .filter(each -> each.partition() == partition)
                         .map(Captions::order)
                         .findFirst();
-            case Message.OrderAnswers all ->
-                all.answers().stream()
+            case Message.DirectiveReplies all ->
+                all.replies().stream()
                         .filter(each -> each.partition() == partition)
                         .map(Captions::report)
                         .findFirst();
             case Message.Forward(ForwardedRequest forwarded) ->
                 Optional.of(call(forwarded.request())).filter(_ -> forwarded.partition() == partition);
-            case Message.ForwardReply(ForwardedReply.Answered answered) ->
-                Optional.of(answer(answered.answer()).text());
+            case Message.ForwardReply(ForwardedReply.Replied answered) ->
+                Optional.of(answer(answered.reply()).text());
             case Message.ForwardReply _ -> Optional.of("not the leader");
             default -> Optional.of("");
         };
@@ -91,7 +95,7 @@ public final class Captions {
                 };
             case Replication.LeaseRequest _ -> "lease?";
             case Replication.SnapshotChunk _ -> "snapshot";
-            case Replication.Trace _, Replication.ChecksumWanted _, Replication.RepairWanted _ -> "";
+            case Replication.Trace _, Replication.ChecksumRequest _, Replication.RepairRequest _ -> "";
         };
     }
 
@@ -101,26 +105,28 @@ public final class Captions {
             case Replication.Mismatch _ -> "I lack entries";
             case Replication.Deposed deposed -> "no: term " + deposed.term();
             case Replication.LeaseGranted _ -> "granted";
-            case Replication.NoReplica _, Replication.Traced _, Replication.SnapshotTaken _, Replication.ChecksumIs _ ->
-                "";
+            case Replication.NoReplica _,
+                    Replication.Traced _,
+                    Replication.SnapshotAck _,
+                    Replication.ChecksumReply _ -> "";
         };
     }
 
-    private static String order(Order order) {
+    private static String order(Directive order) {
         return switch (order) {
-            case Order.Fence fence -> "fence, term " + fence.term();
-            case Order.Lead lead -> "lead term " + lead.term();
-            case Order.Create _ -> "create replica";
-            case Order.Drop _ -> "drop replica";
-            case Order.Feed _ -> "feed learner";
+            case Directive.Fence fence -> "fence, term " + fence.term();
+            case Directive.Lead lead -> "lead term " + lead.term();
+            case Directive.Create _ -> "create replica";
+            case Directive.Drop _ -> "drop replica";
+            case Directive.SetLearners _ -> "feed learner";
         };
     }
 
-    private static String report(OrderAnswer answer) {
+    private static String report(DirectiveReply answer) {
         return switch (answer) {
-            case OrderAnswer.Fenced fenced -> "log ends at #" + fenced.last().index();
-            case OrderAnswer.TermTooOld old -> "no: term " + old.term();
-            case OrderAnswer.LeaseReleased _, OrderAnswer.NotHeld _ -> "";
+            case DirectiveReply.Fenced fenced -> "log ends at #" + fenced.last().index();
+            case DirectiveReply.TermTooOld old -> "no: term " + old.term();
+            case DirectiveReply.LeaseReleased _, DirectiveReply.NotHeld _ -> "";
         };
     }
 
@@ -130,21 +136,21 @@ public final class Captions {
             return switch (write.command()) {
                 case Command.Put put -> "write " + pair(put.key(), put.value());
                 case Command.Add add -> "add " + add.amount();
-                default -> request.inWords();
+                default -> request.describe();
             };
         }
-        return request instanceof ClientRequest.Watch ? "" : request.inWords();
+        return request instanceof ClientRequest.Watch ? "" : request.describe();
     }
 
-    static Answer answer(ClientAnswer answer) {
+    static Answer answer(ClientReply answer) {
         return switch (answer) {
-            case ClientAnswer.Written(Outcome.Applied _), ClientAnswer.Scanned(ScanOutcome.Page _) -> Answer.done("ok");
-            case ClientAnswer.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
-            case ClientAnswer.Read(ReadOutcome.Found found) ->
+            case ClientReply.Written(Outcome.Applied _), ClientReply.Scanned(ScanOutcome.Page _) -> Answer.done("ok");
+            case ClientReply.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
+            case ClientReply.Read(ReadOutcome.Found found) ->
                 Answer.done("value " + text(found.record().value()));
-            case ClientAnswer.Read(ReadOutcome.Missing _) -> Answer.done("nothing");
-            case ClientAnswer.Watched _ -> Answer.done("");
-            case ClientAnswer.Written _, ClientAnswer.Read _, ClientAnswer.Scanned _ -> Answer.REFUSED;
+            case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("nothing");
+            case ClientReply.Watched _ -> Answer.done("");
+            case ClientReply.Written _, ClientReply.Read _, ClientReply.Scanned _ -> Answer.REFUSED;
         };
     }
 

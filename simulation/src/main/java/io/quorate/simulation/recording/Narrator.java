@@ -1,22 +1,22 @@
 package io.quorate.simulation.recording;
 
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Message;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.Replication;
-import io.quorate.simulation.recording.WorkerScene.Copy;
+import io.quorate.simulation.recording.WorkerScene.EntryView;
+import io.quorate.simulation.recording.WorkerScene.ReplicaView;
 import io.quorate.simulation.recording.WorkerScene.Role;
-import io.quorate.simulation.recording.WorkerScene.Slot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says what a change means and which rule is at work. It tells only what was seen, so it stays true under a wrong rule. */
 final class Narrator {
-    private final Reel reel;
+    private final RecordingBuilder recording;
 
-    Narrator(Reel reel) {
-        this.reel = reel;
+    Narrator(RecordingBuilder recording) {
+        this.recording = recording;
     }
 
     void changed(String worker, WorkerScene before, WorkerScene now) {
@@ -28,7 +28,7 @@ final class Narrator {
         }
     }
 
-    private void role(String worker, Copy was, Copy now) {
+    private void role(String worker, ReplicaView was, ReplicaView now) {
         if (now.holdsBack() && !was.holdsBack()) {
             say(worker, "Lease", "keeps the fence waiting: a lease that it granted may still hold.");
         }
@@ -40,7 +40,7 @@ final class Narrator {
             case LEADER -> say(worker, "Establish", "serves clients in term " + now.term() + ".");
             case LEARNER -> say(worker, "Learn", "becomes a learner: it gets a copy, but does not count yet.");
             case SPARE -> {
-                if (!reel.cluster().members().contains(worker)) {
+                if (!recording.cluster().members().contains(worker)) {
                     say(worker, "Drop", "drops its replica, which is no longer needed.");
                 }
             }
@@ -52,14 +52,14 @@ final class Narrator {
         }
     }
 
-    private void log(String worker, Copy was, Copy now) {
-        for (Slot old : was.log()) {
+    private void log(String worker, ReplicaView was, ReplicaView now) {
+        for (EntryView old : was.log()) {
             if (now.log().stream().anyMatch(slot -> slot.index() == old.index() && slot.term() != old.term())) {
                 say(worker, "Accept", "drops " + name(old) + ": its leader has another entry there.");
             }
         }
-        Slot last = now.log().getLast();
-        Optional<Slot> before = was.log().stream()
+        EntryView last = now.log().getLast();
+        Optional<EntryView> before = was.log().stream()
                 .filter(slot -> slot.index() == last.index() && slot.term() == last.term())
                 .findFirst();
         if (now.role() == Role.LEADER && before.isEmpty()) {
@@ -67,7 +67,7 @@ final class Narrator {
         } else if (was.role() == Role.LEADER
                 && now.leads()
                 && last.committed()
-                && before.filter(Slot::committed).isEmpty()) {
+                && before.filter(EntryView::committed).isEmpty()) {
             say(
                     worker,
                     "Commit",
@@ -75,29 +75,33 @@ final class Narrator {
                             .formatted(
                                     name(last),
                                     now.acks(),
-                                    reel.cluster().members().size()));
-        } else if (!now.leads() && last.onDisk() && before.filter(Slot::onDisk).isEmpty()) {
+                                    recording.cluster().members().size()));
+        } else if (!now.leads()
+                && last.onDisk()
+                && before.filter(EntryView::onDisk).isEmpty()) {
             say(worker, "Acknowledge", "has " + name(last) + " on its disk.");
         }
     }
 
-    private static String name(Slot slot) {
+    private static String name(EntryView slot) {
         return "#" + slot.index() + " (" + slot.text() + ")";
     }
 
     /** @param reason for the present term, in words that follow a colon; empty if it is not known */
     void changed(ClusterScene was, ClusterScene now, String reason) {
-        added(was.suspected(), now.suspected()).forEach(worker -> decides("", "suspects that " + worker + " is gone."));
+        added(was.suspected(), now.suspected())
+                .forEach(worker -> sayOfController("", "suspects that " + worker + " is gone."));
         added(was.down(), now.down())
-                .forEach(worker -> decides("", "has not heard from " + worker + " for over 6 s, and calls it down."));
+                .forEach(worker ->
+                        sayOfController("", "has not heard from " + worker + " for over 6 s, and calls it down."));
         if (now.term() > was.term()) {
-            decides(
+            sayOfController(
                     "Fence",
                     "starts term " + now.term() + " and fences the replicas"
                             + (reason.isEmpty() ? "." : ": " + reason + "."));
         }
         if (!now.leader().isEmpty() && was.leader().isEmpty()) {
-            decides(
+            sayOfController(
                     "Elect",
                     "elects %s for term %d: of those who answered, nobody's log is ahead."
                             .formatted(now.leader(), now.term()));
@@ -130,8 +134,8 @@ final class Narrator {
                         worker,
                         "Accept",
                         "is in term " + deposed.term() + " and refuses what " + to + " sent in an older one.");
-            case Message.OrderAnswers all
-            when all.answers().getFirst() instanceof OrderAnswer.Fenced fenced ->
+            case Message.DirectiveReplies all
+            when all.replies().getFirst() instanceof DirectiveReply.Fenced fenced ->
                 say(
                         worker,
                         "Fence",
@@ -142,28 +146,28 @@ final class Narrator {
     }
 
     /** A worker gets a request about the partition. */
-    void asked(String worker, ClientRequest request) {
+    void received(String worker, ClientRequest request) {
         if (request instanceof ClientRequest.Read
                 && hasLease(worker)
-                && reel.worker(worker).state() == WorkerScene.State.UP) {
+                && recording.worker(worker).state() == WorkerScene.State.UP) {
             say(
                     worker,
                     "Read",
-                    reel.worker(worker).copy().leaseUntil() == Film.NEVER
+                    recording.worker(worker).copy().leaseUntil() == Recording.NEVER
                             ? "reads without asking whether it still leads."
                             : "trusts its lease, and reads without waiting for anybody.");
         }
     }
 
     private boolean hasLease(String worker) {
-        return reel.worker(worker).copy().leaseUntil() > reel.now();
+        return recording.worker(worker).copy().leaseUntil() > recording.now();
     }
 
-    private void say(String worker, String rule, String words) {
-        reel.say(worker, rule, worker + " " + words);
+    private void say(String worker, String rule, String text) {
+        recording.explain(worker, rule, worker + " " + text);
     }
 
-    private void decides(String rule, String words) {
-        reel.say(Film.CONTROLLER, rule, "The controller " + words);
+    private void sayOfController(String rule, String text) {
+        recording.explain(Recording.CONTROLLER, rule, "The controller " + text);
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.simulation.recording;
 import java.util.List;
 
 /** What is seen of a worker at one moment. */
-public record WorkerScene(State state, boolean diskFull, boolean diskSlow, Copy copy) {
+public record WorkerScene(State state, boolean diskFull, boolean diskSlow, ReplicaView copy) {
     /** Whether its process runs. */
     public enum State {
         UP,
@@ -30,9 +30,9 @@ public record WorkerScene(State state, boolean diskFull, boolean diskSlow, Copy 
      * @param holdsBack whether it keeps a fence waiting because of a lease that it granted
      * @param value of the key that is watched, as applied; empty if there is none
      */
-    public record Copy(
-            Role role, long term, List<Slot> log, int acks, double leaseUntil, boolean holdsBack, String value) {
-        public static final Copy NONE = new Copy(Role.SPARE, 0, List.of(), 0, 0, false, "");
+    public record ReplicaView(
+            Role role, long term, List<EntryView> log, int acks, double leaseUntil, boolean holdsBack, String value) {
+        public static final ReplicaView NONE = new ReplicaView(Role.SPARE, 0, List.of(), 0, 0, false, "");
 
         public boolean leads() {
             return role == Role.LEADER || role == Role.ELECTED;
@@ -40,5 +40,5 @@ public record WorkerScene(State state, boolean diskFull, boolean diskSlow, Copy 
     }
 
     /** An entry of a log. */
-    public record Slot(long index, long term, String text, boolean onDisk, boolean committed) {}
+    public record EntryView(long index, long term, String text, boolean onDisk, boolean committed) {}
 }

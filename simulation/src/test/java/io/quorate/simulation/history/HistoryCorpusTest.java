@@ -22,11 +22,11 @@ class HistoryCorpusTest {
     private final LinearizabilityChecker checker = new LinearizabilityChecker(LinearizabilityChecker.DEFAULT_MAX_STEPS);
 
     static List<Path> good() {
-        return stories("good");
+        return files("good");
     }
 
     static List<Path> bad() {
-        return stories("bad");
+        return files("bad");
     }
 
     @Test
@@ -37,14 +37,14 @@ class HistoryCorpusTest {
 
     @ParameterizedTest
     @MethodSource("good")
-    void aGoodHistoryIsLinearizable(Path story) {
-        assertThat(checker.check(history(story))).isInstanceOf(Verdict.Linearizable.class);
+    void aGoodHistoryIsLinearizable(Path file) {
+        assertThat(checker.check(history(file))).isInstanceOf(Verdict.Linearizable.class);
     }
 
     @ParameterizedTest
     @MethodSource("bad")
-    void aBadHistoryIsExplained(Path story) {
-        Verdict verdict = checker.check(history(story));
+    void aBadHistoryIsExplained(Path file) {
+        Verdict verdict = checker.check(history(file));
         assertThat(verdict).isInstanceOf(Verdict.NotLinearizable.class);
         Verdict.NotLinearizable explained = (Verdict.NotLinearizable) verdict;
         assertThat(explained.stuck()).isNotEmpty();
@@ -54,22 +54,22 @@ class HistoryCorpusTest {
 
     @ParameterizedTest
     @MethodSource({"good", "bad"})
-    void aStoryIsTheSameAfterWritingAndReading(Path story) throws IOException {
-        History history = history(story);
+    void aStoryIsTheSameAfterWritingAndReading(Path file) throws IOException {
+        History history = history(file);
         StringWriter text = new StringWriter();
-        HistoryLines.write(history, text);
-        assertThat(HistoryLines.read(Reader.of(text.toString()))).isEqualTo(history);
+        HistoryCodec.write(history, text);
+        assertThat(HistoryCodec.read(Reader.of(text.toString()))).isEqualTo(history);
     }
 
-    private static History history(Path story) {
-        try (Reader reader = Files.newBufferedReader(story)) {
-            return HistoryLines.read(reader);
+    private static History history(Path file) {
+        try (Reader reader = Files.newBufferedReader(file)) {
+            return HistoryCodec.read(reader);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private static List<Path> stories(String kind) {
+    private static List<Path> files(String kind) {
         try {
             URI folder = Objects.requireNonNull(HistoryCorpusTest.class.getResource(kind), kind)
                     .toURI();

@@ -14,9 +14,9 @@ final class RandomHistories {
         this.random = new SplittableRandom(seed);
     }
 
-    List<Operation> next(int most) {
+    List<Operation> next(int max) {
         boolean counts = random.nextInt(3) == 0;
-        int size = random.nextInt(2, most + 1);
+        int size = random.nextInt(2, max + 1);
         List<Operation> history = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
             Call call = call(counts, id);

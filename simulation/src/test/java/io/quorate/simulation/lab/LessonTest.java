@@ -2,7 +2,7 @@ package io.quorate.simulation.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.recording.Film;
+import io.quorate.simulation.recording.Recording;
 import io.quorate.simulation.recording.WorkerScene;
 import io.quorate.simulation.recording.WorkerScene.Role;
 import java.util.List;
@@ -22,8 +22,8 @@ class LessonTest {
     }
 
     /** One side of a lesson; its stops count from 1, as on the page. */
-    private record Side(Film film, List<Stop> stops) {
-        List<WorkerScene.Copy> at(int stop) {
+    private record Side(Recording film, List<Stop> stops) {
+        List<WorkerScene.ReplicaView> at(int stop) {
             return film.workers().values().stream()
                     .map(frames -> frames.stream()
                             .filter(frame -> frame.at() < stops.get(stop - 1).at())
@@ -53,7 +53,7 @@ class LessonTest {
         List<String> said() {
             return film.remarks().stream()
                     .filter(remark -> remark.at() < stops.getLast().at())
-                    .map(Film.Remark::text)
+                    .map(Recording.Remark::text)
                     .toList();
         }
     }
@@ -61,7 +61,7 @@ class LessonTest {
     private record Played(Side quorate, Side beside) {}
 
     private Played play(String name, String ofQuorate, String ofBeside) throws BadLinkException {
-        Showing shown = Showing.of(new LabLink("lesson=" + name + "&seed=" + seed));
+        Playback shown = Playback.of(new LabLink("lesson=" + name + "&seed=" + seed));
         Played played = new Played(
                 new Side(shown.films().getFirst(), shown.stops()),
                 new Side(shown.films().getLast(), shown.stops()));
@@ -76,7 +76,9 @@ class LessonTest {
     void anAcknowledgedWriteVanishesFromEveryDiskOfThePrototype() throws BadLinkException {
         Played played = play("lose-a-write", "ok ok a=2", "ok ok a=1 WRONG");
 
-        assertThat(played.quorate().at(5)).extracting(WorkerScene.Copy::value).containsExactly("2", "2", "2");
+        assertThat(played.quorate().at(5))
+                .extracting(WorkerScene.ReplicaView::value)
+                .containsExactly("2", "2", "2");
         assertThat(played.beside().film().workers().values())
                 .noneMatch(frames -> frames.getLast().scene().copy().value().equals("2"));
     }
@@ -87,7 +89,7 @@ class LessonTest {
 
         assertThat(played.quorate().at(2))
                 .filteredOn(copy -> copy.log().getLast().text().equals("a=2"))
-                .extracting(WorkerScene.Copy::acks)
+                .extracting(WorkerScene.ReplicaView::acks)
                 .containsExactly(0);
     }
 
@@ -104,7 +106,7 @@ class LessonTest {
         assertThat(play("old-leader", "ok ok refused", "ok ok a=1 WRONG")
                         .quorate()
                         .at(2))
-                .filteredOn(WorkerScene.Copy::leads)
+                .filteredOn(WorkerScene.ReplicaView::leads)
                 .hasSize(2);
     }
 
@@ -113,7 +115,7 @@ class LessonTest {
         Played played = play("lease", "ok( a=1)+ ok refused", "ok( a=1)+ ok a=1 WRONG");
 
         assertThat(played.quorate().at(2))
-                .filteredOn(WorkerScene.Copy::holdsBack)
+                .filteredOn(WorkerScene.ReplicaView::holdsBack)
                 .hasSize(2);
         assertThat(List.of(
                         played.quorate().hasLeaseAt(2),
@@ -127,7 +129,9 @@ class LessonTest {
         Played played = play("old-disk", "ok ok refused a=2", "ok ok a=1 a=1 WRONG");
 
         assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is an old copy"));
-        assertThat(played.quorate().at(4)).extracting(WorkerScene.Copy::value).containsExactly("2", "2", "2");
+        assertThat(played.quorate().at(4))
+                .extracting(WorkerScene.ReplicaView::value)
+                .containsExactly("2", "2", "2");
     }
 
     @Test
@@ -135,10 +139,10 @@ class LessonTest {
         Played played = play("unknown", "ok unknown a=2 unknown a=2 a=2", "ok unknown a=2 unknown a=3 a=2 WRONG");
 
         assertThat(played.quorate().at(5))
-                .flatMap(WorkerScene.Copy::log)
+                .flatMap(WorkerScene.ReplicaView::log)
                 .anyMatch(slot -> slot.text().equals("a=3") && slot.onDisk());
         assertThat(played.quorate().at(6))
-                .flatMap(WorkerScene.Copy::log)
+                .flatMap(WorkerScene.ReplicaView::log)
                 .noneMatch(slot -> slot.text().equals("a=3"));
     }
 
@@ -155,7 +159,7 @@ class LessonTest {
         Played played = play("healing", "ok( a=1){4}", "ok( a=1){4}");
 
         for (Side side : List.of(played.quorate(), played.beside())) {
-            assertThat(side.at(4)).extracting(WorkerScene.Copy::value).containsExactly("1", "1", "1");
+            assertThat(side.at(4)).extracting(WorkerScene.ReplicaView::value).containsExactly("1", "1", "1");
             assertThat(side.stops().get(3).at() - side.stops().get(2).at()).isLessThan(10_000);
         }
     }

@@ -1,9 +1,9 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.simulation.history.History;
-import io.quorate.simulation.history.HistoryLines;
+import io.quorate.simulation.history.HistoryCodec;
 import io.quorate.simulation.history.LinearizabilityChecker;
-import io.quorate.simulation.history.MalformedHistory;
+import io.quorate.simulation.history.MalformedHistoryException;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Verdict;
 import java.io.BufferedReader;
@@ -27,7 +27,7 @@ public final class HistoryCheck {
     public static HistoryVerdict of(Path file) {
         try {
             return verdict(byKey(file));
-        } catch (IOException | MalformedHistory e) {
+        } catch (IOException | MalformedHistoryException e) {
             throw new IllegalStateException(file + " is no readable history: " + e.getMessage(), e);
         }
     }
@@ -36,7 +36,7 @@ public final class HistoryCheck {
         Map<String, List<Operation>> keys = new TreeMap<>();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             for (List<String> some = some(lines); !some.isEmpty(); some = some(lines)) {
-                HistoryLines.read(new StringReader(String.join("\n", some)))
+                HistoryCodec.read(new StringReader(String.join("\n", some)))
                         .operations()
                         .forEach(operation -> keys.computeIfAbsent(operation.key(), _ -> new ArrayList<>())
                                 .add(operation));

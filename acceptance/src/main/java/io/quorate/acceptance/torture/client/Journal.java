@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.simulation.history.Call;
-import io.quorate.simulation.history.HistoryLines;
+import io.quorate.simulation.history.HistoryCodec;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import java.io.BufferedWriter;
@@ -87,7 +87,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private void write(Operation operation) {
-        String line = HistoryLines.line(operation);
+        String line = HistoryCodec.line(operation);
         try {
             synchronized (lines) {
                 lines.write(line);

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.cli.Pause;
-import io.quorate.client.http.Authority;
+import io.quorate.client.http.CaCertificates;
 import io.quorate.server.config.Setting;
-import io.quorate.server.tls.CertificateRefusedException;
-import io.quorate.server.tls.Issuer;
-import io.quorate.server.tls.PemFolder;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.InvalidCertificateException;
+import io.quorate.server.tls.PemDirectory;
 import io.quorate.server.tls.Subject;
 import java.io.IOException;
 import java.net.Authenticator;
@@ -35,9 +35,9 @@ public final class SecureRun {
     private static final List<String> MOVES = List.of("optional", "required", "optional", "off", "required");
 
     private final Path folder;
-    private final Issuer authority;
+    private final CertificateAuthority authority;
 
-    private SecureRun(Path folder, Issuer authority) {
+    private SecureRun(Path folder, CertificateAuthority authority) {
         this.folder = folder;
         this.authority = authority;
     }
@@ -46,7 +46,7 @@ public final class SecureRun {
         try {
             Files.createDirectories(folder);
             Files.writeString(folder.resolve("password"), PASSWORD);
-            return new SecureRun(folder, Issuer.create("torture", LIFE));
+            return new SecureRun(folder, CertificateAuthority.create("torture", LIFE));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -57,14 +57,14 @@ public final class SecureRun {
         boolean isWorker = id.startsWith("w");
         Path own = folder.resolve(id);
         try {
-            new PemFolder(own)
+            new PemDirectory(own)
                     .write(
                             authority,
                             authority.issue(
                                     new Subject(isWorker ? Subject.Kind.WORKER : Subject.Kind.CONTROLLER, id),
                                     List.of(host),
                                     LIFE));
-        } catch (GeneralSecurityException | CertificateRefusedException e) {
+        } catch (GeneralSecurityException | InvalidCertificateException e) {
             throw new IllegalStateException(e);
         }
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
@@ -77,7 +77,7 @@ public final class SecureRun {
 
     /** Has clients trust the certificates, and sign in when they are asked. */
     public HttpClient.Builder signedIn(HttpClient.Builder client) {
-        return client.sslContext(Authority.trusted(folder.resolve("c1").resolve("ca.crt")))
+        return client.sslContext(CaCertificates.trusted(folder.resolve("c1").resolve("ca.crt")))
                 .authenticator(new Authenticator() {
                     @Override
                     protected PasswordAuthentication getPasswordAuthentication() {

@@ -2,7 +2,7 @@ package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.acceptance.torture.machine.Network;
 import io.quorate.cli.cluster.ChildCommand;
-import io.quorate.cli.cluster.PartPlan;
+import io.quorate.cli.cluster.NodePlan;
 import io.quorate.server.config.ControllerGroup;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
@@ -60,15 +60,15 @@ public final class TorturedCluster implements AutoCloseable {
         return (small ? smallDisk(plan, id) : plan.folder().resolve(id)).resolve("data");
     }
 
-    private PartPlan partPlan(String id) {
+    private NodePlan partPlan(String id) {
         int number = Integer.parseInt(id.substring(1));
         boolean worker = id.startsWith("w");
         int http = worker ? plan.port() + number : plan.port() + (number - 1) * CONTROLLER_STEP;
-        return new PartPlan(id, worker ? Role.WORKER : Role.CONTROLLER, http, http + PEER_DISTANCE);
+        return new NodePlan(id, worker ? Role.WORKER : Role.CONTROLLER, http, http + PEER_DISTANCE);
     }
 
     private Map<Setting, String> flags(String id) {
-        PartPlan part = partPlan(id);
+        NodePlan part = partPlan(id);
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.ID, id);
         flags.put(Setting.HOST, network.host(id));
@@ -88,7 +88,7 @@ public final class TorturedCluster implements AutoCloseable {
             flags.put(Setting.PARTITIONS, Integer.toString(plan.partitions()));
             flags.put(Setting.REPLICAS, Integer.toString(REPLICAS));
             flags.put(Setting.WRITE_QUORUM, Integer.toString(WRITE_QUORUM));
-            controllerGroup().ifPresent(group -> flags.put(Setting.CONTROLLERS, group.written()));
+            controllerGroup().ifPresent(group -> flags.put(Setting.CONTROLLERS, group.format()));
         }
         return flags;
     }

@@ -1,8 +1,8 @@
 package io.quorate.acceptance.torture.cluster;
 
 import io.quorate.acceptance.torture.machine.Leftovers;
-import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.cluster.PartProcess;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.NodeProcess;
 import io.quorate.cli.cluster.Signals;
 import java.io.File;
 import java.io.IOException;
@@ -83,12 +83,12 @@ public final class TorturedPart {
         }
     }
 
-    private PartProcess named(Process started) {
+    private NodeProcess named(Process started) {
         long startMillis = started.info()
                 .startInstant()
                 .map(java.time.Instant::toEpochMilli)
                 .orElse(0L);
-        return new PartProcess(started.pid(), startMillis, command);
+        return new NodeProcess(started.pid(), startMillis, command);
     }
 
     private void ended(Process which) {
@@ -135,7 +135,7 @@ public final class TorturedPart {
 
     /** Stops the process in order and answers whether it ended in time. */
     public boolean stop() {
-        Optional<PartProcess> running = current();
+        Optional<NodeProcess> running = current();
         synchronized (this) {
             endWanted = true;
         }
@@ -165,15 +165,15 @@ public final class TorturedPart {
         start();
     }
 
-    private synchronized Optional<PartProcess> current() {
+    private synchronized Optional<NodeProcess> current() {
         Process running = process;
         return running != null && running.isAlive() ? Optional.of(named(running)) : Optional.empty();
     }
 
-    private static void signal(PartProcess process, Signals.Signal signal) {
+    private static void signal(NodeProcess process, Signals.Signal signal) {
         try {
             Signals.send(process, signal);
-        } catch (CommandRefusedException ended) {
+        } catch (CommandFailedException ended) {
             // Whoever waits for it sees that it is gone.
         }
     }

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.torture.machine;
 
-import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,15 +63,15 @@ public final class Leftovers {
     }
 
     private static void endProcesses(Path folder) throws IOException {
-        ClusterFolder cluster = new ClusterFolder(folder);
+        ClusterDirectory cluster = new ClusterDirectory(folder);
         for (Path part : children(folder)) {
-            cluster.part(String.valueOf(part.getFileName())).livingProcess().ifPresent(process -> {
+            cluster.node(String.valueOf(part.getFileName())).liveProcess().ifPresent(process -> {
                 try {
                     Signals.send(process, Signals.Signal.KILL);
-                } catch (CommandRefusedException ended) {
+                } catch (CommandFailedException ended) {
                     return;
                 }
-                Signals.awaitEnd(process, END_LIMIT);
+                Signals.awaitExit(process, END_LIMIT);
             });
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Revision;
 import io.quorate.simulation.history.Call;
-import io.quorate.simulation.history.HistoryLines;
+import io.quorate.simulation.history.HistoryCodec;
 import io.quorate.simulation.history.Operation;
 import io.quorate.simulation.history.Result;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class RestoredStateTest {
         try (Journal journal = new Journal(file)) {
             journal.restored(new RestoredState("the restore", 50, 60, served), List.of("key", "deleted"));
         }
-        Files.write(file, HISTORY.stream().map(HistoryLines::line).toList(), StandardOpenOption.APPEND);
+        Files.write(file, HISTORY.stream().map(HistoryCodec::line).toList(), StandardOpenOption.APPEND);
         return HistoryCheck.of(file).violations();
     }
 

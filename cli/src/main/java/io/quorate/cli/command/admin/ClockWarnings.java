@@ -1,7 +1,7 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.controller.liveness.ClockEvents;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class ClockWarnings {
     private static JsonNode events(ClusterClient client) {
         try {
             return client.controller("/ui/api/events").path("events");
-        } catch (AnswerRefusedException unavailable) {
+        } catch (RequestFailedException unavailable) {
             return MissingNode.getInstance();
         }
     }

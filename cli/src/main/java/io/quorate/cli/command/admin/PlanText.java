@@ -1,7 +1,7 @@
 package io.quorate.cli.command.admin;
 
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.Output;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ final class PlanText {
 
     private PlanText() {}
 
-    static JsonNode ask(ClusterClient client, String parameter, String value) throws AnswerRefusedException {
+    static JsonNode ask(ClusterClient client, String parameter, String value) throws RequestFailedException {
         return client.controller("/admin/plan?" + parameter + "=" + ClusterClient.encoded(value));
     }
 

@@ -13,7 +13,7 @@ record UnhealthyPartitions(String state, String detail, List<Integer> partitions
     private static final int MAX_LINES = 12;
 
     /** Groups the partitions that {@code GET /partitions} lists, the worst first. */
-    static List<UnhealthyPartitions> among(JsonNode partitions) {
+    static List<UnhealthyPartitions> group(JsonNode partitions) {
         Map<List<String>, UnhealthyPartitions> groups = new LinkedHashMap<>();
         for (JsonNode partition : partitions) {
             String state = partition.path("state").asString("");

@@ -1,6 +1,6 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class Timestamps {
     private static final String ZONE = "(?: ?(?<zone>[-+A-Z].*))?";
 
     /** ISO 8601 and SQL; RFC 5322; {@code date} in the C and British locales; Git. */
-    private static final List<Pattern> FORMS = Stream.of(
+    private static final List<Pattern> FORMATS = Stream.of(
                     YEAR + "-(?<month>\\d\\d)-" + DAY + "[T ]" + TIME + ZONE,
                     WEEKDAY + DAY + " " + MONTH + " " + YEAR + " " + TIME + ZONE,
                     WEEKDAY + MONTH + " " + DAY + " " + TIME + ZONE + " " + YEAR,
@@ -57,7 +57,7 @@ final class Timestamps {
      * @param flag names the text in a refusal
      * @param local this machine's zone. Abbreviations such as CST stand for several zones, so only its own are accepted
      */
-    static Instant parse(String flag, String text, ZoneId local) throws CommandRefusedException {
+    static Instant parse(String flag, String text, ZoneId local) throws CommandFailedException {
         String spaced = text.strip().replaceAll("\\h+", " ");
         Matcher seconds = UNIX_SECONDS.matcher(spaced);
         if (seconds.matches()) {
@@ -65,34 +65,34 @@ final class Timestamps {
                     new BigDecimal(seconds.group(1)).movePointRight(3).longValue());
         }
         try {
-            Matcher parts = FORMS.stream()
+            Matcher groups = FORMATS.stream()
                     .map(form -> form.matcher(spaced))
                     .filter(Matcher::matches)
                     .findFirst()
                     .orElseThrow(() -> new DateTimeException("it is not a date and time in a known form"));
-            LocalDateTime time = dateTime(parts);
-            return time.toInstant(offset(parts, time, local));
-        } catch (DateTimeException wrong) {
-            throw CommandRefusedException.usage(flag + " is '" + text + "': " + wrong.getMessage()
+            LocalDateTime time = dateTime(groups);
+            return time.toInstant(offset(groups, time, local));
+        } catch (DateTimeException invalid) {
+            throw CommandFailedException.usage(flag + " is '" + text + "': " + invalid.getMessage()
                     + ". Examples: 2026-12-20T10:15:00Z, '2026-12-20 11:15:00 +0100', or the output of 'date -u'.");
         }
     }
 
-    private static LocalDateTime dateTime(Matcher parts) {
+    private static LocalDateTime dateTime(Matcher groups) {
         String fields =
-                String.join(" ", parts.group("year"), parts.group("month"), parts.group("day"), parts.group("time"))
-                        + (parts.group("half") == null ? "" : " " + parts.group("half"));
-        String fraction = Optional.ofNullable(parts.group("fraction")).orElse("");
+                String.join(" ", groups.group("year"), groups.group("month"), groups.group("day"), groups.group("time"))
+                        + (groups.group("half") == null ? "" : " " + groups.group("half"));
+        String fraction = Optional.ofNullable(groups.group("fraction")).orElse("");
         try {
             return LocalDateTime.parse(fields, FIELDS)
                     .withNano(new BigDecimal("0." + fraction).movePointRight(9).intValue());
-        } catch (DateTimeException impossible) {
-            throw new DateTimeException("there is no such date or time of day", impossible);
+        } catch (DateTimeException invalid) {
+            throw new DateTimeException("there is no such date or time of day", invalid);
         }
     }
 
-    private static ZoneOffset offset(Matcher parts, LocalDateTime time, ZoneId local) {
-        String zone = parts.group("zone");
+    private static ZoneOffset offset(Matcher groups, LocalDateTime time, ZoneId local) {
+        String zone = groups.group("zone");
         if (zone == null) {
             throw new DateTimeException("it has no time zone");
         }

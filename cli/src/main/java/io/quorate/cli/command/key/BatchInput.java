@@ -3,13 +3,13 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Printable;
 import io.quorate.client.BatchItem;
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,33 +35,34 @@ final class BatchInput implements AutoCloseable {
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
 
     /** What is sent in one request. */
-    sealed interface Part {
+    sealed interface Request {
         /** Items that are each done for themselves. */
-        record Items(List<BatchItem> items) implements Part {}
+        record Independent(List<BatchItem> items) implements Request {}
 
         /** Writes and reads of which all are done or none. */
-        record Together(List<Command> commands) implements Part {}
+        record Atomic(List<Command> commands) implements Request {}
     }
 
-    private final WrittenJson objects;
+    private final JsonDocuments objects;
     private final String consequence;
-    private final Deque<Part> parts = new ArrayDeque<>();
-    private final List<BatchItem> gathered = new ArrayList<>();
-    private long gatheredBytes;
+    private final Deque<Request> requests = new ArrayDeque<>();
+    private final List<BatchItem> pending = new ArrayList<>();
+    private long pendingBytes;
     private long items;
 
     /** @param consequence the sentence that ends an error message */
-    BatchInput(ValueFile.Repeatable content, String consequence) throws CommandRefusedException {
+    BatchInput(ValueFile.Repeatable content, String consequence) throws CommandFailedException {
         this.consequence = consequence;
         try {
-            this.objects = new WrittenJson(WrittenText.reader(WrittenText.unpacked(content.open())), MAX_OBJECT_CHARS);
+            this.objects =
+                    new JsonDocuments(TextDecoding.reader(TextDecoding.decompressed(content.open())), MAX_OBJECT_CHARS);
         } catch (IOException unreadable) {
             throw unreadable(unreadable);
         }
     }
 
     /** Checks all of the content, so that nothing is sent when some of it is wrong, and returns the number of parts. */
-    static long check(ValueFile.Repeatable content) throws CommandRefusedException {
+    static long validate(ValueFile.Repeatable content) throws CommandFailedException {
         long count = 0;
         try (BatchInput input = new BatchInput(content, "Nothing was sent.")) {
             while (input.next().isPresent()) {
@@ -69,32 +70,32 @@ final class BatchInput implements AutoCloseable {
             }
         }
         if (count == 0) {
-            throw CommandRefusedException.usage("There are no items.");
+            throw CommandFailedException.usage("There are no items.");
         }
         return count;
     }
 
     /** The next part; empty after the last. */
-    Optional<Part> next() throws CommandRefusedException {
+    Optional<Request> next() throws CommandFailedException {
         try {
-            while (parts.isEmpty()) {
+            while (requests.isEmpty()) {
                 Optional<JsonNode> object = objects.next();
                 if (object.isEmpty()) {
                     endBatch();
                     break;
                 }
-                take(object.get());
+                accept(object.get());
             }
-            return Optional.ofNullable(parts.poll());
+            return Optional.ofNullable(requests.poll());
         } catch (MalformedJsonException malformed) {
-            throw wrong("is not JSON: " + malformed.getMessage());
+            throw invalidItem("is not JSON: " + malformed.getMessage());
         } catch (IOException unreadable) {
             throw unreadable(unreadable);
         }
     }
 
-    private CommandRefusedException unreadable(IOException cause) {
-        return CommandRefusedException.usage(
+    private CommandFailedException unreadable(IOException cause) {
+        return CommandFailedException.usage(
                 "The items cannot be read: " + FileFailure.reason(cause) + ". " + consequence);
     }
 
@@ -103,9 +104,9 @@ final class BatchInput implements AutoCloseable {
         objects.close();
     }
 
-    private void take(JsonNode object) throws CommandRefusedException {
+    private void accept(JsonNode object) throws CommandFailedException {
         if (!object.has("items")) {
-            gather(apart(item(object)));
+            addPending(requireIndependent(item(object)));
             return;
         }
         endBatch();
@@ -113,35 +114,35 @@ final class BatchInput implements AutoCloseable {
         for (JsonNode item : object.path("items")) {
             batch.add(item(item));
         }
-        requireForm(object, batch.size());
+        validateBatch(object, batch.size());
         if (object.path("atomic").booleanValue(false)) {
-            parts.add(new Part.Together(commands(batch)));
+            requests.add(new Request.Atomic(commands(batch)));
         } else {
             for (BatchItem item : batch) {
-                apart(item);
+                requireIndependent(item);
             }
-            parts.add(new Part.Items(batch));
+            requests.add(new Request.Independent(batch));
         }
     }
 
     /** An item that is to be done by itself. */
-    private BatchItem apart(BatchItem item) throws CommandRefusedException {
+    private BatchItem requireIndependent(BatchItem item) throws CommandFailedException {
         if (item instanceof BatchItem.Write(Command.Get _)) {
-            throw CommandRefusedException.usage("A get has a condition only in a batch that is atomic. " + consequence);
+            throw CommandFailedException.usage("A get has a condition only in a batch that is atomic. " + consequence);
         }
         return item;
     }
 
-    private static void requireForm(JsonNode batch, int size) throws CommandRefusedException {
-        boolean known = batch.path("items").isArray()
+    private static void validateBatch(JsonNode batch, int size) throws CommandFailedException {
+        boolean valid = batch.path("items").isArray()
                 && batch.properties().stream().map(Map.Entry::getKey).allMatch(MEMBERS::contains)
                 && (!batch.has("atomic") || batch.path("atomic").isBoolean());
-        if (!known) {
-            throw CommandRefusedException.usage(
+        if (!valid) {
+            throw CommandFailedException.usage(
                     "A batch is {\"items\":[…]}, with \"atomic\":true if all is to be done or nothing.");
         }
         if (size < 1 || size > WriteRequest.MAX_COMMANDS) {
-            throw CommandRefusedException.usage(
+            throw CommandFailedException.usage(
                     "A batch has 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + size + ".");
         }
     }
@@ -157,28 +158,28 @@ final class BatchInput implements AutoCloseable {
         return commands;
     }
 
-    private BatchItem item(JsonNode object) throws CommandRefusedException {
+    private BatchItem item(JsonNode object) throws CommandFailedException {
         try {
             BatchItem item = ItemReader.read(object);
             items++;
             return item;
-        } catch (ItemReader.NoItemException none) {
-            throw wrong(String.valueOf(none.getMessage()));
+        } catch (ItemReader.InvalidItemException invalid) {
+            throw invalidItem(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private CommandRefusedException wrong(String why) {
-        return CommandRefusedException.usage("Item " + items + " (they begin with 0) " + Printable.of(why)
+    private CommandFailedException invalidItem(String reason) {
+        return CommandFailedException.usage("Item " + items + " (they begin with 0) " + Printable.of(reason)
                 + ". An item is such as" + " {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
     }
 
-    private void gather(BatchItem item) {
+    private void addPending(BatchItem item) {
         long bytes = bytes(item);
-        if (gathered.size() == WriteRequest.MAX_COMMANDS || gatheredBytes + bytes > MAX_BATCH_BYTES) {
+        if (pending.size() == WriteRequest.MAX_COMMANDS || pendingBytes + bytes > MAX_BATCH_BYTES) {
             endBatch();
         }
-        gathered.add(item);
-        gatheredBytes += bytes;
+        pending.add(item);
+        pendingBytes += bytes;
     }
 
     private static long bytes(BatchItem item) {
@@ -189,10 +190,10 @@ final class BatchInput implements AutoCloseable {
     }
 
     private void endBatch() {
-        if (!gathered.isEmpty()) {
-            parts.add(new Part.Items(List.copyOf(gathered)));
-            gathered.clear();
-            gatheredBytes = 0;
+        if (!pending.isEmpty()) {
+            requests.add(new Request.Independent(List.copyOf(pending)));
+            pending.clear();
+            pendingBytes = 0;
         }
     }
 }

@@ -17,52 +17,54 @@ final class ExplanationText {
     private static final double MICROS_PER_MILLI = 1_000;
     private static final String ROW = "%-14s %s  %9s %9s %9s %9s  %s";
 
-    private final Explanation how;
+    private final Explanation explanation;
     private final long endMicros;
 
-    private ExplanationText(Explanation how) {
-        this.how = how;
+    private ExplanationText(Explanation explanation) {
+        this.explanation = explanation;
         this.endMicros = Math.max(
                 1,
-                how.replicas().stream()
+                explanation.replicas().stream()
                         .flatMapToLong(replica -> LongStream.concat(
                                 replica.acknowledgedMicros().stream(), replica.appliedMicros().stream()))
-                        .reduce(how.answeredMicros(), Math::max));
+                        .reduce(explanation.answeredMicros(), Math::max));
     }
 
     /** The lines, without an end of line. */
-    static List<String> lines(Explanation how) {
-        return new ExplanationText(how).lines();
+    static List<String> lines(Explanation explanation) {
+        return new ExplanationText(explanation).lines();
     }
 
     /** The explanation for programs. Times are in microseconds; those that are not known are left out. */
-    static Map<String, Object> json(Explanation how) {
+    static Map<String, Object> json(Explanation explanation) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("takenBy", how.takenBy());
-        json.put("leader", how.leader());
-        json.put("partition", how.partition());
-        json.put("term", how.revision().term());
-        json.put("index", how.revision().index());
-        json.put("quorum", how.quorum());
-        json.put("arrivedMicros", how.arrivedMicros());
-        json.put("appendedMicros", how.appendedMicros());
-        json.put("committedMicros", how.committedMicros());
-        json.put("answeredMicros", how.answeredMicros());
-        json.put("explainedMicros", how.explainedMicros());
+        json.put("takenBy", explanation.takenBy());
+        json.put("leader", explanation.leader());
+        json.put("partition", explanation.partition());
+        json.put("term", explanation.revision().term());
+        json.put("index", explanation.revision().index());
+        json.put("quorum", explanation.quorum());
+        json.put("arrivedMicros", explanation.arrivedMicros());
+        json.put("appendedMicros", explanation.appendedMicros());
+        json.put("committedMicros", explanation.committedMicros());
+        json.put("answeredMicros", explanation.answeredMicros());
+        json.put("explainedMicros", explanation.explainedMicros());
         json.put(
                 "replicas",
-                how.replicas().stream().map(replica -> json(how, replica)).toList());
+                explanation.replicas().stream()
+                        .map(replica -> json(explanation, replica))
+                        .toList());
         return json;
     }
 
-    private static Map<String, Object> json(Explanation how, ReplicaTimes replica) {
+    private static Map<String, Object> json(Explanation explanation, ReplicaTimes replica) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("worker", replica.worker());
         put(json, "receivedMicros", replica.receivedMicros());
         put(json, "onDiskMicros", replica.onDiskMicros());
         put(json, "acknowledgedMicros", replica.acknowledgedMicros());
         put(json, "appliedMicros", replica.appliedMicros());
-        put(json, "committedWithoutItMicros", how.committedWithout(replica.worker()));
+        put(json, "committedWithoutItMicros", explanation.committedWithout(replica.worker()));
         return json;
     }
 
@@ -74,23 +76,26 @@ final class ExplanationText {
         List<String> lines = new ArrayList<>();
         lines.add(route());
         lines.add(ROW.formatted("", scale(), "received", "on disk", "acked", "applied", "quorum without it"));
-        how.replicas().forEach(replica -> lines.add(row(replica)));
+        explanation.replicas().forEach(replica -> lines.add(row(replica)));
         lines.add("= to disk   - acknowledgement under way   * applied   | quorum of %d after %s; applied after %s"
-                .formatted(how.quorum(), millis(how.committedMicros()), millis(how.answeredMicros())));
+                .formatted(
+                        explanation.quorum(),
+                        millis(explanation.committedMicros()),
+                        millis(explanation.answeredMicros())));
         return lines;
     }
 
     private String route() {
-        String taken = how.takenBy().equals(how.leader())
-                ? how.leader() + " took the write and leads"
+        String receiver = explanation.takenBy().equals(explanation.leader())
+                ? explanation.leader() + " took the write and leads"
                 : "%s took the write, and %s got it after %s: it leads"
-                        .formatted(how.takenBy(), how.leader(), millis(how.arrivedMicros()));
+                        .formatted(explanation.takenBy(), explanation.leader(), millis(explanation.arrivedMicros()));
         return "%s partition %d in term %d; entry %d"
                 .formatted(
-                        taken,
-                        how.partition(),
-                        how.revision().term(),
-                        how.revision().index());
+                        receiver,
+                        explanation.partition(),
+                        explanation.revision().term(),
+                        explanation.revision().index());
     }
 
     private String scale() {
@@ -99,12 +104,13 @@ final class ExplanationText {
     }
 
     private String row(ReplicaTimes replica) {
-        boolean leads = replica.worker().equals(how.leader());
-        OptionalLong without = how.committedWithout(replica.worker());
-        String otherwise =
-                leads ? "another would lead first" : without.isPresent() ? millis(without.getAsLong()) : "not reached";
+        boolean isLeader = replica.worker().equals(explanation.leader());
+        OptionalLong without = explanation.committedWithout(replica.worker());
+        String otherwise = isLeader
+                ? "another would lead first"
+                : without.isPresent() ? millis(without.getAsLong()) : "not reached";
         return ROW.formatted(
-                replica.worker() + (leads ? " leader" : ""),
+                replica.worker() + (isLeader ? " leader" : ""),
                 track(replica),
                 millis(replica.receivedMicros()),
                 millis(replica.onDiskMicros()),
@@ -119,13 +125,13 @@ final class ExplanationText {
         draw(track, replica.onDiskMicros(), replica.acknowledgedMicros(), '-');
         draw(track, replica.receivedMicros(), replica.onDiskMicros(), '=');
         replica.appliedMicros().ifPresent(micros -> track[at(micros)] = '*');
-        track[at(how.committedMicros())] = '|';
+        track[at(explanation.committedMicros())] = '|';
         return new String(track);
     }
 
-    private void draw(char[] track, OptionalLong from, OptionalLong to, char sign) {
+    private void draw(char[] track, OptionalLong from, OptionalLong to, char symbol) {
         if (from.isPresent() && to.isPresent()) {
-            Arrays.fill(track, at(from.getAsLong()), Math.max(at(from.getAsLong()), at(to.getAsLong())) + 1, sign);
+            Arrays.fill(track, at(from.getAsLong()), Math.max(at(from.getAsLong()), at(to.getAsLong())) + 1, symbol);
         }
     }
 

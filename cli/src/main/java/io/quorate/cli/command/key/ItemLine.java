@@ -2,8 +2,8 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.cli.client.AnswerRefusedException;
 import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
@@ -21,15 +21,15 @@ import java.util.OptionalLong;
  * @param json for programs
  * @param failure why it was not done
  */
-record ItemLine(String text, Map<String, Object> json, Optional<AnswerRefusedException> failure) {
+record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedException> failure) {
     static ItemLine of(BatchItem item, BatchItemResult result) {
         try {
             return switch (result) {
                 case WriteResult write -> applied(item, KeyClient.applied(write));
                 case ReadResult read -> found(item, KeyClient.found(item.key(), read));
             };
-        } catch (AnswerRefusedException refused) {
-            return refused(item, refused);
+        } catch (RequestFailedException failure) {
+            return failed(item, failure);
         }
     }
 
@@ -61,7 +61,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<AnswerRefusedExc
         KeyText.putValue(json, found.value());
         json.put("revision", found.revision().toString());
         found.timeToLive().ifPresent(left -> json.put("expiresMillis", System.currentTimeMillis() + left.toMillis()));
-        String value = KeyText.shown(found.value().bytes(), KeyText.MAX_VALUE_CHARS);
+        String value = KeyText.printable(found.value().bytes(), KeyText.MAX_VALUE_CHARS);
         return new ItemLine(columns(item, "found", value, found.revision().toString()), json, Optional.empty());
     }
 
@@ -72,13 +72,13 @@ record ItemLine(String text, Map<String, Object> json, Optional<AnswerRefusedExc
         return new ItemLine(columns(item, "missing", "", ""), json, Optional.empty());
     }
 
-    private static ItemLine refused(BatchItem item, AnswerRefusedException refused) {
+    private static ItemLine failed(BatchItem item, RequestFailedException failure) {
         Map<String, Object> json = json(item.key());
-        json.putAll(refused.json());
+        json.putAll(failure.json());
         String outcome =
-                refused.isUnknown() ? "unknown" : String.valueOf(refused.json().get("error"));
+                failure.isUnknown() ? "unknown" : String.valueOf(failure.json().get("error"));
         return new ItemLine(
-                columns(item, outcome, String.valueOf(refused.getMessage()), ""), json, Optional.of(refused));
+                columns(item, outcome, String.valueOf(failure.getMessage()), ""), json, Optional.of(failure));
     }
 
     private static Map<String, Object> json(Bytes key) {
@@ -87,7 +87,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<AnswerRefusedExc
         return json;
     }
 
-    private static String columns(BatchItem item, String outcome, String more, String revision) {
-        return String.join("\t", item.op(), KeyText.onOneLine(item.key()), outcome, more, revision);
+    private static String columns(BatchItem item, String outcome, String detail, String revision) {
+        return String.join("\t", item.op(), KeyText.onOneLine(item.key()), outcome, detail, revision);
     }
 }

@@ -32,22 +32,22 @@ final class ItemReader {
     }
 
     /** What keeps an object from being an item, as the rest of a sentence about it. */
-    static final class NoItemException extends Exception {
+    static final class InvalidItemException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NoItemException(String why) {
-            super(why);
+        InvalidItemException(String reason) {
+            super(reason);
         }
     }
 
-    static BatchItem read(JsonNode object) throws NoItemException {
+    static BatchItem read(JsonNode object) throws InvalidItemException {
         if (!object.isObject()) {
-            throw new NoItemException("is not a JSON object");
+            throw new InvalidItemException("is not a JSON object");
         }
         return new ItemReader(object).item();
     }
 
-    private BatchItem item() throws NoItemException {
+    private BatchItem item() throws InvalidItemException {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         return switch (op) {
             case "put" -> {
@@ -64,7 +64,7 @@ final class ItemReader {
             }
             case "expire" -> {
                 requireMembers(CONDITIONS, "ttl");
-                Lifetime ttl = ttl().orElseThrow(() -> new NoItemException("needs a ttl"));
+                Lifetime ttl = ttl().orElseThrow(() -> new InvalidItemException("needs a ttl"));
                 yield write(new Command.Retime(key(), ttl, condition()));
             }
             case "get" -> {
@@ -73,7 +73,7 @@ final class ItemReader {
                         ? new BatchItem.Read(key())
                         : write(new Command.Get(key(), condition()));
             }
-            default -> throw new NoItemException("has an op that is none of put, get, delete, add, expire");
+            default -> throw new InvalidItemException("has an op that is none of put, get, delete, add, expire");
         };
     }
 
@@ -81,80 +81,81 @@ final class ItemReader {
         return new BatchItem.Write(command);
     }
 
-    private void requireMembers(Set<String> some, String... others) throws NoItemException {
+    private void requireMembers(Set<String> some, String... others) throws InvalidItemException {
         List<String> more = List.of(others);
         Optional<String> unknown = object.properties().stream()
                 .map(Map.Entry::getKey)
                 .filter(name -> !COMMON.contains(name) && !some.contains(name) && !more.contains(name))
                 .findFirst();
         if (unknown.isPresent()) {
-            throw new NoItemException("has a member '" + unknown.get() + "', which there is not in its op");
+            throw new InvalidItemException("has a member '" + unknown.get() + "', which there is not in its op");
         }
     }
 
-    private Bytes key() throws NoItemException {
+    private Bytes key() throws InvalidItemException {
         if (object.has("key") && !object.path("key").isString()) {
-            throw new NoItemException("has a key that is not text");
+            throw new InvalidItemException("has a key that is not text");
         }
         Bytes key = bytes("key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
-            throw new NoItemException(
+            throw new InvalidItemException(
                     "has a key of " + key.length() + " bytes; a key has 1 to " + Limits.MAX_KEY_BYTES);
         }
         return key;
     }
 
     /** Any JSON value stands for its text, as in a {@code PUT}. */
-    private Value value() throws NoItemException {
+    private Value value() throws InvalidItemException {
         Bytes bytes = bytes("value");
         JsonNode type = object.path("contentType");
         if (type.isMissingNode() || type.isNull()) {
             return object.has("value") ? Value.json(bytes.asUtf8().orElse("")) : Value.raw(bytes, Value.OCTET_STREAM);
         }
         if (!type.isString() || !Value.isStorableType(type.stringValue())) {
-            throw new NoItemException("has a contentType that is not a text of at most " + Limits.MAX_CONTENT_TYPE_BYTES
-                    + " characters of printable ASCII");
+            throw new InvalidItemException("has a contentType that is not a text of at most "
+                    + Limits.MAX_CONTENT_TYPE_BYTES + " characters of printable ASCII");
         }
         return Value.raw(bytes, type.stringValue());
     }
 
-    private Bytes bytes(String name) throws NoItemException {
+    private Bytes bytes(String name) throws InvalidItemException {
         return switch (BytesMember.of(object, name)) {
-            case BytesMember.Read(Bytes bytes) -> bytes;
-            case BytesMember.NotOnce _ ->
-                throw new NoItemException("needs exactly one of " + name + " and " + name + "Base64");
-            case BytesMember.NotBase64 _ -> throw new NoItemException("has a " + name + "Base64 that is not Base64");
-            case BytesMember.HalfOfAPair _ ->
-                throw new NoItemException(
+            case BytesMember.Present(Bytes bytes) -> bytes;
+            case BytesMember.BothOrNeither _ ->
+                throw new InvalidItemException("needs exactly one of " + name + " and " + name + "Base64");
+            case BytesMember.NotBase64 _ ->
+                throw new InvalidItemException("has a " + name + "Base64 that is not Base64");
+            case BytesMember.UnpairedSurrogate _ ->
+                throw new InvalidItemException(
                         "has half of a surrogate pair in its " + name + ", which no UTF-8 text can have");
         };
     }
 
-    private Optional<Lifetime> ttl() throws NoItemException {
+    private Optional<Lifetime> ttl() throws InvalidItemException {
         JsonNode ttl = object.path("ttl");
         if (ttl.isMissingNode() || ttl.isNull()) {
             return Optional.empty();
         }
         Optional<Lifetime> lifetime = LifetimeText.parse(ttl.isString() ? ttl.stringValue() : ttl.toString());
         if (lifetime.isEmpty()) {
-            throw new NoItemException("has a ttl that is not a time such as 30s, from 1ms to 36525d, or none");
+            throw new InvalidItemException("has a ttl that is not a time such as 30s, from 1ms to 36525d, or none");
         }
         return lifetime;
     }
 
-    private long amount() throws NoItemException {
+    private long amount() throws InvalidItemException {
         JsonNode amount = object.path("add");
         if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
-            throw new NoItemException("has no add that is a whole number of 64 bits");
+            throw new InvalidItemException("has no add that is a whole number of 64 bits");
         }
         return amount.longValue();
     }
 
-    private Condition condition() throws NoItemException {
+    private Condition condition() throws InvalidItemException {
         Optional<String> match = tags("ifMatch");
         Optional<String> noneMatch = tags("ifNoneMatch");
         if (match.isPresent() && noneMatch.isPresent()) {
-            throw new NoItemException("has both ifMatch and ifNoneMatch");
+            throw new InvalidItemException("has both ifMatch and ifNoneMatch");
         }
         if (match.isPresent()) {
             return match.get().equals(ANY)
@@ -169,10 +170,10 @@ final class ItemReader {
         return Condition.ALWAYS;
     }
 
-    private Optional<String> tags(String name) throws NoItemException {
+    private Optional<String> tags(String name) throws InvalidItemException {
         JsonNode tags = object.path(name);
         if (!tags.isMissingNode() && !tags.isString()) {
-            throw noRevision(name);
+            throw invalidRevision(name);
         }
         return tags.isMissingNode()
                 ? Optional.empty()
@@ -180,20 +181,20 @@ final class ItemReader {
     }
 
     /** With commas between them, each as it is or in double quotes as in an {@code ETag}; a condition loses none of them. */
-    private static List<Revision> revisions(String name, String tags) throws NoItemException {
+    private static List<Revision> revisions(String name, String tags) throws InvalidItemException {
         List<Revision> revisions = new ArrayList<>();
         for (String tag : tags.split(",", -1)) {
             String text = QUOTED.matcher(tag.strip()).replaceFirst("$1");
-            revisions.add(Revision.parse(text).orElseThrow(() -> noRevision(name)));
+            revisions.add(Revision.parse(text).orElseThrow(() -> invalidRevision(name)));
         }
         if (revisions.size() > Condition.MAX_REVISIONS) {
-            throw new NoItemException("names more than " + Condition.MAX_REVISIONS + " revisions");
+            throw new InvalidItemException("names more than " + Condition.MAX_REVISIONS + " revisions");
         }
         return revisions;
     }
 
-    private static NoItemException noRevision(String name) {
-        return new NoItemException("has an " + name + " that is neither a revision such as 7-41, or several with commas"
-                + " between them, nor *");
+    private static InvalidItemException invalidRevision(String name) {
+        return new InvalidItemException("has an " + name
+                + " that is neither a revision such as 7-41, or several with commas" + " between them, nor *");
     }
 }

@@ -14,27 +14,27 @@ public final class KeyText {
     private KeyText() {}
 
     /** The text, or another text that says the bytes. */
-    private static String whole(Bytes bytes) {
+    private static String textOrBase64(Bytes bytes) {
         return bytes.asUtf8().orElseGet(() -> "base64:" + base64(bytes));
     }
 
     /** On one line and harmless for a terminal, whatever the bytes are. */
     static String onOneLine(Bytes bytes) {
-        return shown(bytes, Integer.MAX_VALUE);
+        return printable(bytes, Integer.MAX_VALUE);
     }
 
     /** On one line, whatever the bytes are, and no longer than that. */
-    public static String shown(Bytes bytes, int maxChars) {
-        return shown(whole(bytes), maxChars);
+    public static String printable(Bytes bytes, int maxChars) {
+        return printable(textOrBase64(bytes), maxChars);
     }
 
     /** The text on one line, and no longer than that. */
-    static String shown(String text, int maxChars) {
-        StringBuilder shown = new StringBuilder();
+    static String printable(String text, int maxChars) {
+        StringBuilder result = new StringBuilder();
         text.codePoints()
                 .limit(maxChars)
-                .forEach(letter -> shown.appendCodePoint(Character.isISOControl(letter) ? '·' : letter));
-        return shown + (text.codePointCount(0, text.length()) > maxChars ? "…" : "");
+                .forEach(codePoint -> result.appendCodePoint(Character.isISOControl(codePoint) ? '·' : codePoint));
+        return result + (text.codePointCount(0, text.length()) > maxChars ? "…" : "");
     }
 
     /** Adds the members that say a value. */

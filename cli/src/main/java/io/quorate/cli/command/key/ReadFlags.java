@@ -5,7 +5,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.ReadOptions;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,47 +35,47 @@ final class ReadFlags {
                             + " partition.")
     private @Nullable String minRevision;
 
-    ReadOptions options() throws AnswerRefusedException {
+    ReadOptions options() throws RequestFailedException {
         try {
             return new ReadOptions(consistency(), staleness(), minimum());
-        } catch (IllegalArgumentException mistake) {
-            throw wrong(String.valueOf(mistake.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
         }
     }
 
-    private Consistency consistency() throws AnswerRefusedException {
+    private Consistency consistency() throws RequestFailedException {
         return switch (consistency) {
             case "linearizable" -> Consistency.LINEARIZABLE;
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
             default ->
-                throw wrong("There is no consistency '" + consistency + "': choose linearizable, bounded or local.");
+                throw invalid("There is no consistency '" + consistency + "': choose linearizable, bounded or local.");
         };
     }
 
-    private Optional<Duration> staleness() throws AnswerRefusedException {
+    private Optional<Duration> staleness() throws RequestFailedException {
         if (maxStaleness == null) {
             return Optional.empty();
         }
         if (LifetimeText.parse(maxStaleness).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
             return Optional.of(Duration.ofMillis(millis));
         }
-        throw wrong(
+        throw invalid(
                 "--max-staleness is a whole number with ms, s, m or h, from 1ms to 1h, not '" + maxStaleness + "'.");
     }
 
-    private Optional<Revision> minimum() throws AnswerRefusedException {
+    private Optional<Revision> minimum() throws RequestFailedException {
         if (minRevision == null) {
             return Optional.empty();
         }
         Optional<Revision> revision = Revision.parse(minRevision.replace("\"", ""));
         if (revision.isEmpty()) {
-            throw wrong("--min-revision is a revision such as 7-41, not '" + minRevision + "'.");
+            throw invalid("--min-revision is a revision such as 7-41, not '" + minRevision + "'.");
         }
         return revision;
     }
 
-    private static AnswerRefusedException wrong(String line) {
-        return AnswerRefusedException.notApplied(Problem.BAD_REQUEST, line);
+    private static RequestFailedException invalid(String message) {
+        return RequestFailedException.notApplied(Problem.BAD_REQUEST, message);
     }
 }

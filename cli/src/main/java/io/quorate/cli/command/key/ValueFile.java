@@ -2,9 +2,9 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +27,10 @@ record ValueFile(String path) {
 
     private static final int CHUNK_BYTES = 1 << 16;
 
-    static final String STANDARD = "-";
+    static final String STANDARD_STREAM = "-";
 
     /** Reads the whole file. */
-    Bytes read() throws CommandRefusedException {
+    Bytes read() throws CommandFailedException {
         try (InputStream in = open()) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
@@ -48,9 +48,9 @@ record ValueFile(String path) {
     }
 
     /** A regular file is opened again each time, whatever its size. A pipe is held in memory. */
-    Repeatable repeatable() throws CommandRefusedException {
+    Repeatable repeatable() throws CommandFailedException {
         try {
-            if (!isStandard() && Files.isRegularFile(Path.of(path))) {
+            if (!isStandardStream() && Files.isRegularFile(Path.of(path))) {
                 return this::open;
             }
             List<byte[]> chunks = chunks();
@@ -61,7 +61,7 @@ record ValueFile(String path) {
         }
     }
 
-    private List<byte[]> chunks() throws IOException, CommandRefusedException {
+    private List<byte[]> chunks() throws IOException, CommandFailedException {
         long maxBytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / 3);
         List<byte[]> chunks = new ArrayList<>();
         long bytes = 0;
@@ -79,44 +79,45 @@ record ValueFile(String path) {
     }
 
     private InputStream open() throws IOException {
-        return isStandard() ? System.in : Files.newInputStream(Path.of(path));
+        return isStandardStream() ? System.in : Files.newInputStream(Path.of(path));
     }
 
-    private CommandRefusedException tooLong(long maxBytes, String advice) {
-        return new CommandRefusedException(
+    private CommandFailedException tooLong(long maxBytes, String advice) {
+        return new CommandFailedException(
                 Problem.VALUE_TOO_LARGE.exitCode(),
-                shown("standard input") + " is longer than the " + maxBytes + " bytes that this verb takes." + advice);
+                displayName("standard input") + " is longer than the " + maxBytes + " bytes that this verb takes."
+                        + advice);
     }
 
-    private CommandRefusedException unreadable(Exception e) {
-        return CommandRefusedException.usage(shown("standard input") + " cannot be read: " + reason(e));
+    private CommandFailedException unreadable(Exception e) {
+        return CommandFailedException.usage(displayName("standard input") + " cannot be read: " + reason(e));
     }
 
     /** Writes the bytes and nothing else; what a file held before is gone. */
-    void write(Bytes bytes) throws CommandRefusedException {
+    void write(Bytes bytes) throws CommandFailedException {
         try {
-            if (isStandard()) {
+            if (isStandardStream()) {
                 System.out.write(bytes.toArray());
                 System.out.flush();
             } else {
                 Set<StandardOpenOption> options = Set.of(
                         StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-                try (OutputStream out =
-                        Channels.newOutputStream(Files.newByteChannel(Path.of(path), options, Folders.PRIVATE_FILE))) {
+                try (OutputStream out = Channels.newOutputStream(
+                        Files.newByteChannel(Path.of(path), options, Directories.PRIVATE_FILE))) {
                     out.write(bytes.toArray());
                 }
             }
         } catch (IOException | InvalidPathException e) {
-            throw new CommandRefusedException(shown("standard output") + " cannot be written: " + reason(e));
+            throw new CommandFailedException(displayName("standard output") + " cannot be written: " + reason(e));
         }
     }
 
-    boolean isStandard() {
-        return path.equals(STANDARD);
+    boolean isStandardStream() {
+        return path.equals(STANDARD_STREAM);
     }
 
-    private String shown(String standard) {
-        return isStandard() ? "The " + standard : path;
+    private String displayName(String standard) {
+        return isStandardStream() ? "The " + standard : path;
     }
 
     private static String reason(Exception e) {

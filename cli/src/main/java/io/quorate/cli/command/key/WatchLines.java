@@ -21,7 +21,9 @@ final class WatchLines {
         return switch (event) {
             case WatchEvent.Put put ->
                 Optional.of(columns(
-                        put, zone, put.value().map(value -> KeyText.shown(value.bytes(), KeyText.MAX_VALUE_CHARS))));
+                        put,
+                        zone,
+                        put.value().map(value -> KeyText.printable(value.bytes(), KeyText.MAX_VALUE_CHARS))));
             case WatchEvent.Deleted deleted -> Optional.of(columns(deleted, zone, Optional.empty()));
             case WatchEvent.Expired expired -> Optional.of(columns(expired, zone, Optional.empty()));
             case WatchEvent.Progress _ -> Optional.empty();

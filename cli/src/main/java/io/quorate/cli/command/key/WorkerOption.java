@@ -1,13 +1,13 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Problem;
-import io.quorate.cli.CommandRefusedException;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.client.routing.Directory;
-import io.quorate.server.config.SettingsRefusedException;
+import io.quorate.client.routing.Router;
+import io.quorate.server.config.InvalidSettingsException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,7 +22,7 @@ final class WorkerOption {
 
     /** A client that asks it, or the workers that the controllers name. */
     QuorateClient client(ControllerOption controller)
-            throws AnswerRefusedException, SettingsRefusedException, CommandRefusedException {
+            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
         return client(controller, _ -> {});
     }
 
@@ -32,7 +32,7 @@ final class WorkerOption {
      * @param settings sets what is otherwise for a verb
      */
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
-            throws AnswerRefusedException, SettingsRefusedException, CommandRefusedException {
+            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder().maxResponseBytes(ValueFile.MAX_BYTES);
         try {
             if (worker == null) {
@@ -40,25 +40,25 @@ final class WorkerOption {
             } else {
                 builder.address(worker).onlyTheseWorkers();
             }
-            controller.addTrust(builder);
+            controller.configureSecurity(builder);
         } catch (IllegalArgumentException noAddress) {
-            throw AnswerRefusedException.notApplied(Problem.BAD_REQUEST, String.valueOf(noAddress.getMessage()));
+            throw RequestFailedException.notApplied(Problem.BAD_REQUEST, String.valueOf(noAddress.getMessage()));
         }
         settings.accept(builder);
         return builder.build();
     }
 
     /** Adds what to do if the refusal means that nobody was reached. */
-    AnswerRefusedException advised(AnswerRefusedException refused) {
-        if (!refused.isUnreached()) {
-            return refused;
+    RequestFailedException withAdvice(RequestFailedException failure) {
+        if (!failure.isUnreachable()) {
+            return failure;
         }
         if (worker != null) {
-            return refused.advising(
+            return failure.withAdvice(
                     "Start that worker, name another one, or leave --worker out to ask those that a controller names.");
         }
-        return refused.advising(
-                String.valueOf(refused.getMessage()).contains(Directory.NO_MAP)
+        return failure.withAdvice(
+                String.valueOf(failure.getMessage()).contains(Router.NO_MAP)
                         ? "If no controller runs there, start one or name another with --controller or CONTROLLER."
                                 + " Running workers serve without a controller: name one with --worker."
                         : "If that worker is down, 'quorate status' shows what to do.");

@@ -6,7 +6,7 @@ import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.client.Terms;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,10 @@ final class WriteFlags {
     private boolean explain;
 
     @ArgGroup
-    private @Nullable Wanted wanted;
+    private @Nullable ConditionFlags conditionFlags;
 
     /** The condition of the write; at most one of these flags is given. */
-    static final class Wanted {
+    static final class ConditionFlags {
         @Option(
                 names = "--if-match",
                 paramLabel = "REVISION",
@@ -64,13 +64,13 @@ final class WriteFlags {
         }
     }
 
-    Terms terms() throws AnswerRefusedException {
+    Terms terms() throws RequestFailedException {
         return new Terms(
-                wanted == null ? Condition.ALWAYS : wanted.condition(),
+                conditionFlags == null ? Condition.ALWAYS : conditionFlags.condition(),
                 new io.quorate.client.WriteOptions(Optional.ofNullable(idempotencyKey), acks(), explain));
     }
 
-    private int acks() throws AnswerRefusedException {
+    private int acks() throws RequestFailedException {
         if (acks == null) {
             return WriteRequest.AS_THE_CLUSTER;
         }
@@ -78,17 +78,17 @@ final class WriteFlags {
             return WriteRequest.ALL;
         }
         if (!acks.matches("[1-9]\\d?")) {
-            throw AnswerRefusedException.notApplied(
+            throw RequestFailedException.notApplied(
                     Problem.BAD_REQUEST, "--acks is a number of replicas from 1 to 99, or all; not '" + acks + "'.");
         }
         return Integer.parseInt(acks);
     }
 
     /** Reads a lifetime such as {@code 30s}. */
-    static Lifetime lifetime(String text) throws AnswerRefusedException {
+    static Lifetime parseTtl(String text) throws RequestFailedException {
         Optional<Lifetime> lifetime = LifetimeText.parse(text);
         if (lifetime.isEmpty()) {
-            throw AnswerRefusedException.notApplied(
+            throw RequestFailedException.notApplied(
                     Problem.BAD_REQUEST,
                     "A time to live is a whole number with ms, s, m, h or d, from 1ms to 36525d, or none; not '" + text
                             + "'. A bare number is in seconds.");

@@ -1,9 +1,9 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.cluster.ClusterControl;
-import io.quorate.cli.command.DataFolderOption;
+import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -17,12 +17,12 @@ public final class Down implements Callable<Integer> {
     private Output output = new Output();
 
     @Mixin
-    private DataFolderOption data = new DataFolderOption();
+    private DataDirectoryOption data = new DataDirectoryOption();
 
     @Override
-    public Integer call() throws CommandRefusedException {
-        String line = new ClusterControl(data.folder()).down();
+    public Integer call() throws CommandFailedException {
+        String line = new ClusterControl(data.directory()).down();
         output.print(line, Map.of("line", line));
-        return ExitCode.DONE;
+        return ExitCode.OK;
     }
 }

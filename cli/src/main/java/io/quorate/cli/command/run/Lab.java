@@ -1,9 +1,9 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.command.OrderlyEnd;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.lab.LabServer;
 import io.quorate.simulation.lab.BadLinkException;
 import io.quorate.simulation.lab.Experiment;
@@ -52,10 +52,10 @@ public final class Lab implements Callable<Integer> {
     private boolean noBrowser;
 
     @Override
-    public Integer call() throws CommandRefusedException, InterruptedException {
+    public Integer call() throws CommandFailedException, InterruptedException {
         String run = run();
         if (port < 0 || port > MAX_PORT) {
-            throw new CommandRefusedException(ExitCode.USAGE, "--port is from 0 to " + MAX_PORT + ".");
+            throw new CommandFailedException(ExitCode.USAGE, "--port is from 0 to " + MAX_PORT + ".");
         }
         // The core's classes load while the server and the browser start.
         Thread.ofPlatform()
@@ -66,28 +66,28 @@ public final class Lab implements Callable<Integer> {
             String host = bind.contains(":") ? "[" + bind + "]" : bind;
             String address = "http://" + (at.getAddress().isAnyLocalAddress() ? "localhost" : host) + ":"
                     + server.port() + "/" + run;
-            OrderlyEnd.onSignal(() -> {});
+            ShutdownHook.graceful(() -> {});
             out.print("The lab is open at " + address, Map.of("address", address));
             out.note("Nothing in it is real, so break what you like. Ctrl-C closes it.");
             browse(address);
             Thread.currentThread().join();
         } catch (IOException e) {
-            throw new CommandRefusedException(
-                    ExitCode.REFUSED,
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
                     "The lab cannot listen at %s:%s (%s). If one is open there, use it; otherwise change --port or --bind."
                             .formatted(bind, port, e.getMessage()));
         }
-        return ExitCode.DONE;
+        return ExitCode.OK;
     }
 
     /** The end of the address, from its # on. */
-    private String run() throws CommandRefusedException {
+    private String run() throws CommandFailedException {
         String text = link.replaceFirst("^(http[^#]*)?#?", "");
         try {
             var _ = new LabLink(text);
             return text.isEmpty() ? "" : "#" + text;
         } catch (BadLinkException bad) {
-            throw new CommandRefusedException(ExitCode.USAGE, String.valueOf(bad.getMessage()));
+            throw new CommandFailedException(ExitCode.USAGE, String.valueOf(bad.getMessage()));
         }
     }
 

@@ -2,7 +2,7 @@ package io.quorate.cli.command.run;
 
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import io.quorate.server.wiring.controller.GroupRecovery;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -20,14 +20,14 @@ final class Recover implements Callable<Integer> {
     private Output output = new Output();
 
     @Parameters(paramLabel = "DIR", description = "The DATA_DIR of the controller that is left.")
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Option(names = "--yes", description = "Does it. Without this it only says what may be lost.")
     private boolean confirmed;
 
     @Override
-    public Integer call() throws StartRefusedException {
-        GroupRecovery found = GroupRecovery.of(folder, confirmed);
+    public Integer call() throws StartupException {
+        GroupRecovery found = GroupRecovery.of(directory, confirmed);
         String lost = String.join(", ", found.lost());
         output.print(
                 String.join(
@@ -44,6 +44,6 @@ final class Recover implements Callable<Integer> {
                                         "Nothing was changed. Of several survivors take only one: that with the greatest epoch, then entry. Make sure that "
                                                 + lost + " will never start again, then repeat this with --yes.")),
                 found);
-        return ExitCode.DONE;
+        return ExitCode.OK;
     }
 }

@@ -1,11 +1,11 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.LogSetup;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
-import io.quorate.server.config.SettingsRefusedException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -39,13 +39,13 @@ public final class SettingFlags {
 
     /** Doubles what picocli would take for a placeholder. */
     private static String description(Setting setting) {
-        String fallback = setting.fallback().isEmpty() ? "" : " Default: " + setting.fallback() + ".";
+        String fallback = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
         return (setting.description() + fallback + " Variable: " + setting.variable() + ".").replace("%", "%%");
     }
 
     /** The settings that the command line, the environment and the file name. */
     static Settings settings(ParseResult parsed, Role role, Map<String, String> environment)
-            throws SettingsRefusedException {
+            throws InvalidSettingsException {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.of(role)) {
             String value = parsed.matchedOptionValue(setting.flag(), "");
@@ -60,12 +60,12 @@ public final class SettingFlags {
     }
 
     /** Tells the logging how its lines are to look; before the first of them. */
-    static void applyToLogs(Settings settings) {
-        LogSetup.want(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL));
+    static void configureLogging(Settings settings) {
+        LogSetup.select(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL));
     }
 
-    /** As {@link #applyToLogs(Settings)}, with the lines in a file. */
-    static void applyToLogs(Settings settings, Path file) {
-        LogSetup.wantInFile(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL), file);
+    /** As {@link #configureLogging(Settings)}, with the lines in a file. */
+    static void configureLogging(Settings settings, Path file) {
+        LogSetup.selectWithFile(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL), file);
     }
 }

@@ -1,14 +1,14 @@
 package io.quorate.cli.command.run;
 
 import io.quorate.cli.Build;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.command.Output;
 import io.quorate.simulation.SeedRun;
 import io.quorate.simulation.Shrinker;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.CoverageTable;
-import io.quorate.simulation.cluster.Plant;
+import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.lab.LabLink;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 public final class Simulate implements Callable<Integer> {
     private static final long MILLIS_PER_MINUTE = 60_000;
     private static final int MAX_MINUTES = 24 * 60;
-    private static final int PLANT_SEEDS = 1_000;
+    private static final int SEEDS_PER_INJECTED_BUG = 1_000;
     private static final int SHRINKING_RUNS = 120;
 
     @Spec
@@ -101,40 +101,40 @@ public final class Simulate implements Callable<Integer> {
     private final List<String> links = new ArrayList<>();
 
     @Override
-    public Integer call() throws CommandRefusedException {
+    public Integer call() throws CommandFailedException {
         int code = simulate();
         links.forEach(out::note);
         return code;
     }
 
-    private int simulate() throws CommandRefusedException {
+    private int simulate() throws CommandFailedException {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
-            throw wrong("--minutes is more than 0 and at most " + MAX_MINUTES + ".");
+            throw usageError("--minutes is more than 0 and at most " + MAX_MINUTES + ".");
         }
         String wanted = plants;
         if (wanted != null) {
             return switch (wanted) {
-                case "list" -> listed();
-                case "all" -> searched();
-                default -> throw wrong("--plants takes nothing, or 'all'.");
+                case "list" -> listInjectedBugs();
+                case "all" -> searchInjectedBugs();
+                default -> throw usageError("--plants takes nothing, or 'all'.");
             };
         }
         Range range = range();
         Path file = trace;
         if (file != null) {
             if (range.first() != range.last()) {
-                throw wrong("--trace is for one seed.");
+                throw usageError("--trace is for one seed.");
             }
-            return traced(run(range.first(), named()), file);
+            return runWithTrace(run(range.first(), injectedBug()), file);
         }
         if (faults != null && range.first() != range.last()) {
-            throw wrong("--faults is for one seed.");
+            throw usageError("--faults is for one seed.");
         }
-        return all(range, named());
+        return runSeeds(range, injectedBug());
     }
 
-    private ParameterException wrong(String words) {
-        return new ParameterException(spec.commandLine(), words);
+    private ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /** Seeds, both ends included. */
@@ -148,7 +148,7 @@ public final class Simulate implements Callable<Integer> {
             return new Range(number, number);
         }
         if (one != null) {
-            throw wrong("Give --seed or --seeds.");
+            throw usageError("Give --seed or --seeds.");
         }
         int dots = text.indexOf("..");
         try {
@@ -159,48 +159,49 @@ public final class Simulate implements Callable<Integer> {
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             // It is said below.
         }
-        throw wrong("--seeds '" + text + "' is not two numbers such as 1..200, the lesser one first.");
+        throw usageError("--seeds '" + text + "' is not two numbers such as 1..200, the lesser one first.");
     }
 
-    private Optional<Plant> named() {
+    private Optional<InjectedBug> injectedBug() {
         return Optional.ofNullable(plant)
-                .map(name -> Plant.named(name)
-                        .orElseThrow(() -> wrong("There is no plant '" + name + "': known are "
-                                + Arrays.stream(Plant.values())
-                                        .map(Plant::written)
-                                        .collect(Collectors.joining(", ")) + ".")));
+                .map(name -> InjectedBug.named(name)
+                        .orElseThrow(() -> usageError("There is no plant '" + name + "': known are "
+                                + Arrays.stream(InjectedBug.values())
+                                        .map(InjectedBug::cliName)
+                                        .collect(Collectors.joining(", "))
+                                + ".")));
     }
 
-    private SeedRun run(long number, Optional<Plant> wrongRule) {
-        return new SeedRun(number, (long) (minutes * MILLIS_PER_MINUTE), wrongRule, Optional.ofNullable(faults));
+    private SeedRun run(long number, Optional<InjectedBug> bug) {
+        return new SeedRun(number, (long) (minutes * MILLIS_PER_MINUTE), bug, Optional.ofNullable(faults));
     }
 
-    private int listed() {
-        for (Plant each : Plant.values()) {
+    private int listInjectedBugs() {
+        for (InjectedBug each : InjectedBug.values()) {
             out.print(
-                    "%-30s %s".formatted(each.written(), each.words()),
-                    Map.of("plant", each.written(), "words", each.words()));
+                    "%-30s %s".formatted(each.cliName(), each.description()),
+                    Map.of("plant", each.cliName(), "words", each.description()));
         }
-        return ExitCode.DONE;
+        return ExitCode.OK;
     }
 
     /** Looks for the first seed that finds each plant; one that none of them finds is a violation of its own. */
-    private int searched() throws CommandRefusedException {
-        int code = ExitCode.DONE;
-        for (Plant each : Plant.values()) {
-            Optional<SeedsAhead.Ran> found = firstBroken(each);
-            String words = found.map(ran -> "found by seed %d: %s"
+    private int searchInjectedBugs() throws CommandFailedException {
+        int code = ExitCode.OK;
+        for (InjectedBug each : InjectedBug.values()) {
+            Optional<ParallelSeeds.Result> found = firstViolation(each);
+            String message = found.map(result -> "found by seed %d: %s"
                             .formatted(
-                                    ran.run().seed(),
-                                    ran.report().broken().orElseThrow().promise()))
-                    .orElse("not found by " + PLANT_SEEDS + " seeds");
+                                    result.run().seed(),
+                                    result.report().failure().orElseThrow().invariant()))
+                    .orElse("not found by " + SEEDS_PER_INJECTED_BUG + " seeds");
             out.print(
-                    "%-30s %s".formatted(each.written(), words),
+                    "%-30s %s".formatted(each.cliName(), message),
                     Map.of(
                             "plant",
-                            each.written(),
+                            each.cliName(),
                             "seed",
-                            found.map(ran -> ran.run().seed()).orElse(-1L)));
+                            found.map(result -> result.run().seed()).orElse(-1L)));
             if (found.isEmpty()) {
                 code = ExitCode.VIOLATION;
             }
@@ -208,33 +209,34 @@ public final class Simulate implements Callable<Integer> {
         return code;
     }
 
-    private Optional<SeedsAhead.Ran> firstBroken(Plant wrongRule) throws CommandRefusedException {
-        try (SeedsAhead ahead = new SeedsAhead(1, PLANT_SEEDS, number -> run(number, Optional.of(wrongRule)))) {
-            for (Optional<SeedsAhead.Ran> ran = ahead.next(); ran.isPresent(); ran = ahead.next()) {
-                if (ran.get().report().broken().isPresent()) {
-                    return ran;
+    private Optional<ParallelSeeds.Result> firstViolation(InjectedBug bug) throws CommandFailedException {
+        try (ParallelSeeds runs =
+                new ParallelSeeds(1, SEEDS_PER_INJECTED_BUG, number -> run(number, Optional.of(bug)))) {
+            for (Optional<ParallelSeeds.Result> result = runs.next(); result.isPresent(); result = runs.next()) {
+                if (result.get().report().failure().isPresent()) {
+                    return result;
                 }
             }
             return Optional.empty();
         }
     }
 
-    private int all(Range range, Optional<Plant> wrongRule) throws CommandRefusedException {
+    private int runSeeds(Range range, Optional<InjectedBug> bug) throws CommandFailedException {
         long beginNanos = System.nanoTime();
         long events = 0;
         long simulatedMillis = 0;
         long count = 0;
         Coverage covered = new Coverage();
-        int code = ExitCode.DONE;
-        try (SeedsAhead ahead = new SeedsAhead(range.first(), range.last(), number -> run(number, wrongRule))) {
-            for (Optional<SeedsAhead.Ran> ran = ahead.next(); ran.isPresent(); ran = ahead.next()) {
-                SeedRun.Report report = ran.get().report();
+        int code = ExitCode.OK;
+        try (ParallelSeeds runs = new ParallelSeeds(range.first(), range.last(), number -> run(number, bug))) {
+            for (Optional<ParallelSeeds.Result> result = runs.next(); result.isPresent(); result = runs.next()) {
+                SeedRun.Report report = result.get().report();
                 count++;
                 events += report.events();
                 covered.add(report.coverage());
                 simulatedMillis += report.simulatedMillis();
-                tell(ran.get().run(), report);
-                if (report.broken().isPresent()) {
+                printResult(result.get().run(), report);
+                if (report.failure().isPresent()) {
                     code = ExitCode.VIOLATION;
                     if (!keepGoing) {
                         break;
@@ -251,17 +253,17 @@ public final class Simulate implements Callable<Integer> {
         return code;
     }
 
-    private int traced(SeedRun run, Path file) throws CommandRefusedException {
+    private int runWithTrace(SeedRun run, Path file) throws CommandFailedException {
         try (PrintWriter lines = new PrintWriter(Files.newBufferedWriter(file))) {
             SeedRun.Report report = run.run(lines::println);
-            tell(run, report);
-            return report.broken().isPresent() ? ExitCode.VIOLATION : ExitCode.DONE;
+            printResult(run, report);
+            return report.failure().isPresent() ? ExitCode.VIOLATION : ExitCode.OK;
         } catch (IOException e) {
-            throw new CommandRefusedException(ExitCode.REFUSED, "The trace cannot be written: " + e.getMessage());
+            throw new CommandFailedException(ExitCode.FAILED, "The trace cannot be written: " + e.getMessage());
         }
     }
 
-    private void tell(SeedRun run, SeedRun.Report report) {
+    private void printResult(SeedRun run, SeedRun.Report report) {
         Map<String, Object> line = new TreeMap<>(Map.of(
                 "seed", run.seed(),
                 "traceHash", report.traceHash(),
@@ -269,8 +271,8 @@ public final class Simulate implements Callable<Integer> {
                 "faults", report.faults(),
                 "operations", report.operations(),
                 "violations",
-                        report.broken()
-                                .map(each -> List.of(each.promise() + ": " + each.words()))
+                        report.failure()
+                                .map(each -> List.of(each.invariant() + ": " + each.message()))
                                 .orElse(List.of())));
         out.print(
                 "seed %d  trace %s  %d events  %d faults  %d operations  %s"
@@ -280,27 +282,27 @@ public final class Simulate implements Callable<Integer> {
                                 report.events(),
                                 report.faults(),
                                 report.operations(),
-                                report.broken().isPresent() ? "VIOLATION" : "all held"),
+                                report.failure().isPresent() ? "VIOLATION" : "all held"),
                 line);
-        report.broken().ifPresent(broken -> explain(run, report, broken));
+        report.failure().ifPresent(broken -> explain(run, report, broken));
     }
 
-    private void explain(SeedRun run, SeedRun.Report report, SeedRun.Broken broken) {
+    private void explain(SeedRun run, SeedRun.Report report, SeedRun.Failure broken) {
         out.note("Seed %d broke a promise after %.3f s of simulated time, on %s, commit %s:"
-                .formatted(run.seed(), report.simulatedMillis() / 1e3, run.shape(), Build.commit()));
-        out.note("  " + broken.promise().words());
-        out.note("  " + broken.words());
-        SeedRun least = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
-        if (least.only().isPresent()) {
+                .formatted(run.seed(), report.simulatedMillis() / 1e3, run.topology(), Build.commit()));
+        out.note("  " + broken.invariant().description());
+        out.note("  " + broken.message());
+        SeedRun smallest = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
+        if (smallest.only().isPresent()) {
             out.note("These faults are enough:");
-            least.faultLines().forEach(line -> out.note("  " + line));
+            smallest.faultLines().forEach(line -> out.note("  " + line));
         }
         out.note("What happened last:");
-        least.lastLines().forEach(last -> out.note("  " + last));
+        smallest.lastLines().forEach(last -> out.note("  " + last));
         out.note("Again: quorate simulate --seed " + run.seed() + " --minutes " + minutes
-                + run.plant().map(each -> " --plant " + each.written()).orElse("")
-                + least.only().map(Simulate::asOption).orElse(""));
-        links.add(LabLink.toFailure(Build.name(), least, least.equals(run) ? report : least.run())
+                + run.bug().map(each -> " --plant " + each.cliName()).orElse("")
+                + smallest.only().map(Simulate::asOption).orElse(""));
+        links.add(LabLink.toFailure(Build.name(), smallest, smallest.equals(run) ? report : smallest.run())
                 .map(link -> "See it: quorate lab '" + Lab.ADDRESS + "#" + link + "'")
                 .orElse("The failure of seed " + run.seed() + " is beyond the ten minutes that the lab shows."));
     }

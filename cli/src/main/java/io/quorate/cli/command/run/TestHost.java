@@ -2,19 +2,19 @@ package io.quorate.cli.command.run;
 
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.LogSetup;
-import io.quorate.cli.node.ControllerPart;
+import io.quorate.cli.node.EmbeddedController;
+import io.quorate.cli.node.EmbeddedWorker;
 import io.quorate.cli.node.EventLoops;
-import io.quorate.cli.node.Part;
-import io.quorate.cli.node.PartListener;
-import io.quorate.cli.node.PartOptions;
-import io.quorate.cli.node.WorkerPart;
+import io.quorate.cli.node.Node;
+import io.quorate.cli.node.NodeListener;
+import io.quorate.cli.node.NodeOptions;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
-import io.quorate.server.config.SettingsRefusedException;
-import io.quorate.server.fault.Staged;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Vertx;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,65 +36,66 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "test-host", hidden = true)
 public final class TestHost implements Callable<Integer> {
-    private @Nullable Part part;
+    private @Nullable Node node;
 
     @Override
     public Integer call() throws IOException {
-        LogSetup.want("text", "info");
+        LogSetup.select("text", "info");
         Vertx vertx = EventLoops.open(1);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             try {
-                obey(vertx, List.of(line.split("\t")));
+                execute(vertx, List.of(line.split("\t")));
                 System.out.println("done");
-            } catch (SettingsRefusedException | StartRefusedException refused) {
+            } catch (InvalidSettingsException | StartupException refused) {
                 System.out.println("refused " + refused.getMessage());
             }
             System.out.flush();
         }
-        return ExitCode.DONE;
+        return ExitCode.OK;
     }
 
-    private void obey(Vertx vertx, List<String> words) throws SettingsRefusedException, StartRefusedException {
-        PartListener listener = (_, line) -> System.err.println(line);
+    private void execute(Vertx vertx, List<String> words) throws InvalidSettingsException, StartupException {
+        NodeListener listener = (_, line) -> System.err.println(line);
         switch (words.getFirst()) {
             case "worker" ->
-                start(new WorkerPart(vertx, options(Role.WORKER, words).worker(), listener));
+                start(new EmbeddedWorker(vertx, options(Role.WORKER, words).worker(), listener));
             case "controller" ->
-                start(new ControllerPart(vertx, options(Role.CONTROLLER, words).controller(), listener));
-            case "ahead" -> Staged.ahead(Long.parseLong(words.get(1)));
-            case "cut" -> Staged.cut(Boolean.parseBoolean(words.get(1)));
-            case "end" -> end();
-            default -> throw new SettingsRefusedException("quorate-test and the runtime are of different releases.");
+                start(new EmbeddedController(
+                        vertx, options(Role.CONTROLLER, words).controller(), listener));
+            case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(words.get(1)));
+            case "cut" -> InjectedFaults.cut(Boolean.parseBoolean(words.get(1)));
+            case "end" -> stop();
+            default -> throw new InvalidSettingsException("quorate-test and the runtime are of different releases.");
         }
     }
 
-    private void start(Part next) throws StartRefusedException {
+    private void start(Node next) throws StartupException {
         next.start();
-        part = next;
+        node = next;
     }
 
-    private void end() {
-        if (part instanceof WorkerPart worker) {
+    private void stop() {
+        if (node instanceof EmbeddedWorker worker) {
             worker.abort();
-        } else if (part != null) {
-            part.stop();
+        } else if (node != null) {
+            node.stop();
         }
-        part = null;
-        Staged.cut(false);
+        node = null;
+        InjectedFaults.cut(false);
     }
 
-    private static PartOptions options(Role role, List<String> words) throws SettingsRefusedException {
+    private static NodeOptions options(Role role, List<String> words) throws InvalidSettingsException {
         Map<String, String> variables = new HashMap<>();
         for (String word : words.subList(1, words.size())) {
             String[] pair = word.split("=", 2);
-            if (pair.length < 2 || Setting.named(pair[0]).isEmpty()) {
-                throw new SettingsRefusedException("'" + word + "' is not a setting such as REPLICAS=3.");
+            if (pair.length < 2 || Setting.forVariable(pair[0]).isEmpty()) {
+                throw new InvalidSettingsException("'" + word + "' is not a setting such as REPLICAS=3.");
             }
             variables.put(pair[0], pair[1]);
         }
         Settings settings = Settings.of(role, Map.of(), variables, PropertiesFile.NONE);
 
-        return new PartOptions(settings, false);
+        return new NodeOptions(settings, false);
     }
 }

@@ -1,21 +1,21 @@
 package io.quorate.cli.command.run;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
-import io.quorate.cli.cluster.ClusterFolder;
+import io.quorate.cli.cluster.ClusterDirectory;
 import io.quorate.cli.cluster.ClusterPlan;
 import io.quorate.cli.cluster.ClusterRequest;
-import io.quorate.cli.cluster.PartPlan;
-import io.quorate.cli.cluster.Rehearsal;
+import io.quorate.cli.cluster.NodePlan;
 import io.quorate.cli.cluster.RunningCluster;
-import io.quorate.cli.command.DataFolderOption;
-import io.quorate.cli.command.OrderlyEnd;
+import io.quorate.cli.cluster.TrainingLoad;
+import io.quorate.cli.command.DataDirectoryOption;
 import io.quorate.cli.command.Output;
-import io.quorate.server.config.MemoryShare;
+import io.quorate.cli.command.ShutdownHook;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
-import io.quorate.server.config.SettingsRefusedException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,14 +37,14 @@ import picocli.CommandLine.Spec;
             "Started again with the same folder, it is the same cluster with the same data."
         })
 public final class Up implements Callable<Integer>, RunningCluster.Events {
-    private static final Duration READY_LIMIT = Duration.ofSeconds(30);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @Mixin
     private Output output = new Output();
 
     @Mixin
-    private DataFolderOption data = new DataFolderOption();
+    private DataDirectoryOption data = new DataDirectoryOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -88,94 +88,95 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
             description = "Stops in order as soon as the cluster is ready, which shows how long a start takes.")
     private boolean untilReady;
 
-    /** For those who build a distribution: see {@link Rehearsal}. */
+    /** For those who build a distribution: see {@link TrainingLoad}. */
     @Option(names = "--rehearse", hidden = true, paramLabel = "S")
-    private @Nullable Integer rehearsalSeconds;
+    private @Nullable Integer trainingSeconds;
 
     @Override
-    public Integer call() throws CommandRefusedException, SettingsRefusedException {
+    public Integer call() throws CommandFailedException, InvalidSettingsException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
-        SettingFlags.applyToLogs(settings, data.folder().logFile());
+        SettingFlags.configureLogging(settings, data.directory().logFile());
         ClusterRequest request = new ClusterRequest(
                 Optional.ofNullable(controllers),
                 Optional.ofNullable(workers),
                 Optional.ofNullable(port),
                 settings,
                 secure);
-        long begunNanos = System.nanoTime();
-        RunningCluster cluster = RunningCluster.prepare(data.folder(), request, processes, this);
-        OrderlyEnd end = OrderlyEnd.onSignal(() -> {
+        long startNanos = System.nanoTime();
+        RunningCluster cluster = RunningCluster.prepare(data.directory(), request, processes, this);
+        ShutdownHook hook = ShutdownHook.graceful(() -> {
             output.event("stopping", "Stopping…");
             cluster.stopAll();
             output.event("stopped", "Stopped.");
         });
         try {
-            warnOfMemory(cluster.plan().workers(), settings);
+            warnIfLowMemory(cluster.plan().workers(), settings);
             cluster.start();
-            printAddresses(data.folder(), cluster.plan());
-            awaitReady(cluster, begunNanos);
-            if (rehearsalSeconds != null) {
-                Rehearsal.run(cluster.plan(), Duration.ofSeconds(rehearsalSeconds));
+            printAddresses(data.directory(), cluster.plan());
+            awaitReady(cluster, startNanos);
+            if (trainingSeconds != null) {
+                TrainingLoad.run(cluster.plan(), Duration.ofSeconds(trainingSeconds));
             } else if (!untilReady) {
                 cluster.ended(FOREVER);
             }
-            end.cancel();
-            return end(cluster);
+            hook.cancel();
+            return shutDown(cluster);
         } finally {
-            end.cancel();
+            hook.cancel();
             cluster.stopAll();
         }
     }
 
-    private void warnOfMemory(int workers, Settings settings) throws SettingsRefusedException {
+    private void warnIfLowMemory(int workers, Settings settings) throws InvalidSettingsException {
         long wanted = settings.bytes(Setting.MEMORY);
-        MemoryShare share = processes ? MemoryShare.ofProcess(workers, wanted) : MemoryShare.here(workers, wanted);
-        Surroundings.warnOfMemory(settings, share, processes ? 1 : workers, output);
+        MemoryBudget share =
+                processes ? MemoryBudget.ofProcess(workers, wanted) : MemoryBudget.inThisProcess(workers, wanted);
+        HostEnvironment.warnIfLowMemory(settings, share, processes ? 1 : workers, output);
     }
 
-    private int end(RunningCluster cluster) {
+    private int shutDown(RunningCluster cluster) {
         cluster.failure().ifPresent(output::note);
         output.event("stopping", "Stopping…");
         cluster.stopAll();
         output.event("stopped", "Stopped.");
-        return cluster.failure().isPresent() ? ExitCode.REFUSED : ExitCode.DONE;
+        return cluster.failure().isPresent() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private void awaitReady(RunningCluster cluster, long begunNanos) {
-        List<String> missing = cluster.awaitReady(READY_LIMIT);
+    private void awaitReady(RunningCluster cluster, long startNanos) {
+        List<String> missing = cluster.awaitReady(READY_TIMEOUT);
         while (!missing.isEmpty() && !cluster.ended(Duration.ZERO)) {
-            String line = "Not ready after " + READY_LIMIT.toSeconds() + " s: " + String.join("; ", missing)
+            String line = "Not ready after " + READY_TIMEOUT.toSeconds() + " s: " + String.join("; ", missing)
                     + ". Still waiting.";
             output.print(line, Map.of("event", "waiting", "missing", missing));
             missing = cluster.awaitReady(FOREVER);
         }
         if (missing.isEmpty()) {
-            long millis = (System.nanoTime() - begunNanos) / 1_000_000;
+            long millis = (System.nanoTime() - startNanos) / 1_000_000;
             output.print("ready", Map.of("event", "ready", "millis", millis));
             if (cluster.plan().secure()) {
-                new FirstSteps(cluster.plan(), data.folder()).print(output, cluster.newPassword());
+                new SecureQuickStart(cluster.plan(), data.directory()).print(output, cluster.newPassword());
             }
         }
     }
 
-    private void printAddresses(ClusterFolder folder, ClusterPlan plan) {
+    private void printAddresses(ClusterDirectory directory, ClusterPlan plan) {
         Map<String, String> addresses = new LinkedHashMap<>();
         Map<String, String> redisAddresses = new LinkedHashMap<>();
         StringBuilder text = new StringBuilder();
-        for (PartPlan part : plan.parts()) {
-            addresses.put(part.id(), plan.http(part));
-            plan.redis(part).ifPresent(address -> redisAddresses.put(part.id(), address));
-            text.append(part.isWorker() ? "worker     " : "controller ")
-                    .append(String.format("%-4s", part.id()))
-                    .append(plan.http(part))
-                    .append(plan.redis(part).map(address -> "   " + address).orElse(""))
+        for (NodePlan node : plan.nodes()) {
+            addresses.put(node.id(), plan.http(node));
+            plan.redis(node).ifPresent(address -> redisAddresses.put(node.id(), address));
+            text.append(node.isWorker() ? "worker     " : "controller ")
+                    .append(String.format("%-4s", node.id()))
+                    .append(plan.http(node))
+                    .append(plan.redis(node).map(address -> "   " + address).orElse(""))
                     .append(System.lineSeparator());
         }
         text.append("web page       ")
                 .append(plan.controllerAddresses().getFirst())
                 .append('/');
-        text.append(System.lineSeparator()).append("data           ").append(folder.root());
-        text.append(System.lineSeparator()).append("log            ").append(folder.logFile());
+        text.append(System.lineSeparator()).append("data           ").append(directory.root());
+        text.append(System.lineSeparator()).append("log            ").append(directory.logFile());
         output.print(
                 text.toString(),
                 Map.of(
@@ -186,13 +187,13 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
                         "redisAddresses",
                         redisAddresses,
                         "data",
-                        folder.root().toString(),
+                        directory.root().toString(),
                         "log",
-                        folder.logFile().toString()));
+                        directory.logFile().toString()));
     }
 
     @Override
-    public void partEnded(String id, String line) {
+    public void nodeExited(String id, String line) {
         output.print(
                 id + " has ended: " + line + " Start it again with 'quorate start " + id + "'.",
                 Map.of("event", "partEnded", "id", id, "line", line));

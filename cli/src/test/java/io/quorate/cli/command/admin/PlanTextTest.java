@@ -30,8 +30,8 @@ class PlanTextTest {
     void theTimeLeftOfADrainFollowsItsPace() {
         DrainProgress progress = new DrainProgress();
 
-        assertThat(progress.take(plan(4_000), 1_000)).contains("2 partitions left: 2.5 MB to copy, about 4 s");
-        assertThat(progress.take(plan(4_000), 2_000)).isEmpty();
-        assertThat(progress.take(plan(3_000), 11_000)).contains("2 partitions left: 2.5 MB to copy, about 30 s");
+        assertThat(progress.update(plan(4_000), 1_000)).contains("2 partitions left: 2.5 MB to copy, about 4 s");
+        assertThat(progress.update(plan(4_000), 2_000)).isEmpty();
+        assertThat(progress.update(plan(3_000), 11_000)).contains("2 partitions left: 2.5 MB to copy, about 30 s");
     }
 }

@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class BackupCheckTest {
     private static Optional<String> fault(String json) {
-        return BackupVerbs.Show.fault(new JsonMapper().readTree(json.replace('\'', '"')), 60_000);
+        return BackupCommands.Status.checkFailure(new JsonMapper().readTree(json.replace('\'', '"')), 60_000);
     }
 
     @Test

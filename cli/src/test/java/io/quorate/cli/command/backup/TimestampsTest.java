@@ -3,7 +3,7 @@ package io.quorate.cli.command.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,7 @@ class TimestampsTest {
         2026-10-25 02:30:00 CET                   | 2026-10-25T01:30:00Z
         @1796566500.5                             | 2026-12-06T14:15:00.500Z
         """)
-    void timesAreReadAsToolsPrintThem(String text, Instant expected) throws CommandRefusedException {
+    void timesAreReadAsToolsPrintThem(String text, Instant expected) throws CommandFailedException {
         assertThat(Timestamps.parse("--at", text, BERLIN)).isEqualTo(expected);
     }
 
@@ -57,7 +57,7 @@ class TimestampsTest {
         """)
     void aRefusalNamesWhatIsWrong(String text, String reason) {
         assertThatThrownBy(() -> Timestamps.parse("--at", text, BERLIN))
-                .isInstanceOf(CommandRefusedException.class)
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining(reason);
     }
 }

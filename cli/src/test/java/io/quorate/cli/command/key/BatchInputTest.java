@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Value;
-import io.quorate.cli.CommandRefusedException;
+import io.quorate.cli.CommandFailedException;
 import io.quorate.client.BatchItem;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,13 +26,13 @@ class BatchInputTest {
                 "{\n  \"op\": \"put\",\n  \"key\": \"k\",\n  \"value\": 8E-7\n}\n",
                 "{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":8E-7}]}"
             })
-    void aValueThatIsNoStringIsSentAsItStandsThere(String content) throws CommandRefusedException {
+    void aValueThatIsNoStringIsSentAsItStandsThere(String content) throws CommandFailedException {
         BatchItem item = new BatchItem.Write(new Command.Put(Bytes.utf8("k"), Value.json("8E-7")));
 
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
             try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), "")) {
-                assertThat(input.next()).hasValue(new BatchInput.Part.Items(List.of(item)));
+                assertThat(input.next()).hasValue(new BatchInput.Request.Independent(List.of(item)));
                 assertThat(input.next()).isEmpty();
             }
         }
@@ -42,8 +42,8 @@ class BatchInputTest {
     void whatIsNoItemIsToldWithAnExample() {
         for (String other :
                 List.of("{\"value\": NaN}", "op,key", "{\"op\":\"put\",\"key\":\"k\",\"ttl\":9e9999999999}")) {
-            assertThatExceptionOfType(CommandRefusedException.class)
-                    .isThrownBy(() -> BatchInput.check(
+            assertThatExceptionOfType(CommandFailedException.class)
+                    .isThrownBy(() -> BatchInput.validate(
                             () -> new ByteArrayInputStream(Bytes.utf8(other).toArray())))
                     .withMessageContainingAll(
                             "Item 0", "{\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}", "Nothing was sent.")

@@ -2,19 +2,19 @@ package io.quorate.cli.command.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.client.AnswerRefusedException;
+import io.quorate.cli.client.RequestFailedException;
 import io.quorate.client.Refusal;
-import io.quorate.client.routing.Directory;
+import io.quorate.client.routing.Router;
 import org.junit.jupiter.api.Test;
 
 class WorkerOptionTest {
-    private static AnswerRefusedException advised(String detail) {
-        return new WorkerOption().advised(AnswerRefusedException.notApplied(Refusal.unreached(detail)));
+    private static RequestFailedException advised(String detail) {
+        return new WorkerOption().withAdvice(RequestFailedException.notApplied(Refusal.unreached(detail)));
     }
 
     @Test
     void aControllerIsSuspectedOnlyIfThereIsNoMap() {
-        assertThat(advised(Directory.NO_MAP + " (no connection).")).hasMessageContaining("--controller");
+        assertThat(advised(Router.NO_MAP + " (no connection).")).hasMessageContaining("--controller");
         assertThat(advised("http://w1:8001 did not answer within 2500 ms"))
                 .hasMessageContaining("'quorate status'")
                 .hasMessageNotContaining("controller");

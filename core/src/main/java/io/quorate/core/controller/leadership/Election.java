@@ -7,11 +7,11 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.DecisionBatch;
-import io.quorate.core.controller.state.Elected;
-import io.quorate.core.controller.state.KeptConfiguration;
+import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RetainedConfiguration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -32,14 +32,14 @@ public final class Election {
     private static final long AVOIDANCE_MILLIS = 1_000;
 
     /** A complete fence without a possible leader waits so long for further answers. */
-    private static final long HOLDER_MILLIS = 500;
+    private static final long CANDIDATE_WAIT_MILLIS = 500;
 
     private static final long PREFERENCE_MILLIS = 100;
 
     private static final int PARTITIONS_PER_PREFERENCE = 256;
 
     /** The term of a partition is raised at most once in this time, unless something was lost. */
-    static final long TERM_PAUSE_MILLIS = 2_000;
+    static final long MIN_TERM_MILLIS = 2_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -52,127 +52,132 @@ public final class Election {
     }
 
     /** Decides about a partition whose greatest term has no leader yet. */
-    public void decide(PartitionState partition, PartitionWatch watch, Now now, DecisionBatch batch) {
-        if (watch.termOnDisk > partition.term()) {
-            batch.start(partition, watch.termOnDisk, partition.configuration(), "a greater term stands on a disk");
+    public void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        if (tracker.termOnDisk > partition.term()) {
+            batch.startTerm(
+                    partition, tracker.termOnDisk, partition.configuration(), "a greater term stands on a disk");
             return;
         }
-        NavigableMap<Member, LogPosition> pool = pool(partition, watch, now);
-        if (pool.isEmpty()) {
-            watch.fencedSinceNanos = Optional.empty();
-            giveUpHopeless(partition, watch, now, batch);
+        NavigableMap<Member, LogPosition> eligible = eligibleReplies(partition, tracker, now);
+        if (eligible.isEmpty()) {
+            tracker.fencedSinceNanos = Optional.empty();
+            revertIfUnviable(partition, tracker, now, batch);
             return;
         }
-        long since = watch.fencedSinceNanos.orElse(now.monotonicNanos());
-        watch.fencedSinceNanos = Optional.of(since);
+        long since = tracker.fencedSinceNanos.orElse(now.monotonicNanos());
+        tracker.fencedSinceNanos = Optional.of(since);
         LogPosition greatest =
-                pool.values().stream().max(LogPosition::compareTo).orElseThrow();
-        List<Member> holders = pool.keySet().stream()
-                .filter(member -> greatest.equals(pool.get(member)) && workers.alive(member))
+                eligible.values().stream().max(LogPosition::compareTo).orElseThrow();
+        List<Member> upToDate = eligible.keySet().stream()
+                .filter(member -> greatest.equals(eligible.get(member)) && workers.alive(member))
                 .toList();
-        Optional<Member> candidate = candidate(partition.configuration(), holders, watch);
+        Optional<Member> candidate = candidate(partition.configuration(), upToDate, tracker);
         if (candidate.isPresent()) {
-            if (!preferredMayStillAnswer(partition, watch, since, now)) {
+            if (!awaitsPreferredLeader(partition, tracker, since, now)) {
                 elect(partition, candidate.get(), batch);
             }
-        } else if (everybodyAnswered(partition, watch) || now.isPast(since, HOLDER_MILLIS)) {
-            configurationOf(holders, partition)
-                    .ifPresent(next -> batch.start(partition, 0, next, "nobody there holds everything"));
+        } else if (allReplied(partition, tracker) || now.hasElapsed(since, CANDIDATE_WAIT_MILLIS)) {
+            configurationOf(upToDate, partition)
+                    .ifPresent(next -> batch.startTerm(partition, 0, next, "nobody there holds everything"));
         }
     }
 
     /** The answers to choose from: those of good members if they are complete, after a while all. */
-    private NavigableMap<Member, LogPosition> pool(PartitionState partition, PartitionWatch watch, Now now) {
-        NavigableMap<Member, LogPosition> good = answers(watch, member -> desirable(watch, member));
-        if (rules.fenceIsComplete(partition, good.keySet(), workers::lost)) {
-            return good;
+    private NavigableMap<Member, LogPosition> eligibleReplies(
+            PartitionState partition, PartitionTracker tracker, Now now) {
+        NavigableMap<Member, LogPosition> suitable = replies(tracker, member -> isSuitable(tracker, member));
+        if (rules.fenceIsComplete(partition, suitable.keySet(), workers::lost)) {
+            return suitable;
         }
-        boolean patient = !now.isPast(watch.termSinceNanos, AVOIDANCE_MILLIS);
-        boolean enough = rules.fenceIsComplete(partition, watch.fenced.keySet(), workers::lost);
-        return enough && (!patient || desirableHolder(partition, watch)) ? watch.fenced : new TreeMap<>(Members.ORDER);
+        boolean stillAvoiding = !now.hasElapsed(tracker.termSinceNanos, AVOIDANCE_MILLIS);
+        boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
+        return enough && (!stillAvoiding || hasSuitableCandidate(partition, tracker))
+                ? tracker.fenced
+                : new TreeMap<>(Members.ORDER);
     }
 
-    private boolean desirableHolder(PartitionState partition, PartitionWatch watch) {
+    private boolean hasSuitableCandidate(PartitionState partition, PartitionTracker tracker) {
         LogPosition greatest =
-                watch.fenced.values().stream().max(LogPosition::compareTo).orElse(LogPosition.START);
+                tracker.fenced.values().stream().max(LogPosition::compareTo).orElse(LogPosition.START);
         return partition.configuration().members().stream()
-                .anyMatch(member -> desirable(watch, member) && greatest.equals(watch.fenced.get(member)));
+                .anyMatch(member -> isSuitable(tracker, member) && greatest.equals(tracker.fenced.get(member)));
     }
 
-    private static NavigableMap<Member, LogPosition> answers(PartitionWatch watch, Predicate<Member> wanted) {
-        NavigableMap<Member, LogPosition> answers = new TreeMap<>(Members.ORDER);
-        watch.fenced.forEach((member, last) -> {
+    private static NavigableMap<Member, LogPosition> replies(PartitionTracker tracker, Predicate<Member> wanted) {
+        NavigableMap<Member, LogPosition> matching = new TreeMap<>(Members.ORDER);
+        tracker.fenced.forEach((member, last) -> {
             if (wanted.test(member)) {
-                answers.put(member, last);
+                matching.put(member, last);
             }
         });
-        return answers;
+        return matching;
     }
 
     /** Whether the member should lead: it is good, and the term was not started to replace it. */
-    private boolean desirable(PartitionWatch watch, Member member) {
-        return workers.good(member) && !watch.isDamaged(member) && !watch.avoided.equals(Optional.of(member));
+    private boolean isSuitable(PartitionTracker tracker, Member member) {
+        return workers.healthy(member) && !tracker.isDamaged(member) && !tracker.avoided.equals(Optional.of(member));
     }
 
     /** Desirable members first, then the others: those in the leaders' region, then in the configuration's order. */
-    private Optional<Member> candidate(Configuration configuration, List<Member> holders, PartitionWatch watch) {
+    private Optional<Member> candidate(Configuration configuration, List<Member> upToDate, PartitionTracker tracker) {
         List<Member> inOrder = configuration.members().stream()
-                .filter(holders::contains)
-                .sorted(Comparator.comparing(member -> !workers.atHome(member)))
+                .filter(upToDate::contains)
+                .sorted(Comparator.comparing(member -> !workers.inLeaderRegion(member)))
                 .toList();
         return inOrder.stream()
-                .filter(member -> desirable(watch, member))
+                .filter(member -> isSuitable(tracker, member))
                 .findFirst()
                 .or(() -> inOrder.stream().findFirst());
     }
 
-    private boolean preferredMayStillAnswer(PartitionState partition, PartitionWatch watch, long since, Now now) {
-        boolean answered = partition.configuration().members().stream()
-                .filter(member -> desirable(watch, member))
+    private boolean awaitsPreferredLeader(PartitionState partition, PartitionTracker tracker, long since, Now now) {
+        boolean replied = partition.configuration().members().stream()
+                .filter(member -> isSuitable(tracker, member))
                 .findFirst()
-                .map(watch.fenced::containsKey)
+                .map(tracker.fenced::containsKey)
                 .orElse(true);
-        return !answered && !now.isPast(since, preferenceMillis(watch.crowd));
+        return !replied && !now.hasElapsed(since, preferenceMillis(tracker.concurrentElections));
     }
 
-    private boolean everybodyAnswered(PartitionState partition, PartitionWatch watch) {
-        return partition.fenced().stream().filter(workers::alive).allMatch(watch.fenced::containsKey);
+    private boolean allReplied(PartitionState partition, PartitionTracker tracker) {
+        return partition.fenceTargets().stream().filter(workers::alive).allMatch(tracker.fenced::containsKey);
     }
 
-    private void elect(PartitionState partition, Member leader, DecisionBatch batch) {
+    private void elect(PartitionState partition, Member leader, MetadataBatch batch) {
         state.worker(leader.worker())
-                .ifPresent(worker -> batch.elect(partition, new Elected(leader, worker.incarnation())));
+                .ifPresent(worker -> batch.elect(partition, new ElectedLeader(leader, worker.incarnation())));
     }
 
     /** A kept configuration with a holder, one that can work if there is one, the latest of those. */
-    private Optional<Configuration> configurationOf(List<Member> holders, PartitionState partition) {
-        List<Configuration> theirs = partition.kept().reversed().stream()
-                .filter(KeptConfiguration::wasLed)
-                .map(KeptConfiguration::configuration)
-                .filter(each -> holders.stream().anyMatch(each::contains))
+    private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
+        List<Configuration> candidates = partition.retained().reversed().stream()
+                .filter(RetainedConfiguration::hadLeader)
+                .map(RetainedConfiguration::configuration)
+                .filter(each -> upToDate.stream().anyMatch(each::contains))
                 .toList();
-        return theirs.stream()
-                .filter(workers::canWork)
+        return candidates.stream()
+                .filter(workers::canCommit)
                 .findFirst()
-                .or(() -> theirs.stream().findFirst());
+                .or(() -> candidates.stream().findFirst());
     }
 
     /** When the new configuration cannot work and an older one can, the term is given up. */
-    private void giveUpHopeless(PartitionState partition, PartitionWatch watch, Now now, DecisionBatch batch) {
-        if (now.isPast(watch.termSinceNanos, TERM_PAUSE_MILLIS)) {
-            workable(partition).ifPresent(next -> batch.start(partition, 0, next, "the new replicas are lost"));
+    private void revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        if (now.hasElapsed(tracker.termSinceNanos, MIN_TERM_MILLIS)) {
+            fallbackConfiguration(partition)
+                    .ifPresent(next -> batch.startTerm(partition, 0, next, "the new replicas are lost"));
         }
     }
 
     /** A kept configuration that can work, if the present one, which differs, cannot. */
-    Optional<Configuration> workable(PartitionState partition) {
-        if (workers.canWork(partition.configuration())) {
+    Optional<Configuration> fallbackConfiguration(PartitionState partition) {
+        if (workers.canCommit(partition.configuration())) {
             return Optional.empty();
         }
-        return partition.kept().reversed().stream()
-                .filter(KeptConfiguration::wasLed)
-                .map(KeptConfiguration::configuration)
-                .filter(each -> !each.equals(partition.configuration()) && workers.canWork(each))
+        return partition.retained().reversed().stream()
+                .filter(RetainedConfiguration::hadLeader)
+                .map(RetainedConfiguration::configuration)
+                .filter(each -> !each.equals(partition.configuration()) && workers.canCommit(each))
                 .findFirst();
     }
 

@@ -1,10 +1,10 @@
 /**
  * Who leads a partition.
  *
- * <p>{@link io.quorate.core.controller.leadership.Election#decide} chooses a leader for a term from the answers to its
- * fence. From then on {@link io.quorate.core.controller.leadership.Tenure#decide} decides whether that leader stays or a
+ * <p>{@link io.quorate.core.controller.leadership.Election#propose} chooses a leader for a term from the answers to its
+ * fence. From then on {@link io.quorate.core.controller.leadership.LeaderMonitor#propose} decides whether that leader stays or a
  * further term starts. Both read what was heard of the partition from its
- * {@link io.quorate.core.controller.leadership.PartitionWatch}.
+ * {@link io.quorate.core.controller.leadership.PartitionTracker}.
  */
 @NullMarked
 package io.quorate.core.controller.leadership;

@@ -4,16 +4,16 @@ import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.liveness.Admission.Verdict.Known;
-import io.quorate.core.controller.liveness.Admission.Verdict.Refuse;
 import io.quorate.core.controller.liveness.Admission.Verdict.Register;
+import io.quorate.core.controller.liveness.Admission.Verdict.Reject;
 import io.quorate.core.controller.liveness.Admission.Verdict.Wait;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.RegisteredWorker;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer.Refused;
-import io.quorate.core.message.HeartbeatAnswer.Refused.Kind;
+import io.quorate.core.message.HeartbeatResponse.Rejected;
+import io.quorate.core.message.HeartbeatResponse.Rejected.Kind;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -37,45 +37,45 @@ public final class Admission {
         record Wait(String reason) implements Verdict {}
 
         /** The process is refused for good. */
-        record Refuse(Refused answer) implements Verdict {}
+        record Reject(Rejected answer) implements Verdict {}
     }
 
     private final ClusterState state;
     private final Workers workers;
     private final ControllerSettings settings;
-    private final OldCopies oldCopies;
+    private final StaleDisks staleDisks;
     private final BooleanSupplier stale;
-    private final Doubts doubts = new Doubts();
+    private final ConflictingHeartbeats conflicts = new ConflictingHeartbeats();
 
     /** @param stale whether the state may lack decisions, so that a worker is not refused for contradicting it */
     public Admission(
             ClusterState state,
             Workers workers,
             ControllerSettings settings,
-            OldCopies oldCopies,
+            StaleDisks staleDisks,
             BooleanSupplier stale) {
-        this.oldCopies = oldCopies;
+        this.staleDisks = staleDisks;
         this.stale = stale;
         this.state = state;
         this.workers = workers;
         this.settings = settings;
     }
 
-    public Verdict judge(Heartbeat heartbeat, Now now) {
+    public Verdict evaluate(Heartbeat heartbeat, Now now) {
         if (state.cluster().isEmpty()) {
             return new Wait("the cluster is being created");
         }
         if (heartbeat.cluster().isPresent() && !heartbeat.cluster().equals(state.cluster())) {
-            return new Refuse(otherCluster(heartbeat));
+            return new Reject(otherCluster(heartbeat));
         }
         if (heartbeat.software().level() < state.level()) {
-            return new Refuse(otherSettings("worker " + heartbeat.worker() + " runs release "
+            return new Reject(otherSettings("worker " + heartbeat.worker() + " runs release "
                     + heartbeat.software().version()
                     + ", which cannot read what the cluster writes by now: start it with"
                     + " the release that the other processes run"));
         }
-        if (isGivenUp(heartbeat)) {
-            return new Refuse(new Refused(
+        if (isAbandoned(heartbeat)) {
+            return new Reject(new Rejected(
                     Kind.OLD_COPY,
                     "the cluster was salvaged without this disk of " + heartbeat.worker()
                             + "; what it holds has no vote any more, and may be the only copy of some writes"));
@@ -85,34 +85,34 @@ public final class Admission {
                 .map(known -> known.disk().equals(heartbeat.disk())
                         ? sameDisk(heartbeat, known, now)
                         : otherDisk(heartbeat, known, now))
-                .orElseGet(() -> fresh(heartbeat, now));
+                .orElseGet(() -> newWorker(heartbeat, now));
         if (verdict instanceof Known || verdict instanceof Register) {
-            doubts.settled(heartbeat);
-            oldCopies.release(heartbeat.worker());
+            conflicts.clear(heartbeat);
+            staleDisks.release(heartbeat.worker());
         }
         return verdict;
     }
 
     /** A disk that has a past and was never heard of belongs to decisions that were lost with their controllers. */
-    private boolean isGivenUp(Heartbeat heartbeat) {
-        boolean hasPast = !heartbeat.full() || !heartbeat.reports().isEmpty();
+    private boolean isAbandoned(Heartbeat heartbeat) {
+        boolean hasData = !heartbeat.full() || !heartbeat.reports().isEmpty();
         boolean salvaged = !state.salvages().isEmpty() && !stale.getAsBoolean();
-        return state.gaveUp(heartbeat.member())
-                || (salvaged && hasPast && state.incarnationOf(heartbeat.member()) == 0);
+        return state.isAbandoned(heartbeat.member())
+                || (salvaged && hasData && state.incarnationOf(heartbeat.member()) == 0);
     }
 
     /** Whether another process claims to be the one that is registered with this incarnation. */
-    public boolean doubted(Member member, long incarnation) {
-        return doubts.doubted(member.worker(), member.disk(), incarnation);
+    public boolean isDisputed(Member member, long incarnation) {
+        return conflicts.isDisputed(member.worker(), member.disk(), incarnation);
     }
 
     /** Judges a worker whose id is not registered; it may have been forgotten. */
-    private Verdict fresh(Heartbeat heartbeat, Now now) {
+    private Verdict newWorker(Heartbeat heartbeat, Now now) {
         if (state.workers().size() >= MAX_WORKERS) {
             return new Wait("the cluster has " + MAX_WORKERS + " workers, the most that it takes");
         }
         boolean later = Incarnation.isLater(heartbeat.incarnation(), state.incarnationOf(heartbeat.member()));
-        return later ? register(heartbeat, now) : seenBefore(heartbeat, now);
+        return later ? register(heartbeat, now) : possiblyStale(heartbeat, now);
     }
 
     private Verdict sameDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
@@ -123,26 +123,27 @@ public final class Admission {
                     ? register(heartbeat, now)
                     : contested(heartbeat, known, now);
         }
-        WorkerWatch watch = workers.watch(known.id(), now);
-        boolean goesOn = watch.incarnation != heartbeat.incarnation() || heartbeat.sequence() > watch.sequence;
-        if (heartbeat.incarnation() == known.incarnation() && sameAddress && goesOn) {
+        WorkerTracker tracker = workers.tracker(known.id(), now);
+        boolean sequenceAdvances =
+                tracker.incarnation != heartbeat.incarnation() || heartbeat.sequence() > tracker.sequence;
+        if (heartbeat.incarnation() == known.incarnation() && sameAddress && sequenceAdvances) {
             return new Known();
         }
-        return seenBefore(heartbeat, now);
+        return possiblyStale(heartbeat, now);
     }
 
-    private Verdict seenBefore(Heartbeat heartbeat, Now now) {
+    private Verdict possiblyStale(Heartbeat heartbeat, Now now) {
         Verdict undecided =
                 new Wait("its disk may be an old copy, or in use by another process, which is being found out");
-        if (!doubts.surely(heartbeat, now)) {
+        if (!conflicts.recordAndConfirm(heartbeat, now)) {
             return undecided;
         }
-        long firstNanos = doubts.firstNanos(heartbeat, now);
-        if (heardSince(heartbeat.worker(), firstNanos)) {
+        long firstNanos = conflicts.firstNanos(heartbeat, now);
+        if (seenSince(heartbeat.worker(), firstNanos)) {
             // The original runs, so this is a clone.
-            return new Refuse(oldCopy(heartbeat));
+            return new Reject(staleDisk(heartbeat));
         }
-        if (oldCopies.hold(heartbeat, stale.getAsBoolean(), now)) {
+        if (staleDisks.hold(heartbeat, stale.getAsBoolean(), now)) {
             return new Wait("the disk of " + heartbeat.worker() + " is an old copy, and some partitions have too few"
                     + " other replicas running. Start the missing workers,"
                     + " or put the original disk back. If that is not"
@@ -150,23 +151,23 @@ public final class Admission {
                     + " continuing from the copy");
         }
         // Workers that still count as up may have been stopped together with this one.
-        return oldCopies.isNeeded(heartbeat.member(), other -> heardSince(other, firstNanos))
+        return staleDisks.isNeeded(heartbeat.member(), other -> seenSince(other, firstNanos))
                 ? undecided
-                : new Refuse(oldCopy(heartbeat));
+                : new Reject(staleDisk(heartbeat));
     }
 
-    private boolean heardSince(String worker, long nanos) {
-        return workers.known(worker)
-                .filter(watch -> watch.up() && watch.silentSinceNanos - nanos > 0)
+    private boolean seenSince(String worker, long nanos) {
+        return workers.find(worker)
+                .filter(tracker -> tracker.up() && tracker.silentSinceNanos - nanos > 0)
                 .isPresent();
     }
 
     private Verdict otherDisk(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         long last = state.incarnationOf(heartbeat.member());
-        boolean usedUp = last > 0 && !Incarnation.isLater(heartbeat.incarnation(), last);
-        if (usedUp) {
-            return doubts.surely(heartbeat, now)
-                    ? new Refuse(duplicate(heartbeat, known))
+        boolean superseded = last > 0 && !Incarnation.isLater(heartbeat.incarnation(), last);
+        if (superseded) {
+            return conflicts.recordAndConfirm(heartbeat, now)
+                    ? new Reject(duplicate(heartbeat, known))
                     : new Wait("the id has another disk by now");
         }
         long silence = heartbeat.address().equals(known.address())
@@ -177,35 +178,35 @@ public final class Admission {
 
     /** Refused once the first was heard after the second; until then the first may just have ended. */
     private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
-        doubts.surely(heartbeat, now);
-        return heardSince(known.id(), doubts.firstNanos(heartbeat, now))
-                ? new Refuse(duplicate(heartbeat, known))
+        conflicts.recordAndConfirm(heartbeat, now);
+        return seenSince(known.id(), conflicts.firstNanos(heartbeat, now))
+                ? new Reject(duplicate(heartbeat, known))
                 : new Wait("a worker " + known.id() + " at " + known.address().http()
                         + " was heard a moment ago: waiting until it is surely gone");
     }
 
     private boolean silent(RegisteredWorker known, long millis, Now now) {
-        WorkerWatch watch = workers.watch(known.id(), now);
-        return watch.down() || watch.silentFor(millis, now);
+        WorkerTracker tracker = workers.tracker(known.id(), now);
+        return tracker.down() || tracker.silentFor(millis, now);
     }
 
     /** Registers a new process, unless its disk is an old copy or its WRITE_QUORUM contradicts the cluster's. */
     private Verdict register(Heartbeat heartbeat, Now now) {
-        if (oldCopies.isBehind(heartbeat)) {
-            return seenBefore(heartbeat, now);
+        if (staleDisks.isBehind(heartbeat)) {
+            return possiblyStale(heartbeat, now);
         }
         ClusterSettings cluster = state.settings().orElseThrow();
         Optional<Integer> wanted = heartbeat.writeQuorum();
         if (wanted.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();
             if (stored.isPresent() && !stored.equals(wanted)) {
-                return new Refuse(otherSettings("WRITE_QUORUM is " + wanted.get()
+                return new Reject(otherSettings("WRITE_QUORUM is " + wanted.get()
                         + " here, but the cluster keeps WRITE_QUORUM " + stored.get()
                         + ": leave it out, or change the cluster with \"quorate config set write-quorum "
                         + wanted.get() + "\""));
             }
             if (!ClusterSettings.isValid(cluster.replicas(), wanted.get())) {
-                return new Refuse(otherSettings("WRITE_QUORUM is " + wanted.get()
+                return new Reject(otherSettings("WRITE_QUORUM is " + wanted.get()
                         + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
                         + ": set another, or change the cluster with \"quorate config set replicas "
                         + Math.max(1, wanted.get()) + "\""));
@@ -214,7 +215,7 @@ public final class Admission {
         return new Register(RegisteredWorker.of(heartbeat));
     }
 
-    private Refused otherCluster(Heartbeat heartbeat) {
+    private Rejected otherCluster(Heartbeat heartbeat) {
         String theirs = heartbeat.cluster().orElseThrow().toString();
         String ours = state.cluster().orElseThrow().toString();
         String line = state.workers().isEmpty()
@@ -224,25 +225,25 @@ public final class Admission {
                 : "the disk of " + heartbeat.worker() + " belongs to cluster " + theirs
                         + ", this controller keeps cluster " + ours
                         + ": point CONTROLLER at the right one, or start the worker on an empty data folder";
-        return new Refused(Kind.OTHER_CLUSTER, line);
+        return new Rejected(Kind.OTHER_CLUSTER, line);
     }
 
-    private static Refused oldCopy(Heartbeat heartbeat) {
-        return new Refused(
+    private static Rejected staleDisk(Heartbeat heartbeat) {
+        return new Rejected(
                 Kind.OLD_COPY,
                 "the disk of " + heartbeat.worker()
                         + " is an old copy or was forgotten: the cluster has seen a later state of it, so it cannot"
                         + " vote.");
     }
 
-    private static Refused duplicate(Heartbeat heartbeat, RegisteredWorker known) {
-        return new Refused(
+    private static Rejected duplicate(Heartbeat heartbeat, RegisteredWorker known) {
+        return new Rejected(
                 Kind.DUPLICATE_ID,
                 "a worker " + known.id() + " runs at " + known.address().http() + ", so the one at "
                         + heartbeat.address().http() + " is refused: give it another ID");
     }
 
-    private static Refused otherSettings(String line) {
-        return new Refused(Kind.OTHER_SETTINGS, line);
+    private static Rejected otherSettings(String line) {
+        return new Rejected(Kind.OTHER_SETTINGS, line);
     }
 }

@@ -30,7 +30,7 @@ public final class ClockEvents {
     }
 
     /** Returns what is new since the last call. */
-    public List<ClusterEvent> check(Collection<WorkerWatch> workers, Now now) {
+    public List<ClusterEvent> check(Collection<WorkerTracker> workers, Now now) {
         List<ClusterEvent> events = new ArrayList<>();
         long step = steady.read(now);
         if (step != 0) {
@@ -38,13 +38,13 @@ public final class ClockEvents {
             String why = "TTLs keep counting down; absolute times follow the new clock";
             events.add(new ClusterEvent(now.wallMillis(), Kind.STEPPED, controller, 0, what, why));
         }
-        for (WorkerWatch worker : workers) {
+        for (WorkerTracker worker : workers) {
             if (!worker.up() || !worker.skewed()) {
                 worker.skewedSinceNanos = OptionalLong.empty();
                 worker.skewReported = false;
             } else if (worker.skewedSinceNanos.isEmpty()) {
                 worker.skewedSinceNanos = OptionalLong.of(now.monotonicNanos());
-            } else if (!worker.skewReported && now.isPast(worker.skewedSinceNanos.getAsLong(), LASTING_MILLIS)) {
+            } else if (!worker.skewReported && now.hasElapsed(worker.skewedSinceNanos.getAsLong(), LASTING_MILLIS)) {
                 worker.skewReported = true;
                 String what = skew(worker.id, worker.skewMillis);
                 events.add(new ClusterEvent(now.wallMillis(), Kind.SKEWED, worker.id, 0, what, SKEW_ADVICE));

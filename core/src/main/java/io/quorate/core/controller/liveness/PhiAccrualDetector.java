@@ -33,7 +33,7 @@ public final class PhiAccrualDetector {
     }
 
     /** A heartbeat arrived; one that ends an announced pause early says nothing of intervals. */
-    void heard(long nowNanos) {
+    void heartbeat(long nowNanos) {
         if (nowNanos >= lastNanos) {
             intervals[count % SAMPLES] = (nowNanos - lastNanos) / NANOS_PER_MILLI;
             count++;
@@ -42,7 +42,7 @@ public final class PhiAccrualDetector {
     }
 
     /** The heartbeat that arrived last announced a pause: it counts as heard at the end of that. */
-    void quiet(long nanos) {
+    void expectPause(long nanos) {
         lastNanos += nanos;
     }
 
@@ -59,21 +59,21 @@ public final class PhiAccrualDetector {
 
     private double mean() {
         double sum = 0;
-        for (int i = 0; i < known(); i++) {
+        for (int i = 0; i < sampleCount(); i++) {
             sum += intervals[i];
         }
-        return known() == 0 ? expectedMillis : sum / known();
+        return sampleCount() == 0 ? expectedMillis : sum / sampleCount();
     }
 
     private double deviation(double mean) {
         double squares = 0;
-        for (int i = 0; i < known(); i++) {
+        for (int i = 0; i < sampleCount(); i++) {
             squares += (intervals[i] - mean) * (intervals[i] - mean);
         }
-        return Math.max(MIN_DEVIATION_MILLIS, known() == 0 ? 0 : Math.sqrt(squares / known()));
+        return Math.max(MIN_DEVIATION_MILLIS, sampleCount() == 0 ? 0 : Math.sqrt(squares / sampleCount()));
     }
 
-    private int known() {
+    private int sampleCount() {
         return Math.min(count, SAMPLES);
     }
 }

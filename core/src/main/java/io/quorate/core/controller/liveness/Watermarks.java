@@ -1,12 +1,12 @@
 package io.quorate.core.controller.liveness;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
 import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord.WatermarksRaised;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -54,11 +54,11 @@ public final class Watermarks {
     }
 
     /** Adds the pending watermarks to the batch if they are due. A confirmed start is due at once. */
-    public void decide(Now now, DecisionBatch batch) {
+    public void propose(Now now, MetadataBatch batch) {
         boolean due = startConfirmed
                 || persistedNanos.isEmpty()
-                || now.isPast(persistedNanos.getAsLong(), PERSIST_INTERVAL_MILLIS);
-        if (!due || state.level() < Level.V0_3) {
+                || now.hasElapsed(persistedNanos.getAsLong(), PERSIST_INTERVAL_MILLIS);
+        if (!due || state.level() < FeatureLevel.V0_3) {
             return;
         }
         pending.entrySet().removeIf(each -> !state.watermarkOf(each.getKey()).isBehind(each.getValue()));

@@ -4,10 +4,10 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
-import io.quorate.core.controller.liveness.WorkerWatch.Condition;
+import io.quorate.core.controller.liveness.WorkerTracker.Condition;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerSettings;
-import io.quorate.core.controller.state.Elected;
+import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.Collection;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Workers {
     private static final int FEW_OTHERS = 2;
 
     private final ControllerSettings settings;
-    private final SortedMap<String, WorkerWatch> watches = new TreeMap<>();
+    private final SortedMap<String, WorkerTracker> trackers = new TreeMap<>();
     private final ClusterState state;
     private long graceStartNanos;
 
@@ -44,129 +44,129 @@ public final class Workers {
         this.settings = settings;
         this.state = state;
         this.graceStartNanos = now.monotonicNanos();
-        state.workers().keySet().forEach(id -> watch(id, now).link = links.getOrDefault(id, Link.DISCONNECTED));
+        state.workers().keySet().forEach(id -> tracker(id, now).link = links.getOrDefault(id, Link.DISCONNECTED));
     }
 
     /** The workers as they are, in a state that is only thought of, and with some of them down. */
-    public Workers supposing(ClusterState supposed, Predicate<RegisteredWorker> down, Now now) {
-        Workers copy = new Workers(settings, supposed, Map.of(), now);
-        supposed.workers().forEach((id, worker) -> {
-            WorkerWatch real = watch(id, now);
-            WorkerWatch watch = copy.watch(id, now);
-            watch.condition = down.test(worker) ? Condition.DOWN : real.condition;
-            watch.draining = real.draining;
-            watch.diskLow = real.diskLow;
-            watch.skewMillis = real.skewMillis;
+    public Workers whatIf(ClusterState hypothetical, Predicate<RegisteredWorker> down, Now now) {
+        Workers copy = new Workers(settings, hypothetical, Map.of(), now);
+        hypothetical.workers().forEach((id, worker) -> {
+            WorkerTracker real = tracker(id, now);
+            WorkerTracker tracker = copy.tracker(id, now);
+            tracker.condition = down.test(worker) ? Condition.DOWN : real.condition;
+            tracker.draining = real.draining;
+            tracker.diskLow = real.diskLow;
+            tracker.skewMillis = real.skewMillis;
         });
         return copy;
     }
 
     /** Forgives silence of a time in which this controller did not run. */
-    public void late(long lateNanos, Now now) {
+    public void controllerPaused(long pauseNanos, Now now) {
         graceStartNanos = now.monotonicNanos();
-        for (WorkerWatch watch : watches.values()) {
-            watch.detector.reset(now.monotonicNanos());
-            watch.silentSinceNanos += Math.min(lateNanos, now.monotonicNanos() - watch.silentSinceNanos);
-            watch.unreachable.clear();
-            watch.stalled.clear();
+        for (WorkerTracker tracker : trackers.values()) {
+            tracker.detector.reset(now.monotonicNanos());
+            tracker.silentSinceNanos += Math.min(pauseNanos, now.monotonicNanos() - tracker.silentSinceNanos);
+            tracker.unreachable.clear();
+            tracker.stalled.clear();
         }
     }
 
     /** What was heard of the worker. */
-    public WorkerWatch watch(String id, Now now) {
-        return watches.computeIfAbsent(id, added -> new WorkerWatch(added, settings.heartbeatIntervalMillis(), now));
+    public WorkerTracker tracker(String id, Now now) {
+        return trackers.computeIfAbsent(id, added -> new WorkerTracker(added, settings.heartbeatIntervalMillis(), now));
     }
 
     /** What was heard of the worker, if it is registered. */
-    public Optional<WorkerWatch> known(String id) {
-        return Optional.ofNullable(watches.get(id));
+    public Optional<WorkerTracker> find(String id) {
+        return Optional.ofNullable(trackers.get(id));
     }
 
     /** Forgets a worker that is not registered any more. */
     public void forget(String id) {
-        watches.remove(id);
+        trackers.remove(id);
     }
 
-    public Collection<WorkerWatch> all() {
-        return watches.values();
+    public Collection<WorkerTracker> all() {
+        return trackers.values();
     }
 
     /** Looks at every worker and answers those of which it thinks otherwise than before. */
     public SortedSet<String> check(Now now) {
         SortedSet<String> changed = new TreeSet<>();
-        for (WorkerWatch watch : watches.values()) {
-            boolean refused = refused(watch, now);
+        for (WorkerTracker tracker : trackers.values()) {
+            boolean refused = refusesConnections(tracker, now);
             if (refused) {
-                watch.budget.reset();
+                tracker.failoverLimiter.reset();
             }
-            change(watch, judge(watch, refused, now), now, changed);
+            change(tracker, evaluate(tracker, refused, now), now, changed);
         }
         return changed;
     }
 
     /** Takes in that a worker was heard just now; answers those of which it now thinks differently. */
-    public SortedSet<String> heard(WorkerWatch watch, Now now) {
+    public SortedSet<String> heartbeatReceived(WorkerTracker tracker, Now now) {
         SortedSet<String> changed = new TreeSet<>();
-        change(watch, refused(watch, now) ? Condition.SUSPECTED : Condition.UP, now, changed);
+        change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now, changed);
         return changed;
     }
 
-    private void change(WorkerWatch watch, Condition next, Now now, SortedSet<String> changed) {
-        if (next == watch.condition) {
+    private void change(WorkerTracker tracker, Condition next, Now now, SortedSet<String> changed) {
+        if (next == tracker.condition) {
             return;
         }
         if (next == Condition.UP) {
-            watch.upSinceNanos = now.monotonicNanos();
+            tracker.upSinceNanos = now.monotonicNanos();
         }
-        watch.condition = next;
-        changed.add(watch.id);
+        tracker.condition = next;
+        changed.add(tracker.id);
     }
 
     /** Judges a worker. Silence and refusals make its condition worse; only a heartbeat makes it better. */
-    private Condition judge(WorkerWatch watch, boolean refused, Now now) {
-        if (watch.down() || watch.silentFor(settings.heartbeatTimeoutMillis(), now)) {
+    private Condition evaluate(WorkerTracker tracker, boolean refused, Now now) {
+        if (tracker.down() || tracker.silentFor(settings.heartbeatTimeoutMillis(), now)) {
             return Condition.DOWN;
         }
-        boolean graceOver = now.isPast(graceStartNanos, settings.heartbeatTimeoutMillis());
-        boolean silent = watch.up() && graceOver && watch.detector.phi(now.monotonicNanos()) >= SUSPICION_PHI;
-        return silent || refused ? Condition.SUSPECTED : watch.condition;
+        boolean graceOver = now.hasElapsed(graceStartNanos, settings.heartbeatTimeoutMillis());
+        boolean silent = tracker.up() && graceOver && tracker.detector.phi(now.monotonicNanos()) >= SUSPICION_PHI;
+        return silent || refused ? Condition.SUSPECTED : tracker.condition;
     }
 
     /** Why the worker is suspected or down. */
-    public String evidence(WorkerWatch watch, Now now) {
-        return !watch.down() && refused(watch, now) ? "it refuses connections" : watch.silence(now);
+    public String evidence(WorkerTracker tracker, Now now) {
+        return !tracker.down() && refusesConnections(tracker, now) ? "it refuses connections" : tracker.silence(now);
     }
 
     /** Two refused it, this controller among the witnesses; one is enough where there are hardly more. */
-    private boolean refused(WorkerWatch watch, Now now) {
-        if (watch.justStarted(now)) {
+    private boolean refusesConnections(WorkerTracker tracker, Now now) {
+        if (tracker.justStarted(now)) {
             return false;
         }
-        int witnesses = watch.link == Link.REFUSED ? 1 : 0;
+        int witnesses = tracker.link == Link.REFUSED ? 1 : 0;
         int others = 0;
-        for (WorkerWatch other : watches.values()) {
-            if (other == watch || !other.up()) {
+        for (WorkerTracker other : trackers.values()) {
+            if (other == tracker || !other.up()) {
                 continue;
             }
             others++;
-            witnesses += other.unreachable.contains(watch.id) ? 1 : 0;
+            witnesses += other.unreachable.contains(tracker.id) ? 1 : 0;
         }
-        boolean oneIsEnough = others <= FEW_OTHERS && watch.link != Link.CONNECTED;
+        boolean oneIsEnough = others <= FEW_OTHERS && tracker.link != Link.CONNECTED;
         return witnesses >= 2 || (witnesses == 1 && oneIsEnough);
     }
 
     /** Whether the worker's present disk is the member's. */
-    public boolean onItsDisk(Member member) {
+    public boolean hasCurrentDisk(Member member) {
         return memberOf(member.worker()).filter(member::equals).isPresent();
     }
 
     /** The member that the worker is on its present disk, unless that was given up. */
     public Optional<Member> memberOf(String worker) {
-        return state.worker(worker).map(RegisteredWorker::member).filter(member -> !state.gaveUp(member));
+        return state.worker(worker).map(RegisteredWorker::member).filter(member -> !state.isAbandoned(member));
     }
 
     /** Whether the process that was elected still is the worker's present one. */
-    public boolean is(Elected elected) {
+    public boolean is(ElectedLeader elected) {
         return state.worker(elected.leader().worker())
                 .filter(worker -> worker.member().equals(elected.leader()))
                 .filter(worker -> worker.incarnation() == elected.incarnation())
@@ -175,17 +175,17 @@ public final class Workers {
 
     /** Whether what the member's worker has not reported it does not hold. */
     public boolean reportedFully(Member member) {
-        return onItsDisk(member) && is(member.worker(), watch -> watch.fullReport);
+        return hasCurrentDisk(member) && is(member.worker(), tracker -> tracker.fullReport);
     }
 
     /** Whether the member is on its disk and its worker is heard. */
     public boolean alive(Member member) {
-        return onItsDisk(member) && is(member.worker(), WorkerWatch::up);
+        return hasCurrentDisk(member) && is(member.worker(), WorkerTracker::up);
     }
 
     /** Whether the member is alive and nothing speaks against it as a leader. */
-    public boolean good(Member member) {
-        return onItsDisk(member) && is(member.worker(), WorkerWatch::good) && !drained(member);
+    public boolean healthy(Member member) {
+        return hasCurrentDisk(member) && is(member.worker(), WorkerTracker::healthy) && !drained(member);
     }
 
     /** Where leaders are to be; empty for anywhere. */
@@ -194,7 +194,7 @@ public final class Workers {
     }
 
     /** Whether there is a region for leaders, and the member is in it. */
-    public boolean atHome(Member member) {
+    public boolean inLeaderRegion(Member member) {
         return !leaderRegion().isEmpty() && Zones.isIn(zone(member), leaderRegion());
     }
 
@@ -210,39 +210,39 @@ public final class Workers {
 
     /** Whether the member is to be replaced: its disk is no longer its worker's, or its worker is down. */
     public boolean lost(Member member) {
-        return !onItsDisk(member) || is(member.worker(), WorkerWatch::down);
+        return !hasCurrentDisk(member) || is(member.worker(), WorkerTracker::down);
     }
 
     /** Whether every worker that is heard is about to stop. */
-    public boolean allStop() {
-        return watches.values().stream().filter(WorkerWatch::up).allMatch(watch -> watch.draining);
+    public boolean allShuttingDown() {
+        return trackers.values().stream().filter(WorkerTracker::up).allMatch(tracker -> tracker.draining);
     }
 
     /** Whether so many members are alive that the configuration can commit. */
-    public boolean canWork(Configuration configuration) {
+    public boolean canCommit(Configuration configuration) {
         return configuration.members().stream().filter(this::alive).count() >= configuration.writeQuorum();
     }
 
     /** The workers that can be given more to carry; before there is anything, those without room on their disks too. */
-    public List<RegisteredWorker> goodOnes() {
+    public List<RegisteredWorker> healthyWorkers() {
         boolean isNew = state.partitions().isEmpty();
         return state.workers().values().stream()
-                .filter(worker -> is(worker.id(), isNew ? WorkerWatch::canBegin : WorkerWatch::good))
+                .filter(worker -> is(worker.id(), isNew ? WorkerTracker::acceptsEmptyReplicas : WorkerTracker::healthy))
                 .filter(worker -> !drained(worker.member()))
                 .toList();
     }
 
-    private boolean is(String worker, Predicate<WorkerWatch> condition) {
-        WorkerWatch watch = watches.get(worker);
-        return watch != null && condition.test(watch);
+    private boolean is(String worker, Predicate<WorkerTracker> condition) {
+        WorkerTracker tracker = trackers.get(worker);
+        return tracker != null && condition.test(tracker);
     }
 
     /** Whether every worker is up and has nothing to say. */
-    public boolean atRest() {
-        return watches.values().stream().allMatch(WorkerWatch::atRest);
+    public boolean isQuiescent() {
+        return trackers.values().stream().allMatch(WorkerTracker::isQuiescent);
     }
 
     public int up() {
-        return (int) watches.values().stream().filter(WorkerWatch::up).count();
+        return (int) trackers.values().stream().filter(WorkerTracker::up).count();
     }
 }

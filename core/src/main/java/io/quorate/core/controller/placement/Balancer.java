@@ -4,11 +4,11 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
-import io.quorate.core.controller.leadership.PartitionWatch;
+import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
-import io.quorate.core.controller.state.DecisionBatch;
-import io.quorate.core.controller.state.Elected;
+import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
@@ -35,129 +35,130 @@ public final class Balancer {
     private static final int PARTITIONS_PER_RETURN = 32;
 
     /** Leadership of one partition returns to its preferred primary at most once in this time. */
-    private static final long RETURN_PAUSE_MILLIS = 10_000;
+    private static final long RETURN_INTERVAL_MILLIS = 10_000;
 
     private static final int TOLERATED_DIFFERENCE = 1;
-    private static final int MOST_PAIRS = 16;
+    private static final int MAX_PAIRS = 16;
 
     private final ClusterState state;
     private final Workers workers;
     private final PartitionIndex index;
     private final Replacement replacement;
-    private final IntFunction<PartitionWatch> watches;
+    private final IntFunction<PartitionTracker> trackers;
     private final int movesAtOnce;
-    private final Crowding crowding;
+    private final PlacementPenalty penalty;
 
     public Balancer(
             ClusterState state,
             Workers workers,
             PartitionIndex index,
             Replacement replacement,
-            IntFunction<PartitionWatch> watches,
+            IntFunction<PartitionTracker> trackers,
             int movesAtOnce) {
         this.state = state;
         this.workers = workers;
         this.index = index;
         this.replacement = replacement;
-        this.watches = watches;
+        this.trackers = trackers;
         this.movesAtOnce = movesAtOnce;
-        this.crowding = new Crowding(workers.leaderRegion());
+        this.penalty = new PlacementPenalty(workers.leaderRegion());
     }
 
-    public void decide(Now now, DecisionBatch batch) {
-        if (!calm() || !free(batch)) {
+    public void propose(Now now, MetadataBatch batch) {
+        if (!clusterIsStable() || !hasCapacity(batch)) {
             return;
         }
-        List<RegisteredWorker> steady = workers.goodOnes().stream()
-                .filter(worker -> workers.known(worker.id())
-                        .map(watch -> watch.steady(now))
+        List<RegisteredWorker> stable = workers.healthyWorkers().stream()
+                .filter(worker -> workers.find(worker.id())
+                        .map(tracker -> tracker.stable(now))
                         .orElse(false))
                 .toList();
-        List<RegisteredWorker> home = steady.stream()
-                .filter(worker -> workers.atHome(worker.member()))
+        List<RegisteredWorker> inRegion = stable.stream()
+                .filter(worker -> workers.inLeaderRegion(worker.member()))
                 .toList();
-        List<RegisteredWorker> leading = home.isEmpty() ? steady : home;
-        if (!home.isEmpty()) {
-            bringHome(home, now, batch);
+        List<RegisteredWorker> leading = inRegion.isEmpty() ? stable : inRegion;
+        if (!inRegion.isEmpty()) {
+            moveToLeaderRegion(inRegion, now, batch);
         }
         if (batch.isEmpty()) {
             returnLeaders(leading, now, batch);
         }
         if (batch.isEmpty()) {
-            spreadPrimaries(leading, now, batch);
+            balanceLeaders(leading, now, batch);
         }
         if (batch.isEmpty()) {
-            spreadZones(steady, batch);
+            balanceZones(stable, batch);
         }
         if (batch.isEmpty()) {
-            spreadReplicas(steady, batch);
+            balanceReplicas(stable, batch);
         }
     }
 
     /** Whether every partition has what it should have and every worker that carries something is there. */
-    private boolean calm() {
+    private boolean clusterIsStable() {
         return index.unestablished().isEmpty()
                 && index.repairs().isEmpty()
-                && replacement.wanting().isEmpty()
+                && replacement.pendingRepairs().isEmpty()
                 && state.workers().values().stream()
                         .allMatch(worker -> index.replicas(worker.id()) == 0 || workers.alive(worker.member()));
     }
 
-    private boolean free(DecisionBatch batch) {
-        return free(batch, movesAtOnce);
+    private boolean hasCapacity(MetadataBatch batch) {
+        return hasCapacity(batch, movesAtOnce);
     }
 
-    private boolean free(DecisionBatch batch, int atOnce) {
-        return index.balances().cardinality() + batch.balances() + batch.starts() < atOnce;
+    private boolean hasCapacity(MetadataBatch batch, int limit) {
+        return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
     }
 
     /** Under load no log far away ever equals the leader's, so the leader is replaced once one is close. */
-    private void bringHome(List<RegisteredWorker> home, Now now, DecisionBatch batch) {
+    private void moveToLeaderRegion(List<RegisteredWorker> inRegion, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
-            PartitionWatch watch = watches.apply(partition.partition());
+            PartitionTracker tracker = trackers.apply(partition.partition());
             List<Member> members = partition.configuration().members();
-            Optional<Member> away = partition.elected().map(Elected::leader).filter(leader -> !workers.atHome(leader));
-            if ((away.isPresent() || !workers.atHome(members.getFirst()))
-                    && free(batch, returnsAtOnce())
+            Optional<Member> remoteLeader =
+                    partition.elected().map(ElectedLeader::leader).filter(leader -> !workers.inLeaderRegion(leader));
+            if ((remoteLeader.isPresent() || !workers.inLeaderRegion(members.getFirst()))
+                    && hasCapacity(batch, maxConcurrentReturns())
                     && partition.move().isEmpty()
-                    && now.isPast(watch.termSinceNanos, RETURN_PAUSE_MILLIS)) {
+                    && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)) {
                 members.stream()
-                        .filter(member -> contains(home, member) && isClose(partition, member, watch))
+                        .filter(member -> contains(inRegion, member) && isClose(partition, member, tracker))
                         .findFirst()
-                        .ifPresent(heir -> {
-                            away.ifPresent(watch::avoidNext);
-                            putFirst(partition, heir, "leaders belong in " + workers.leaderRegion(), batch);
+                        .ifPresent(successor -> {
+                            remoteLeader.ifPresent(tracker::avoidNext);
+                            makePreferred(partition, successor, "leaders belong in " + workers.leaderRegion(), batch);
                         });
             }
         }
     }
 
-    private static boolean isClose(PartitionState partition, Member member, PartitionWatch watch) {
-        return !watch.isDamaged(member)
+    private static boolean isClose(PartitionState partition, Member member, PartitionTracker tracker) {
+        return !tracker.isDamaged(member)
                 && (partition.isLedBy(member)
-                        || watch.leaderReport(partition).stream()
+                        || tracker.leaderReport(partition).stream()
                                 .flatMap(report -> report.peers().stream())
                                 .anyMatch(peer -> peer.member().equals(member) && peer.close()));
     }
 
-    private int returnsAtOnce() {
+    private int maxConcurrentReturns() {
         return Math.max(movesAtOnce, state.partitions().size() / PARTITIONS_PER_RETURN);
     }
 
-    private void returnLeaders(List<RegisteredWorker> steady, Now now, DecisionBatch batch) {
+    private void returnLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
-            if (!free(batch, returnsAtOnce())) {
+            if (!hasCapacity(batch, maxConcurrentReturns())) {
                 return;
             }
             Member preferred = partition.configuration().members().getFirst();
-            PartitionWatch watch = watches.apply(partition.partition());
+            PartitionTracker tracker = trackers.apply(partition.partition());
             if (!partition.isLedBy(preferred)
-                    && contains(steady, preferred)
+                    && contains(stable, preferred)
                     && partition.move().isEmpty()
-                    && mayLead(partition, preferred, watch, now)) {
-                batch.start(
+                    && mayLead(partition, preferred, tracker, now)) {
+                batch.startTerm(
                         partition,
-                        watch.termOnDisk,
+                        tracker.termOnDisk,
                         partition.configuration(),
                         "leadership returns to the preferred primary");
             }
@@ -169,10 +170,10 @@ public final class Balancer {
     }
 
     /** Whether the member's log is equal to the leader's and the partition was left alone for a while. */
-    private static boolean mayLead(PartitionState partition, Member member, PartitionWatch watch, Now now) {
-        return !watch.isDamaged(member)
-                && now.isPast(watch.termSinceNanos, RETURN_PAUSE_MILLIS)
-                && watch.leaderReport(partition)
+    private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
+        return !tracker.isDamaged(member)
+                && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)
+                && tracker.leaderReport(partition)
                         .filter(report -> report.peers().stream()
                                 .anyMatch(peer -> peer.member().equals(member)
                                         && peer.matchIndex() == report.last().index()))
@@ -183,66 +184,66 @@ public final class Balancer {
      * Moves one primary at a time, so that the next move is decided on what this one changed and nothing goes back and
      * forth.
      */
-    private void spreadPrimaries(List<RegisteredWorker> steady, Now now, DecisionBatch batch) {
-        for (Pair pair : pairs(steady, worker -> index.primaries(worker.id()))) {
+    private void balanceLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
+        for (Pair pair : pairs(stable, worker -> index.preferredLeaders(worker.id()))) {
             Optional<PartitionState> found = state.partitions().values().stream()
-                    .filter(partition -> mayGoFirst(partition, pair, now))
+                    .filter(partition -> canBecomePreferred(partition, pair, now))
                     .findFirst();
             if (found.isPresent()) {
-                putFirst(found.get(), pair.less, "leaderships are spread", batch);
+                makePreferred(found.get(), pair.less, "leaderships are spread", batch);
                 return;
             }
         }
     }
 
-    private boolean mayGoFirst(PartitionState partition, Pair pair, Now now) {
+    private boolean canBecomePreferred(PartitionState partition, Pair pair, Now now) {
         List<Member> members = partition.configuration().members();
-        PartitionWatch watch = watches.apply(partition.partition());
+        PartitionTracker tracker = trackers.apply(partition.partition());
         return members.getFirst().equals(pair.more)
                 && members.contains(pair.less)
                 && partition.move().isEmpty()
-                && (partition.isLedBy(pair.less) || mayLead(partition, pair.less, watch, now));
+                && (partition.isLedBy(pair.less) || mayLead(partition, pair.less, tracker, now));
     }
 
-    private void putFirst(PartitionState partition, Member first, String reason, DecisionBatch batch) {
+    private void makePreferred(PartitionState partition, Member first, String reason, MetadataBatch batch) {
         List<Member> members = new ArrayList<>(partition.configuration().members());
         Collections.swap(members, 0, members.indexOf(first));
         Configuration next =
                 new Configuration(members, partition.configuration().writeQuorum());
-        long termOnDisk = watches.apply(partition.partition()).termOnDisk;
-        batch.start(partition, termOnDisk, next, reason);
+        long termOnDisk = trackers.apply(partition.partition()).termOnDisk;
+        batch.startTerm(partition, termOnDisk, next, reason);
     }
 
     /** A worker that carries more than it need, and one that carries less. */
     private record Pair(Member more, Member less) {}
 
     /** The pairs whose loads differ by more than need be, the greatest difference first. */
-    private static List<Pair> pairs(List<RegisteredWorker> steady, ToIntFunction<RegisteredWorker> load) {
-        List<RegisteredWorker> ascending = steady.stream()
+    private static List<Pair> pairs(List<RegisteredWorker> stable, ToIntFunction<RegisteredWorker> load) {
+        List<RegisteredWorker> ascending = stable.stream()
                 .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
                 .toList();
         return ascending.reversed().stream()
                 .flatMap(more -> ascending.stream()
                         .filter(less -> load.applyAsInt(more) - load.applyAsInt(less) > TOLERATED_DIFFERENCE)
                         .map(less -> new Pair(more.member(), less.member())))
-                .limit(MOST_PAIRS)
+                .limit(MAX_PAIRS)
                 .toList();
     }
 
-    private void spreadZones(List<RegisteredWorker> steady, DecisionBatch batch) {
+    private void balanceZones(List<RegisteredWorker> stable, MetadataBatch batch) {
         List<String> zones =
-                steady.stream().map(RegisteredWorker::zone).distinct().toList();
+                stable.stream().map(RegisteredWorker::zone).distinct().toList();
         if (zones.size() < 2) {
             return;
         }
         for (PartitionState partition : state.partitions().values()) {
-            if (!free(batch)) {
+            if (!hasCapacity(batch)) {
                 return;
             }
             if (partition.move().isEmpty()) {
                 partition.configuration().members().reversed().stream()
-                        .filter(member -> !partition.isLedBy(member) && isCrowded(partition, member, zones))
-                        .flatMap(member -> elsewhere(partition, member).stream())
+                        .filter(member -> !partition.isLedBy(member) && hasBetterZone(partition, member, zones))
+                        .flatMap(member -> betterPlacement(partition, member).stream())
                         .findFirst()
                         .ifPresent(pair -> move(partition, pair.more, pair.less, batch));
             }
@@ -250,29 +251,29 @@ public final class Balancer {
     }
 
     /** Whether one of these zones would be a better place for the member's replica. */
-    private boolean isCrowded(PartitionState partition, Member member, List<String> zones) {
-        List<String> others = zonesBeside(partition, member);
-        int present = crowding.of(workers.zone(member), others);
-        return present > 0 && zones.stream().anyMatch(zone -> crowding.of(zone, others) < present);
+    private boolean hasBetterZone(PartitionState partition, Member member, List<String> zones) {
+        List<String> others = otherZones(partition, member);
+        int present = penalty.of(workers.zone(member), others);
+        return present > 0 && zones.stream().anyMatch(zone -> penalty.of(zone, others) < present);
     }
 
-    private Optional<Pair> elsewhere(PartitionState partition, Member member) {
+    private Optional<Pair> betterPlacement(PartitionState partition, Member member) {
         List<Member> others = new ArrayList<>(partition.configuration().members());
         others.remove(member);
         return replacement
                 .placement()
-                .spare(partition.partition(), others, worker -> index.replicas(worker.id()))
-                .filter(spare -> gain(partition, member, spare) > 0)
-                .map(spare -> new Pair(member, spare));
+                .pickWorker(partition.partition(), others, worker -> index.replicas(worker.id()))
+                .filter(target -> gain(partition, member, target) > 0)
+                .map(target -> new Pair(member, target));
     }
 
     /** How much less crowded a replica would be after a move. */
     private int gain(PartitionState partition, Member from, Member to) {
-        List<String> others = zonesBeside(partition, from);
-        return crowding.of(workers.zone(from), others) - crowding.of(workers.zone(to), others);
+        List<String> others = otherZones(partition, from);
+        return penalty.of(workers.zone(from), others) - penalty.of(workers.zone(to), others);
     }
 
-    private List<String> zonesBeside(PartitionState partition, Member member) {
+    private List<String> otherZones(PartitionState partition, Member member) {
         return partition.configuration().members().stream()
                 .filter(other -> !other.equals(member))
                 .map(workers::zone)
@@ -280,11 +281,11 @@ public final class Balancer {
     }
 
     /** Each region has a turn of its own, since the greatest differences may lie between regions and have to stay. */
-    private void spreadReplicas(List<RegisteredWorker> steady, DecisionBatch batch) {
-        Map<String, List<RegisteredWorker>> regions = steady.stream()
+    private void balanceReplicas(List<RegisteredWorker> stable, MetadataBatch batch) {
+        Map<String, List<RegisteredWorker>> regions = stable.stream()
                 .collect(Collectors.groupingBy(
                         worker -> Zones.region(worker.zone()), TreeMap::new, Collectors.toList()));
-        List<Pair> uneven = Stream.concat(Stream.of(steady), regions.values().stream())
+        List<Pair> uneven = Stream.concat(Stream.of(stable), regions.values().stream())
                 .distinct()
                 .flatMap(some -> pairs(some, worker -> index.replicas(worker.id())).stream())
                 .toList();
@@ -308,14 +309,14 @@ public final class Balancer {
                 && gain(partition, from, to) >= 0;
     }
 
-    private void move(PartitionState partition, Member from, Member to, DecisionBatch batch) {
+    private void move(PartitionState partition, Member from, Member to, MetadataBatch batch) {
         List<Member> members = new ArrayList<>(partition.configuration().members());
         members.set(members.indexOf(from), to);
         Configuration target =
                 new Configuration(members, partition.configuration().writeQuorum());
-        replacement.begin(
+        replacement.startMove(
                 partition,
-                watches.apply(partition.partition()),
+                trackers.apply(partition.partition()),
                 new Move(Move.Kind.BALANCE, target),
                 "replicas are spread",
                 batch);

@@ -15,14 +15,14 @@ import java.util.TreeMap;
  */
 public final class PartitionIndex {
     /** What one worker carries. */
-    private static final class Share {
+    private static final class WorkerLoad {
         final BitSet partitions = new BitSet();
         int replicas;
         int primaries;
     }
 
     private final Map<Integer, PartitionState> indexed = new TreeMap<>();
-    private final SortedMap<String, Share> shares = new TreeMap<>();
+    private final SortedMap<String, WorkerLoad> loads = new TreeMap<>();
     private final BitSet unestablished = new BitSet();
     private final BitSet repairs = new BitSet();
     private final BitSet balances = new BitSet();
@@ -30,7 +30,7 @@ public final class PartitionIndex {
     /** Builds the index anew from the whole state. */
     public void rebuild(ClusterState state) {
         indexed.clear();
-        shares.clear();
+        loads.clear();
         unestablished.clear();
         repairs.clear();
         balances.clear();
@@ -54,15 +54,15 @@ public final class PartitionIndex {
         return state.move().filter(move -> move.kind() == kind).isPresent();
     }
 
-    private void count(PartitionState state, int by) {
-        for (Member member : state.everybody()) {
-            share(member.worker()).partitions.set(state.partition(), by > 0);
+    private void count(PartitionState state, int delta) {
+        for (Member member : state.allMembers()) {
+            load(member.worker()).partitions.set(state.partition(), delta > 0);
         }
         Configuration goal = goal(state);
         for (Member member : goal.members()) {
-            share(member.worker()).replicas += by;
+            load(member.worker()).replicas += delta;
         }
-        share(goal.members().getFirst().worker()).primaries += by;
+        load(goal.members().getFirst().worker()).primaries += delta;
     }
 
     /** The configuration that the partition is going to have. */
@@ -70,28 +70,28 @@ public final class PartitionIndex {
         return state.move().map(Move::target).orElse(state.configuration());
     }
 
-    private Share share(String worker) {
-        return shares.computeIfAbsent(worker, id -> new Share());
+    private WorkerLoad load(String worker) {
+        return loads.computeIfAbsent(worker, id -> new WorkerLoad());
     }
 
     /** The partitions in which the worker appears, whatever for. */
     public BitSet of(String worker) {
-        return share(worker).partitions;
+        return load(worker).partitions;
     }
 
     /** How many replicas the worker has, or is going to have. */
     int replicas(String worker) {
-        return share(worker).replicas;
+        return load(worker).replicas;
     }
 
     /** How many partitions have it as the preferred primary. */
-    int primaries(String worker) {
-        return share(worker).primaries;
+    int preferredLeaders(String worker) {
+        return load(worker).primaries;
     }
 
     /** The number of replicas on all workers together. */
     int allReplicas() {
-        return shares.values().stream().mapToInt(share -> share.replicas).sum();
+        return loads.values().stream().mapToInt(share -> share.replicas).sum();
     }
 
     /** The partitions whose greatest term is not established. */

@@ -18,19 +18,19 @@ import java.util.function.ToIntFunction;
  * always give the same proposal.
  */
 final class Placement {
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
     private final List<RegisteredWorker> workers;
-    private final Ring ring;
-    private final Crowding crowding;
+    private final HashRing ring;
+    private final PlacementPenalty penalty;
 
     /**
      * @param workers those that can be given something to carry
      */
     Placement(List<RegisteredWorker> workers, String leaderRegion) {
-        this.crowding = new Crowding(leaderRegion);
+        this.penalty = new PlacementPenalty(leaderRegion);
         this.workers = List.copyOf(workers);
-        this.ring = new Ring(workers);
+        this.ring = new HashRing(workers);
     }
 
     List<RegisteredWorker> workers() {
@@ -43,29 +43,29 @@ final class Placement {
      * @param replicas at most the number of workers
      */
     List<List<Member>> all(int partitions, int replicas) {
-        int[] carried = new int[workers.size()];
-        int most = share(partitions * replicas);
+        int[] loads = new int[workers.size()];
+        int maxLoad = fairShare(partitions * replicas);
         int[][] proposal = new int[partitions][replicas];
         for (int partition = 0; partition < partitions; partition++) {
-            int[] met = ring.from(partition);
+            int[] ringOrder = ring.from(partition);
             boolean[] taken = new boolean[workers.size()];
-            for (int place = 0; place < replicas; place++) {
-                int next = next(met, taken, carried, most);
-                proposal[partition][place] = next;
+            for (int position = 0; position < replicas; position++) {
+                int next = next(ringOrder, taken, loads, maxLoad);
+                proposal[partition][position] = next;
                 taken[next] = true;
-                carried[next]++;
+                loads[next]++;
             }
         }
-        Leveling leveling = new Leveling(workers, proposal, crowding);
-        leveling.levelReplicas();
-        leveling.levelPrimaries();
+        LoadLeveler leveler = new LoadLeveler(workers, proposal, penalty);
+        leveler.levelReplicas();
+        leveler.levelLeaders();
         return Arrays.stream(proposal).map(this::members).toList();
     }
 
-    private List<Member> members(int[] places) {
-        List<Member> members = new ArrayList<>(places.length);
-        for (int place : places) {
-            members.add(workers.get(place).member());
+    private List<Member> members(int[] positions) {
+        List<Member> members = new ArrayList<>(positions.length);
+        for (int position : positions) {
+            members.add(workers.get(position).member());
         }
         return members;
     }
@@ -77,12 +77,12 @@ final class Placement {
      * @param load how many replicas a worker carries
      * @return empty when every worker has a replica
      */
-    Optional<Member> spare(int partition, Collection<Member> members, ToIntFunction<RegisteredWorker> load) {
-        return spare(partition, members, load, _ -> true);
+    Optional<Member> pickWorker(int partition, Collection<Member> members, ToIntFunction<RegisteredWorker> load) {
+        return pickWorker(partition, members, load, _ -> true);
     }
 
     /** The same, among the workers that are allowed. */
-    Optional<Member> spare(
+    Optional<Member> pickWorker(
             int partition,
             Collection<Member> members,
             ToIntFunction<RegisteredWorker> load,
@@ -94,28 +94,28 @@ final class Placement {
             loads[worker] = load.applyAsInt(workers.get(worker));
             taken[worker] = members.stream().anyMatch(member -> member.worker().equals(id));
         }
-        int[] met = Arrays.stream(ring.from(partition))
+        int[] ringOrder = Arrays.stream(ring.from(partition))
                 .filter(worker -> allowed.test(workers.get(worker)))
                 .toArray();
-        int next = next(met, taken, loads, share(Arrays.stream(loads).sum()) + 1);
-        return next == NOBODY ? Optional.empty() : Optional.of(workers.get(next).member());
+        int next = next(ringOrder, taken, loads, fairShare(Arrays.stream(loads).sum()) + 1);
+        return next == NONE ? Optional.empty() : Optional.of(workers.get(next).member());
     }
 
     /** Of those in the least crowded places, the first met that is below its share, else the first met. */
-    private int next(int[] met, boolean[] taken, int[] loads, int most) {
+    private int next(int[] ringOrder, boolean[] taken, int[] loads, int maxLoad) {
         List<String> zones = new ArrayList<>();
         for (int worker = 0; worker < taken.length; worker++) {
             if (taken[worker]) {
                 zones.add(workers.get(worker).zone());
             }
         }
-        int best = NOBODY;
+        int best = NONE;
         int bestRank = Integer.MAX_VALUE;
-        for (int worker : met) {
+        for (int worker : ringOrder) {
             if (taken[worker]) {
                 continue;
             }
-            int rank = 2 * crowding.of(workers.get(worker).zone(), zones) + (loads[worker] < most ? 0 : 1);
+            int rank = 2 * penalty.of(workers.get(worker).zone(), zones) + (loads[worker] < maxLoad ? 0 : 1);
             if (rank < bestRank) {
                 best = worker;
                 bestRank = rank;
@@ -127,7 +127,7 @@ final class Placement {
         return best;
     }
 
-    private int share(int of) {
-        return workers.isEmpty() ? 0 : (of + workers.size() - 1) / workers.size();
+    private int fairShare(int total) {
+        return workers.isEmpty() ? 0 : (total + workers.size() - 1) / workers.size();
     }
 }

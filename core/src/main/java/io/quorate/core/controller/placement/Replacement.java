@@ -5,12 +5,12 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Zones;
-import io.quorate.core.controller.leadership.PartitionWatch;
+import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
-import io.quorate.core.controller.state.DecisionBatch;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
  */
 public final class Replacement {
     /** A move whose learner makes no progress for so long is given up. */
-    private static final long MOVE_PATIENCE_MILLIS = 60_000;
+    private static final long MOVE_TIMEOUT_MILLIS = 60_000;
 
     private final ClusterState state;
     private final Workers workers;
@@ -53,7 +53,7 @@ public final class Replacement {
     private Placement placement = new Placement(List.of(), "");
 
     /** The partitions that are not as they should be and wait for a worker or for their turn. */
-    private final BitSet wanting = new BitSet();
+    private final BitSet pendingRepairs = new BitSet();
 
     public Replacement(ClusterState state, Workers workers, PartitionIndex index, ControllerRules rules) {
         this.state = state;
@@ -62,64 +62,64 @@ public final class Replacement {
         this.rules = rules;
     }
 
-    public BitSet wanting() {
-        return wanting;
+    public BitSet pendingRepairs() {
+        return pendingRepairs;
     }
 
     /** Who can be given a replica at present. */
     Placement placement() {
-        List<RegisteredWorker> good = workers.goodOnes();
-        if (!good.equals(placement.workers())) {
-            placement = new Placement(good, workers.leaderRegion());
+        List<RegisteredWorker> healthy = workers.healthyWorkers();
+        if (!healthy.equals(placement.workers())) {
+            placement = new Placement(healthy, workers.leaderRegion());
         }
         return placement;
     }
 
     /** Decides about a partition that has a leader who stays. */
-    public void decide(PartitionState partition, PartitionWatch watch, Now now, DecisionBatch batch) {
-        Optional<PartitionReport> leader = watch.leaderReport(partition);
-        wanting.clear(partition.partition());
+    public void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        Optional<PartitionReport> leader = tracker.leaderReport(partition);
+        pendingRepairs.clear(partition.partition());
         if (partition.inLearningPhase()) {
-            proceed(partition, partition.move().orElseThrow(), leader, watch, now, batch);
+            proceed(partition, partition.move().orElseThrow(), leader, tracker, now, batch);
             return;
         }
-        wanting.set(partition.partition(), !asItShouldBe(partition));
+        pendingRepairs.set(partition.partition(), !needsNoRepair(partition));
         Optional<Configuration> desired = desired(partition, batch);
-        if (desired.isEmpty() || leader.isEmpty() || !free(partition, batch) || !mayBegin(partition)) {
+        if (desired.isEmpty() || leader.isEmpty() || !hasRepairSlot(partition, batch) || !mayStart(partition)) {
             return;
         }
-        begin(partition, watch, new Move(Move.Kind.REPAIR, desired.get()), "replicas are to be replaced", batch);
+        startMove(partition, tracker, new Move(Move.Kind.REPAIR, desired.get()), "replicas are to be replaced", batch);
     }
 
     /** A partition whose repair has to begin anew, as its new replica was lost too, has its turn already. */
-    private boolean free(PartitionState partition, DecisionBatch batch) {
+    private boolean hasRepairSlot(PartitionState partition, MetadataBatch batch) {
         return index.repairs().get(partition.partition())
-                || index.repairs().cardinality() + batch.repairs() < rules.repairsAtOnce();
+                || index.repairs().cardinality() + batch.repairs() < rules.maxConcurrentRepairs();
     }
 
     /** A term that is not established yet is replaced only for a loss. */
-    private boolean mayBegin(PartitionState partition) {
+    private boolean mayStart(PartitionState partition) {
         return partition.established()
                 || partition.configuration().members().stream().anyMatch(workers::lost);
     }
 
     /** Begins a move if it leads somewhere; with learners or without, it is one until its last term is established. */
-    void begin(PartitionState partition, PartitionWatch watch, Move move, String reason, DecisionBatch batch) {
+    void startMove(PartitionState partition, PartitionTracker tracker, Move move, String reason, MetadataBatch batch) {
         List<Member> learners = move.target().members().stream()
                 .filter(member -> !partition.configuration().contains(member))
                 .toList();
-        if (learners.stream().noneMatch(learner -> isLeaving(learner, partition, watch))
-                && workers.canWork(move.target())
-                && hopeless(partition, move, learners).isEmpty()) {
-            batch.learn(partition, learners, move, learners.isEmpty() ? "other settings are taken over" : reason);
+        if (learners.stream().noneMatch(learner -> isBeingDropped(learner, partition, tracker))
+                && workers.canCommit(move.target())
+                && cancelReason(partition, move, learners).isEmpty()) {
+            batch.startMove(partition, learners, move, learners.isEmpty() ? "other settings are taken over" : reason);
         }
     }
 
     /** Whether an earlier replica of the member is being dropped: its progress would be taken for the new one's. */
-    private static boolean isLeaving(Member member, PartitionState partition, PartitionWatch watch) {
+    private static boolean isBeingDropped(Member member, PartitionState partition, PartitionTracker tracker) {
         return !partition.needs(member)
-                && (watch.reports.containsKey(member.worker())
-                        || watch.leaderReport(partition)
+                && (tracker.reports.containsKey(member.worker())
+                        || tracker.leaderReport(partition)
                                 .flatMap(report -> progress(report, member))
                                 .isPresent());
     }
@@ -128,62 +128,62 @@ public final class Replacement {
             PartitionState partition,
             Move move,
             Optional<PartitionReport> leader,
-            PartitionWatch watch,
+            PartitionTracker tracker,
             Now now,
-            DecisionBatch batch) {
-        Optional<String> hopeless = hopeless(partition, move, partition.learners());
-        if (hopeless.isPresent()) {
-            batch.giveUp(partition, hopeless.get());
-        } else if (stuck(partition, leader, watch, now)) {
-            batch.giveUp(partition, "the new worker does not catch up");
-        } else if (leader.filter(report -> caughtUp(partition, report, watch)).isPresent()
-                && commits(move.target(), leader)
-                && workers.canWork(move.target())
-                && holdsAll(move.target(), watch)) {
-            batch.start(partition, watch.termOnDisk, move.target(), "the new configuration can work");
+            MetadataBatch batch) {
+        Optional<String> reason = cancelReason(partition, move, partition.learners());
+        if (reason.isPresent()) {
+            batch.abortMove(partition, reason.get());
+        } else if (stuck(partition, leader, tracker, now)) {
+            batch.abortMove(partition, "the new worker does not catch up");
+        } else if (leader.filter(report -> caughtUp(partition, report, tracker)).isPresent()
+                && hasCaughtUpQuorum(move.target(), leader)
+                && workers.canCommit(move.target())
+                && hasIntactMember(move.target(), tracker)) {
+            batch.startTerm(partition, tracker.termOnDisk, move.target(), "the new configuration can work");
         }
     }
 
     /** Why the move leads nowhere or is not needed, in words that follow "because"; empty when it may go on. */
-    private Optional<String> hopeless(PartitionState partition, Move move, List<Member> learners) {
+    private Optional<String> cancelReason(PartitionState partition, Move move, List<Member> learners) {
         Configuration target = move.target();
         if (learners.stream().anyMatch(workers::lost)) {
             return Optional.of("the new worker is lost");
         }
-        if (target.members().stream().anyMatch(workers::lost) && !workers.canWork(target)) {
+        if (target.members().stream().anyMatch(workers::lost) && !workers.canCommit(target)) {
             return Optional.of("another replica was lost");
         }
         return switch (move.kind()) {
-            case BALANCE -> Optional.of("a replica was lost").filter(why -> incomplete(partition));
-            case REPAIR -> Optional.of("it is as it should be").filter(why -> !needed(partition));
+            case BALANCE -> Optional.of("a replica was lost").filter(text -> incomplete(partition));
+            case REPAIR -> Optional.of("it is as it should be").filter(text -> !needed(partition));
         };
     }
 
     /** Close is enough to replace what is lost. A drain gives up a good copy, so its learners must be as good. */
-    private boolean caughtUp(PartitionState partition, PartitionReport leader, PartitionWatch watch) {
+    private boolean caughtUp(PartitionState partition, PartitionReport leader, PartitionTracker tracker) {
         List<PeerProgress> learners = partition.learners().stream()
                 .flatMap(learner -> progress(leader, learner).stream())
                 .toList();
         if (learners.size() < partition.learners().size()) {
             return false;
         }
-        if (watch.fedFromIndex < 0) {
-            watch.fedFromIndex = leader.last().index();
+        if (tracker.catchUpTargetIndex < 0) {
+            tracker.catchUpTargetIndex = leader.last().index();
         }
         boolean drains = partition.configuration().members().stream().anyMatch(workers::drained);
         return learners.stream()
                 .allMatch(learner -> drains
-                        ? workers.alive(learner.member()) && rules.isCopied(learner, watch.fedFromIndex)
+                        ? workers.alive(learner.member()) && rules.hasCaughtUp(learner, tracker.catchUpTargetIndex)
                         : learner.close());
     }
 
     /** Whether one of them has a whole state: no whole copy is given up for damaged ones. */
-    static boolean holdsAll(Configuration target, PartitionWatch watch) {
-        return target.members().stream().anyMatch(member -> !watch.isDamaged(member));
+    static boolean hasIntactMember(Configuration target, PartitionTracker tracker) {
+        return target.members().stream().anyMatch(member -> !tracker.isDamaged(member));
     }
 
     /** Whether so many members of the target have caught up that its leader need not wait for one. */
-    static boolean commits(Configuration target, Optional<PartitionReport> leader) {
+    static boolean hasCaughtUpQuorum(Configuration target, Optional<PartitionReport> leader) {
         long others = leader.stream()
                 .flatMap(report -> report.peers().stream())
                 .filter(peer -> peer.close() && target.contains(peer.member()))
@@ -198,24 +198,24 @@ public final class Replacement {
     }
 
     private static boolean stuck(
-            PartitionState partition, Optional<PartitionReport> leader, PartitionWatch watch, Now now) {
+            PartitionState partition, Optional<PartitionReport> leader, PartitionTracker tracker, Now now) {
         long progress = leader.stream()
                 .flatMap(report -> partition.learners().stream().flatMap(learner -> progress(report, learner).stream()))
                 .mapToLong(peer -> peer.matchIndex() + peer.snapshotPercent())
                 .sum();
-        if (progress != watch.progress) {
-            watch.progress = progress;
-            watch.progressNanos = now.monotonicNanos();
+        if (progress != tracker.progress) {
+            tracker.progress = progress;
+            tracker.progressNanos = now.monotonicNanos();
         }
-        return now.isPast(watch.progressNanos, MOVE_PATIENCE_MILLIS);
+        return now.hasElapsed(tracker.progressNanos, MOVE_TIMEOUT_MILLIS);
     }
 
     /** Whether a repair still is one; a member that was not heard yet may be the lost one. */
     private boolean needed(PartitionState partition) {
-        Configuration present = partition.configuration();
-        return !rules.meets(present, settings())
-                || !present.members().stream().allMatch(workers::alive)
-                || present.members().stream().anyMatch(workers::drained);
+        Configuration current = partition.configuration();
+        return !rules.matchesSettings(current, settings())
+                || !current.members().stream().allMatch(workers::alive)
+                || current.members().stream().anyMatch(workers::drained);
     }
 
     private boolean incomplete(PartitionState partition) {
@@ -223,14 +223,14 @@ public final class Replacement {
         return members.size() < replicas() || members.stream().anyMatch(workers::lost);
     }
 
-    private boolean asItShouldBe(PartitionState partition) {
-        Configuration present = partition.configuration();
-        return rules.meets(present, settings())
-                && present.members().stream().noneMatch(member -> workers.lost(member) || workers.drained(member));
+    private boolean needsNoRepair(PartitionState partition) {
+        Configuration current = partition.configuration();
+        return rules.matchesSettings(current, settings())
+                && current.members().stream().noneMatch(member -> workers.lost(member) || workers.drained(member));
     }
 
     /** Whose places others are to take now, the lost first. A drained leader stays until somebody else leads. */
-    private List<Member> toGo(List<Member> members, PartitionState partition) {
+    private List<Member> toRemove(List<Member> members, PartitionState partition) {
         return members.stream()
                 .filter(member -> workers.lost(member) || (workers.drained(member) && !partition.isLedBy(member)))
                 .sorted(Comparator.comparing(member -> !workers.lost(member)))
@@ -241,51 +241,51 @@ public final class Replacement {
      * The configuration that the partition should have, as far as it can have it and work now; empty for none. Where
      * the cluster's write quorum cannot work yet, replicas are replaced under the present one.
      */
-    public Optional<Configuration> desired(PartitionState partition, DecisionBatch batch) {
-        if (asItShouldBe(partition)) {
+    public Optional<Configuration> desired(PartitionState partition, MetadataBatch batch) {
+        if (needsNoRepair(partition)) {
             return Optional.empty();
         }
-        Configuration present = partition.configuration();
-        List<Member> members = new ArrayList<>(present.members());
-        leaveOut(members, partition);
-        replaceThoseToGo(members, partition, batch);
+        Configuration current = partition.configuration();
+        List<Member> members = new ArrayList<>(current.members());
+        removeExcess(members, partition);
+        replaceLostAndDrained(members, partition, batch);
         fill(members, partition.partition(), batch);
-        addHeir(members, partition, batch);
+        addSuccessor(members, partition, batch);
         int wanted = settings().effectiveWriteQuorum();
-        int kept = Math.min(present.writeQuorum(), members.size());
-        return IntStream.of(members.size() >= wanted ? wanted : kept, kept)
+        int currentQuorum = Math.min(current.writeQuorum(), members.size());
+        return IntStream.of(members.size() >= wanted ? wanted : currentQuorum, currentQuorum)
                 .mapToObj(quorum -> new Configuration(members, quorum))
-                .filter(next -> !next.equals(present) && workers.canWork(next))
+                .filter(next -> !next.equals(current) && workers.canCommit(next))
                 .findFirst();
     }
 
     /** Whether the partition gets nearer to the cluster's settings with the workers that are there. */
-    public boolean goesOn(PartitionState partition) {
-        Configuration present = partition.configuration();
+    public boolean canProgress(PartitionState partition) {
+        Configuration current = partition.configuration();
         return partition.move().isPresent()
-                || desired(partition, new DecisionBatch()).isPresent()
-                || (rules.meets(present, settings()) && workers.canWork(present));
+                || desired(partition, new MetadataBatch()).isPresent()
+                || (rules.matchesSettings(current, settings()) && workers.canCommit(current));
     }
 
     /**
      * Leaves out members that are too many: first those that are to go, then the last ones, never the leader while others
      * are left.
      */
-    private void leaveOut(List<Member> members, PartitionState partition) {
+    private void removeExcess(List<Member> members, PartitionState partition) {
         while (members.size() > replicas()) {
-            Optional<Member> toGo = toGo(members, partition).stream().findFirst();
-            members.remove(toGo.orElseGet(() -> members.reversed().stream()
+            Optional<Member> removable = toRemove(members, partition).stream().findFirst();
+            members.remove(removable.orElseGet(() -> members.reversed().stream()
                     .filter(member -> !partition.isLedBy(member))
                     .findFirst()
                     .orElseThrow()));
         }
     }
 
-    private void replaceThoseToGo(List<Member> members, PartitionState partition, DecisionBatch batch) {
-        for (Member member : toGo(members, partition)) {
+    private void replaceLostAndDrained(List<Member> members, PartitionState partition, MetadataBatch batch) {
+        for (Member member : toRemove(members, partition)) {
             sameWorker(member)
-                    .or(() -> spare(partition.partition(), members, batch, mayReplace(member, members)))
-                    .ifPresent(spare -> members.set(members.indexOf(member), spare));
+                    .or(() -> pickWorker(partition.partition(), members, batch, mayReplace(member, members)))
+                    .ifPresent(candidate -> members.set(members.indexOf(member), candidate));
         }
     }
 
@@ -307,15 +307,15 @@ public final class Replacement {
     /** The lost workers whose replicas stay where they are only to keep every write in two regions. */
     public SortedSet<String> awaitedInTheirRegions() {
         SortedSet<String> awaited = new TreeSet<>();
-        DecisionBatch none = new DecisionBatch();
-        wanting.stream().forEach(number -> {
+        MetadataBatch none = new MetadataBatch();
+        pendingRepairs.stream().forEach(number -> {
             List<Member> members =
                     state.partition(number).orElseThrow().configuration().members();
             members.stream()
                     .filter(member -> workers.lost(member) && !awaited.contains(member.worker()))
-                    .filter(member -> spare(number, members, none, mayReplace(member, members))
+                    .filter(member -> pickWorker(number, members, none, mayReplace(member, members))
                             .isEmpty())
-                    .filter(_ -> spare(number, members, none).isPresent())
+                    .filter(_ -> pickWorker(number, members, none).isPresent())
                     .forEach(member -> awaited.add(member.worker()));
         });
         return awaited;
@@ -325,38 +325,42 @@ public final class Replacement {
     private Optional<Member> sameWorker(Member lost) {
         return state.worker(lost.worker())
                 .map(RegisteredWorker::member)
-                .filter(member -> !member.equals(lost) && workers.good(member));
+                .filter(member -> !member.equals(lost) && workers.healthy(member));
     }
 
     /** Adds workers without a replica until there are REPLICAS members, as far as there are any. */
-    public void fill(List<Member> members, int partition, DecisionBatch batch) {
+    public void fill(List<Member> members, int partition, MetadataBatch batch) {
         while (members.size() < replicas()) {
-            Optional<Member> spare = spare(partition, members, batch);
-            if (spare.isEmpty()) {
+            Optional<Member> candidate = pickWorker(partition, members, batch);
+            if (candidate.isEmpty()) {
                 return;
             }
-            members.add(spare.get());
+            members.add(candidate.get());
         }
     }
 
     /** A leader that is to go and has nobody to lead after it gets one more member for a while. */
-    private void addHeir(List<Member> members, PartitionState partition, DecisionBatch batch) {
+    private void addSuccessor(List<Member> members, PartitionState partition, MetadataBatch batch) {
         boolean needsOne = members.stream().anyMatch(member -> partition.isLedBy(member) && workers.drained(member))
-                && members.stream().noneMatch(workers::good);
+                && members.stream().noneMatch(workers::healthy);
         if (needsOne && members.size() < Limits.MAX_REPLICAS) {
-            spare(partition.partition(), members, batch).ifPresent(members::add);
+            pickWorker(partition.partition(), members, batch).ifPresent(members::add);
         }
     }
 
     /** A worker without a replica. */
-    private Optional<Member> spare(int partition, List<Member> members, DecisionBatch batch) {
-        return spare(partition, members, batch, _ -> true);
+    private Optional<Member> pickWorker(int partition, List<Member> members, MetadataBatch batch) {
+        return pickWorker(partition, members, batch, _ -> true);
     }
 
-    private Optional<Member> spare(
-            int partition, List<Member> members, DecisionBatch batch, Predicate<RegisteredWorker> allowed) {
+    private Optional<Member> pickWorker(
+            int partition, List<Member> members, MetadataBatch batch, Predicate<RegisteredWorker> allowed) {
         return placement()
-                .spare(partition, members, worker -> index.replicas(worker.id()) + batch.planned(worker.id()), allowed);
+                .pickWorker(
+                        partition,
+                        members,
+                        worker -> index.replicas(worker.id()) + batch.planned(worker.id()),
+                        allowed);
     }
 
     private int replicas() {

@@ -33,10 +33,12 @@ public final class AccessRulesCodec {
                 out,
                 rules.roles(),
                 (to, grants) -> to.list(
-                        grants, AccessRules.MAX_PARTS, (each, grant) -> each.text(grant.text(), MAX_GRANT_BYTES)));
+                        grants,
+                        AccessRules.MAX_LIST_LENGTH,
+                        (each, grant) -> each.text(grant.text(), MAX_GRANT_BYTES)));
         map(out, rules.users(), (to, user) -> {
             name(to, user.password());
-            to.list(user.roles(), AccessRules.MAX_PARTS, AccessRulesCodec::name);
+            to.list(user.roles(), AccessRules.MAX_LIST_LENGTH, AccessRulesCodec::name);
         });
         map(out, rules.tokens(), (to, token) -> {
             name(to, token.user());
@@ -49,8 +51,11 @@ public final class AccessRulesCodec {
         return new AccessRules(
                 in.nonNegative(),
                 security(in),
-                map(in, from -> from.list(AccessRules.MAX_PARTS, 1, AccessRulesCodec::grant)),
-                map(in, from -> new User(name(from), from.list(AccessRules.MAX_PARTS, 1, AccessRulesCodec::name))),
+                map(in, from -> from.list(AccessRules.MAX_LIST_LENGTH, 1, AccessRulesCodec::grant)),
+                map(
+                        in,
+                        from -> new User(
+                                name(from), from.list(AccessRules.MAX_LIST_LENGTH, 1, AccessRulesCodec::name))),
                 map(in, from -> new Token(name(from), name(from), from.nonNegative())));
     }
 
@@ -85,7 +90,7 @@ public final class AccessRulesCodec {
     }
 
     private static <T> void map(ByteWriter out, SortedMap<String, T> all, BiConsumer<ByteWriter, T> value) {
-        out.list(all.entrySet(), AccessRules.MAX_OF_EACH, (to, each) -> {
+        out.list(all.entrySet(), AccessRules.MAX_ENTRIES, (to, each) -> {
             name(to, each.getKey());
             value.accept(to, each.getValue());
         });
@@ -93,7 +98,7 @@ public final class AccessRulesCodec {
 
     private static <T> SortedMap<String, T> map(ByteReader in, Function<ByteReader, T> value) {
         List<Map.Entry<String, T>> all =
-                in.list(AccessRules.MAX_OF_EACH, 2, from -> Map.entry(name(from), value.apply(from)));
+                in.list(AccessRules.MAX_ENTRIES, 2, from -> Map.entry(name(from), value.apply(from)));
         SortedMap<String, T> sorted = new TreeMap<>();
         all.forEach(each -> sorted.put(each.getKey(), each.getValue()));
         return sorted;

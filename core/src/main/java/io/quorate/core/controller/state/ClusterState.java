@@ -2,10 +2,10 @@ package io.quorate.core.controller.state;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Incarnation;
-import io.quorate.core.cluster.Level;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
@@ -37,10 +37,10 @@ import java.util.UUID;
  */
 public final class ClusterState {
     /** How many marks of each kind are kept: the latest ones. */
-    static final int MAX_MARKS_OF_KIND = 8;
+    static final int MAX_SALVAGES_PER_KIND = 8;
 
     /** The incarnation of a disk that was given up: no start is later. */
-    private static final long GIVEN_UP = Long.MAX_VALUE;
+    private static final long ABANDONED = Long.MAX_VALUE;
 
     private Optional<UUID> cluster = Optional.empty();
     private Optional<ClusterSettings> settings = Optional.empty();
@@ -49,10 +49,10 @@ public final class ClusterState {
     private final SortedMap<Member, Watermark> watermarks = new TreeMap<>(Members.ORDER);
     private final SortedMap<Integer, PartitionState> partitions = new TreeMap<>();
     private long mapVersion;
-    private int level = Level.FIRST;
+    private int level = FeatureLevel.FIRST;
     private AccessRules access = AccessRules.NONE;
     private final SortedSet<String> drained = new TreeSet<>();
-    private List<SalvageMark> salvages = List.of();
+    private List<SalvageRecord> salvages = List.of();
     private BackupState backup = BackupState.NONE;
 
     /** A state in which nothing was decided. */
@@ -60,15 +60,15 @@ public final class ClusterState {
 
     /** A state as {@link MetadataCodec} keeps it. */
     ClusterState(Contents contents) {
-        become(contents);
+        replaceWith(contents);
     }
 
     /** Takes over everything that the other state holds. */
-    public void become(ClusterState other) {
-        become(other.contents());
+    public void replaceWith(ClusterState other) {
+        replaceWith(other.contents());
     }
 
-    private void become(Contents contents) {
+    private void replaceWith(Contents contents) {
         cluster = contents.cluster();
         settings = contents.settings();
         mapVersion = contents.mapVersion();
@@ -99,7 +99,7 @@ public final class ClusterState {
             int level,
             AccessRules access,
             SortedSet<String> drained,
-            List<SalvageMark> salvages,
+            List<SalvageRecord> salvages,
             BackupState backup,
             SortedMap<Member, Watermark> watermarks) {}
 
@@ -184,19 +184,19 @@ public final class ClusterState {
     }
 
     /** When the cluster went on after a loss that it could not heal, the oldest first. */
-    public List<SalvageMark> salvages() {
+    public List<SalvageRecord> salvages() {
         return salvages;
     }
 
     /** Whether the cluster went on without this disk, so that what it holds may contradict what was written since. */
-    public boolean gaveUp(Member member) {
-        return !salvages.isEmpty() && incarnationOf(member) == GIVEN_UP;
+    public boolean isAbandoned(Member member) {
+        return !salvages.isEmpty() && incarnationOf(member) == ABANDONED;
     }
 
     /** Whether some partition needs what the worker holds on its present disk, or is to be kept there soon. */
     public boolean needs(String worker) {
         return partitions.values().stream()
-                .flatMap(partition -> partition.everybody().stream())
+                .flatMap(partition -> partition.allMembers().stream())
                 .anyMatch(member -> member.worker().equals(worker));
     }
 
@@ -205,8 +205,8 @@ public final class ClusterState {
      *
      * @param logEpoch the leadership in which the log took it; a command that was decided in another one is void
      */
-    public Changes apply(MetadataCommand command, long logEpoch) {
-        Changes changes = new Changes();
+    public StateChanges apply(MetadataCommand command, long logEpoch) {
+        StateChanges changes = new StateChanges();
         if (command.epoch() == logEpoch) {
             command.records().forEach(record -> apply(record, changes));
         }
@@ -216,7 +216,7 @@ public final class ClusterState {
         return changes;
     }
 
-    private void apply(MetadataRecord record, Changes changes) {
+    private void apply(MetadataRecord record, StateChanges changes) {
         switch (record) {
             case ClusterCreated created -> create(created, changes);
             case SettingsChanged changed -> change(changed, changes);
@@ -225,7 +225,7 @@ public final class ClusterState {
             case LeadersElected elected -> elected.elections().forEach(election -> elect(election, changes));
             case LeadersEstablished established ->
                 established.establishments().forEach(each -> establish(each, changes));
-            case LearnersChanged changed -> changed.changes().forEach(learning -> learn(learning, changes));
+            case LearnersChanged changed -> changed.changes().forEach(learning -> changeLearners(learning, changes));
             case LevelRaised raised -> raise(raised, changes);
             case WorkersForgotten forgotten -> forgotten.workers().forEach(worker -> forget(worker, changes));
             case AccessChanged changed -> change(changed.rules(), changes);
@@ -236,11 +236,11 @@ public final class ClusterState {
                 raised.watermarks().forEach((member, watermark) -> watermarks.merge(member, watermark, Watermark::max));
                 changes.watermarks();
             }
-            case MetadataRecord.CopiesAccepted accepted -> accept(accepted, changes);
+            case MetadataRecord.StaleDisksAccepted accepted -> accept(accepted, changes);
         }
     }
 
-    private void create(ClusterCreated created, Changes changes) {
+    private void create(ClusterCreated created, StateChanges changes) {
         if (cluster.isEmpty()) {
             cluster = Optional.of(created.cluster());
             settings = Optional.of(created.settings());
@@ -248,7 +248,7 @@ public final class ClusterState {
         }
     }
 
-    private void change(SettingsChanged changed, Changes changes) {
+    private void change(SettingsChanged changed, StateChanges changes) {
         settings.filter(old -> ClusterSettings.isValid(changed.replicas(), changed.writeQuorum()))
                 .map(old ->
                         new ClusterSettings(old.partitions(), changed.replicas(), Optional.of(changed.writeQuorum())))
@@ -259,7 +259,7 @@ public final class ClusterState {
                 });
     }
 
-    private void change(AccessRules rules, Changes changes) {
+    private void change(AccessRules rules, StateChanges changes) {
         if (level >= AccessRulesCodec.LEVEL && rules.version() == access.version() + 1) {
             access = rules;
             changes.access();
@@ -267,12 +267,12 @@ public final class ClusterState {
     }
 
     /** A restore fences all partitions with its term, and ends with a further one, in which leaders are elected. */
-    private void change(BackupState next, Changes changes) {
+    private void change(BackupState next, StateChanges changes) {
         if (level < BackupState.LEVEL || next.version() != backup.version() + 1) {
             return;
         }
-        if (next.fences() || backup.fences()) {
-            long term = next.restore().orElseThrow().position().term() + (next.fences() ? 0 : 1);
+        if (next.isFencing() || backup.isFencing()) {
+            long term = next.restore().orElseThrow().position().term() + (next.isFencing() ? 0 : 1);
             List.copyOf(partitions.values()).stream()
                     .filter(partition -> partition.term() < term)
                     .forEach(partition -> put(partition.startTerm(term, partition.configuration()), changes));
@@ -281,7 +281,7 @@ public final class ClusterState {
         changes.settings();
     }
 
-    private void register(RegisteredWorker worker, Changes changes) {
+    private void register(RegisteredWorker worker, StateChanges changes) {
         boolean known = incarnations.containsKey(worker.member());
         if (cluster.isEmpty()
                 || (known && !Incarnation.isLater(worker.incarnation(), incarnationOf(worker.member())))) {
@@ -290,17 +290,17 @@ public final class ClusterState {
         put(worker, changes);
     }
 
-    private void accept(MetadataRecord.CopiesAccepted accepted, Changes changes) {
+    private void accept(MetadataRecord.StaleDisksAccepted accepted, StateChanges changes) {
         if (accepted.basedOn() == mapVersion) {
             for (RegisteredWorker worker : accepted.workers()) {
                 watermarks.remove(worker.member());
-                changes.acceptedCopies().add(worker.member());
+                changes.acceptedStaleDisks().add(worker.member());
                 put(worker, changes);
             }
         }
     }
 
-    private void put(RegisteredWorker worker, Changes changes) {
+    private void put(RegisteredWorker worker, StateChanges changes) {
         Optional<RegisteredWorker> before = worker(worker.id());
         incarnations.put(worker.member(), worker.incarnation());
         workers.put(worker.id(), worker);
@@ -308,46 +308,46 @@ public final class ClusterState {
         changes.worker(worker.id(), !sameAddress);
     }
 
-    private void raise(LevelRaised raised, Changes changes) {
+    private void raise(LevelRaised raised, StateChanges changes) {
         if (raised.level() > level) {
             level = raised.level();
             changes.settings();
         }
     }
 
-    private void drain(WorkersDrained wanted, Changes changes) {
+    private void drain(WorkersDrained wanted, StateChanges changes) {
         for (String worker : wanted.workers()) {
-            if (workers.containsKey(worker) && (wanted.leave() ? drained.add(worker) : drained.remove(worker))) {
+            if (workers.containsKey(worker) && (wanted.draining() ? drained.add(worker) : drained.remove(worker))) {
                 changes.settings();
             }
         }
     }
 
-    private void salvage(Salvaged salvaged, Changes changes) {
+    private void salvage(Salvaged salvaged, StateChanges changes) {
         if (salvaged.basedOn() != mapVersion || level < salvaged.level()) {
             return;
         }
-        incarnations.replaceAll((member, last) -> salvaged.heard().contains(member) ? last : GIVEN_UP);
+        incarnations.replaceAll((member, last) -> salvaged.survivors().contains(member) ? last : ABANDONED);
         salvaged.partitions().forEach(partition -> put(partition, changes));
         mapVersion = salvaged.mapVersion();
         access = new AccessRules(
                 salvaged.accessVersion(), access.security(), access.roles(), access.users(), access.tokens());
-        List<SalvageMark> marks = new ArrayList<>(salvages);
-        List<SalvageMark> alike = marks.stream()
-                .filter(mark -> mark.kind() == salvaged.mark().kind())
+        List<SalvageRecord> history = new ArrayList<>(salvages);
+        List<SalvageRecord> sameKind = history.stream()
+                .filter(salvage -> salvage.kind() == salvaged.salvage().kind())
                 .toList();
-        if (alike.size() == MAX_MARKS_OF_KIND) {
-            marks.remove(alike.getFirst());
+        if (sameKind.size() == MAX_SALVAGES_PER_KIND) {
+            history.remove(sameKind.getFirst());
         }
-        marks.add(salvaged.mark());
-        salvages = List.copyOf(marks);
-        backup = backup.salvaged();
+        history.add(salvaged.salvage());
+        salvages = List.copyOf(history);
+        backup = backup.afterSalvage();
         changes.settings();
         changes.access();
     }
 
     /** The starts of its disks stay known, so that an old copy of one is not taken for the worker later. */
-    private void forget(String worker, Changes changes) {
+    private void forget(String worker, StateChanges changes) {
         if (workers.containsKey(worker) && !needs(worker)) {
             workers.remove(worker);
             drained.remove(worker);
@@ -355,7 +355,7 @@ public final class ClusterState {
         }
     }
 
-    private void start(TermsStarted.Start start, Changes changes) {
+    private void start(TermsStarted.Start start, StateChanges changes) {
         int number = start.partition();
         Optional<PartitionState> before = partition(number);
         boolean exists =
@@ -369,7 +369,7 @@ public final class ClusterState {
         put(next, changes);
     }
 
-    private void elect(LeadersElected.Election election, Changes changes) {
+    private void elect(LeadersElected.Election election, StateChanges changes) {
         partition(election.partition())
                 .filter(state -> state.term() == election.term())
                 .filter(state -> state.elected().isEmpty())
@@ -378,22 +378,22 @@ public final class ClusterState {
                 .ifPresent(state -> put(state.elect(election.elected()), changes));
     }
 
-    private void establish(LeadersEstablished.Establishment establishment, Changes changes) {
+    private void establish(LeadersEstablished.Establishment establishment, StateChanges changes) {
         partition(establishment.partition())
                 .filter(state -> state.term() == establishment.term())
                 .filter(state -> state.elected().isPresent() && !state.established())
                 .ifPresent(state -> put(state.establish(), changes));
     }
 
-    private void learn(LearnersChanged.Learning learning, Changes changes) {
+    private void changeLearners(LearnersChanged.LearnerChange learning, StateChanges changes) {
         partition(learning.partition())
                 .filter(state -> state.term() == learning.term())
                 .filter(state -> learning.learners().stream()
                         .noneMatch(learner -> state.configuration().contains(learner)))
-                .ifPresent(state -> put(state.learn(learning.learners(), learning.move()), changes));
+                .ifPresent(state -> put(state.withLearners(learning.learners(), learning.move()), changes));
     }
 
-    private void put(PartitionState next, Changes changes) {
+    private void put(PartitionState next, StateChanges changes) {
         partitions.put(next.partition(), next);
         changes.partition(next.partition());
     }

@@ -1,7 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
@@ -24,31 +24,31 @@ public interface ControllerRules {
      * <p>Before the first leader nothing was committed and any answer would do; then as many are awaited as the leader
      * needs to work, less those that are lost.
      */
-    default boolean fenceIsComplete(PartitionState partition, Set<Member> answered, Predicate<Member> lost) {
-        List<KeptConfiguration> kept = partition.kept();
-        if (kept.isEmpty()) {
+    default boolean fenceIsComplete(PartitionState partition, Set<Member> replied, Predicate<Member> lost) {
+        List<RetainedConfiguration> retained = partition.retained();
+        if (retained.isEmpty()) {
             Configuration first = partition.configuration();
             long gone = first.members().stream().filter(lost).count();
-            return count(first, answered) >= Math.max(1, first.writeQuorum() - gone);
+            return count(first, replied) >= Math.max(1, first.writeQuorum() - gone);
         }
-        return answered.contains(kept.getLast().elected().leader())
-                || kept.stream()
-                        .map(KeptConfiguration::configuration)
-                        .allMatch(each -> count(each, answered) >= each.fenceQuorum());
+        return replied.contains(retained.getLast().elected().leader())
+                || retained.stream()
+                        .map(RetainedConfiguration::configuration)
+                        .allMatch(each -> count(each, replied) >= each.fenceQuorum());
     }
 
     /** Whether a disk that starts with this watermark is an old copy. Action {@code Register}. */
-    default boolean isOldCopy(Watermark started, Watermark reported) {
+    default boolean isStaleDisk(Watermark started, Watermark reported) {
         return started.isBehind(reported);
     }
 
     /** Whether a term or map version that a worker has shows that the controller's state lacks decisions. */
-    default boolean provesLostDecisions(long decided, long reported) {
-        return reported > decided;
+    default boolean provesLostMetadata(long committed, long reported) {
+        return reported > committed;
     }
 
     /** Whether the configuration is what the settings ask for, whoever its members are. */
-    default boolean meets(Configuration configuration, ClusterSettings settings) {
+    default boolean matchesSettings(Configuration configuration, ClusterSettings settings) {
         return configuration.members().size() == settings.replicas()
                 && configuration.writeQuorum() == settings.effectiveWriteQuorum();
     }
@@ -57,22 +57,22 @@ public interface ControllerRules {
      * How many partitions are repaired, or take over other settings, at a time. This is more than MOVES_AT_ONCE because
      * a second loss must not find them unrepaired.
      */
-    default int repairsAtOnce() {
+    default int maxConcurrentRepairs() {
         return 32;
     }
 
     /**
      * Whether a learner may take the place of a replica that is drained.
      *
-     * @param fedFromIndex where the leader's log ended once it fed the learner
+     * @param targetIndex where the leader's log ended once it fed the learner
      */
-    default boolean isCopied(PeerProgress learner, long fedFromIndex) {
-        return learner.close() && learner.matchIndex() >= fedFromIndex;
+    default boolean hasCaughtUp(PeerProgress learner, long targetIndex) {
+        return learner.close() && learner.matchIndex() >= targetIndex;
     }
 
     /** The level that all these processes have; one that is not heard may run the first release. */
     default int level(Collection<Software> processes) {
-        return processes.stream().mapToInt(Software::level).min().orElse(Level.FIRST);
+        return processes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);
     }
 
     /** How many of the members belong to the configuration. */

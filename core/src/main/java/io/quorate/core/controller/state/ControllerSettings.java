@@ -59,24 +59,24 @@ public record ControllerSettings(
     }
 
     /** What was given and is not what the cluster keeps, in one line that says what to do; empty when all agrees. */
-    public Optional<String> contradiction(ClusterSettings kept) {
-        return contradiction("PARTITIONS", partitions, kept.partitions(), "it cannot be changed")
-                .or(() -> contradiction(
+    public Optional<String> conflict(ClusterSettings stored) {
+        return conflict("PARTITIONS", partitions, stored.partitions(), "it cannot be changed")
+                .or(() -> conflict(
                         "REPLICAS",
                         replicas,
-                        kept.replicas(),
+                        stored.replicas(),
                         "change it with \"quorate config set replicas " + replicas.orElse(0) + "\""))
-                .or(() -> kept.writeQuorum()
-                        .flatMap(quorum -> contradiction(
+                .or(() -> stored.writeQuorum()
+                        .flatMap(quorum -> conflict(
                                 "WRITE_QUORUM",
                                 writeQuorum,
                                 quorum,
                                 "change it with \"quorate config set write-quorum " + writeQuorum.orElse(0) + "\"")));
     }
 
-    private static Optional<String> contradiction(String name, Optional<Integer> given, int kept, String change) {
-        return given.filter(value -> value != kept)
-                .map(value -> name + " is " + value + " here, but the cluster keeps " + name + " " + kept
+    private static Optional<String> conflict(String name, Optional<Integer> given, int stored, String change) {
+        return given.filter(value -> value != stored)
+                .map(value -> name + " is " + value + " here, but the cluster keeps " + name + " " + stored
                         + ": leave it out, or " + change);
     }
 

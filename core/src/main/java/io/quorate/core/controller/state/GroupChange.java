@@ -30,10 +30,10 @@ public record GroupChange(Set<String> before, Set<String> after) {
      * Why the change may not be made now, in one line; empty if it may. The caller checks that every node that
      * stays supports {@link #LEVEL}.
      *
-     * @param heard what the controllers run, the new one included; one that does not answer is absent or {@link
+     * @param software what the controllers run, the new one included; one that does not answer is absent or {@link
      *     Software#UNKNOWN}
      */
-    public Optional<String> problem(int clusterLevel, Map<String, Software> heard) {
+    public Optional<String> problem(int clusterLevel, Map<String, Software> software) {
         List<String> joining = without(after, before);
         if (joining.size() + without(before, after).size() != 1) {
             return Optional.of("exactly one controller joins or leaves at a time");
@@ -42,7 +42,7 @@ public record GroupChange(Set<String> before, Set<String> after) {
             return Optional.of("a group has 1 to " + MAX_CONTROLLERS + " controllers, not " + after.size());
         }
         for (String id : joining) {
-            Software runs = heard.getOrDefault(id, Software.UNKNOWN);
+            Software runs = software.getOrDefault(id, Software.UNKNOWN);
             if (runs.equals(Software.UNKNOWN)) {
                 return Optional.of("controller " + id + " does not answer: start it first");
             }
@@ -51,18 +51,18 @@ public record GroupChange(Set<String> before, Set<String> after) {
                         + ", which cannot read what the cluster writes: start it with the release of the others");
             }
         }
-        return lackOfMajority(heard);
+        return lackOfMajority(software);
     }
 
-    private Optional<String> lackOfMajority(Map<String, Software> heard) {
-        List<String> silent = after.stream()
-                .filter(id -> heard.getOrDefault(id, Software.UNKNOWN).equals(Software.UNKNOWN))
+    private Optional<String> lackOfMajority(Map<String, Software> software) {
+        List<String> unreachable = after.stream()
+                .filter(id -> software.getOrDefault(id, Software.UNKNOWN).equals(Software.UNKNOWN))
                 .sorted()
                 .toList();
-        return 2 * silent.size() < after.size()
+        return 2 * unreachable.size() < after.size()
                 ? Optional.empty()
                 : Optional.of("no majority of the " + after.size() + " controllers would be there: start or remove "
-                        + String.join(", ", silent) + " first");
+                        + String.join(", ", unreachable) + " first");
     }
 
     private static List<String> without(Set<String> all, Set<String> some) {

@@ -1,7 +1,7 @@
 package io.quorate.core.controller.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;
@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  * Commands and whole states in the metadata log: version byte, kind byte, the members that appear, the content, and the
  * CRC32C of all that.
  *
- * <p>Version 1 is that of the first release. Version 2 has further records, and the cluster's {@link Level} at the end of
+ * <p>Version 1 is that of the first release. Version 2 has further records, and the cluster's {@link FeatureLevel} at the end of
  * a state. Version 3 has rules of access, version 4 salvages, version 5 watermarks.
  * Each is written only for what the one before cannot say, which nobody decides
  * before every process reads it.
@@ -37,26 +37,26 @@ public final class MetadataCodec {
 
     /** The bytes of a command. */
     public static Bytes encode(MetadataCommand command) {
-        return frame(version(command.level()), COMMAND, pieces -> {
-            pieces.out.nonNegative(command.epoch());
-            RecordWriter records = new RecordWriter(pieces);
-            pieces.out.list(command.records(), MAX_RECORDS, (to, record) -> records.record(record));
+        return frame(version(command.level()), COMMAND, chunks -> {
+            chunks.out.nonNegative(command.epoch());
+            RecordWriter records = new RecordWriter(chunks);
+            chunks.out.list(command.records(), MAX_RECORDS, (to, record) -> records.record(record));
         });
     }
 
     /** The command that the bytes are of. */
     public static MetadataCommand decodeCommand(Bytes bytes) {
-        return unframe(bytes, COMMAND, "a controller's command", (version, pieces) -> {
-            long epoch = pieces.in.nonNegative();
-            RecordReader records = new RecordReader(pieces);
-            List<MetadataRecord> all = pieces.in.list(MAX_RECORDS, 1, from -> records.record());
+        return unframe(bytes, COMMAND, "a controller's command", (version, chunks) -> {
+            long epoch = chunks.in.nonNegative();
+            RecordReader records = new RecordReader(chunks);
+            List<MetadataRecord> all = chunks.in.list(MAX_RECORDS, 1, from -> records.record());
             return new MetadataCommand(epoch, all);
         });
     }
 
     /** The bytes of a state. */
     public static Bytes encode(ClusterState state) {
-        return frame(version(state.level()), STATE, pieces -> pieces.state(state.contents()));
+        return frame(version(state.level()), STATE, chunks -> chunks.state(state.contents()));
     }
 
     /** The state that the bytes are of. */
@@ -65,7 +65,7 @@ public final class MetadataCodec {
                 bytes,
                 STATE,
                 "a controller's state",
-                (version, pieces) -> new ClusterState(pieces.state(version > FIRST_VERSION)));
+                (version, chunks) -> new ClusterState(chunks.state(version > FIRST_VERSION)));
     }
 
     private static int version(int level) {
@@ -74,13 +74,13 @@ public final class MetadataCodec {
 
     private static Bytes frame(int version, int kind, Consumer<StateWriter> content) {
         MemberTable members = new MemberTable();
-        StateWriter pieces = new StateWriter(members, new ByteWriter());
-        content.accept(pieces);
-        ByteWriter whole = new ByteWriter(pieces.out.size(), WireLimits.MAX_ENCODED_BYTES);
+        StateWriter chunks = new StateWriter(members, new ByteWriter());
+        content.accept(chunks);
+        ByteWriter whole = new ByteWriter(chunks.out.size(), WireLimits.MAX_ENCODED_BYTES);
         whole.u8(version);
         whole.u8(kind);
         members.write(whole);
-        whole.raw(pieces.out.toBytes());
+        whole.raw(chunks.out.toBytes());
         whole.fixed32(checksum(whole.toBytes(), whole.size()));
         return whole.toBytes();
     }
@@ -91,7 +91,7 @@ public final class MetadataCodec {
             throw new MalformedException(what + " is cut off after " + bytes.length() + " bytes");
         }
         ByteReader in = new ByteReader(bytes.slice(0, covered));
-        int version = in.version(what, FIRST_VERSION, version(Level.CURRENT));
+        int version = in.version(what, FIRST_VERSION, version(FeatureLevel.CURRENT));
         if (checksum(bytes, covered) != new ByteReader(bytes.slice(covered, bytes.length())).fixed32()) {
             throw new MalformedException(what + " is damaged: its checksum differs");
         }

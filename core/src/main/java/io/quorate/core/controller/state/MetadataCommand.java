@@ -1,6 +1,6 @@
 package io.quorate.core.controller.state;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import java.util.List;
 
 /**
@@ -16,6 +16,6 @@ public record MetadataCommand(long epoch, List<MetadataRecord> records) {
 
     /** The level that all controllers must have to read it. */
     public int level() {
-        return records.stream().mapToInt(MetadataRecord::level).max().orElse(Level.FIRST);
+        return records.stream().mapToInt(MetadataRecord::level).max().orElse(FeatureLevel.FIRST);
     }
 }

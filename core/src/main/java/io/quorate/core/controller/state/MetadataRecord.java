@@ -3,9 +3,9 @@ package io.quorate.core.controller.state;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.UUID;
 public sealed interface MetadataRecord {
     /** The level that every process of the cluster must have before this is written. */
     default int level() {
-        return Level.FIRST;
+        return FeatureLevel.FIRST;
     }
 
     /** The cluster was created; only the first such record counts. */
@@ -53,7 +53,7 @@ public sealed interface MetadataRecord {
         }
 
         /** The election of a leader; it counts only while {@code term} is the greatest term started and has no leader. */
-        public record Election(int partition, long term, Elected elected) {}
+        public record Election(int partition, long term, ElectedLeader elected) {}
     }
 
     /** Leaders have committed their barriers. */
@@ -67,7 +67,7 @@ public sealed interface MetadataRecord {
     }
 
     /** Replacements began or were given up. */
-    record LearnersChanged(List<Learning> changes) implements MetadataRecord {
+    record LearnersChanged(List<LearnerChange> changes) implements MetadataRecord {
         public LearnersChanged {
             changes = List.copyOf(changes);
         }
@@ -78,8 +78,8 @@ public sealed interface MetadataRecord {
          * @param learners who is fed from now on
          * @param move what for; empty when a move is given up
          */
-        public record Learning(int partition, long term, List<Member> learners, Optional<Move> move) {
-            public Learning {
+        public record LearnerChange(int partition, long term, List<Member> learners, Optional<Move> move) {
+            public LearnerChange {
                 learners = List.copyOf(learners);
             }
         }
@@ -103,9 +103,9 @@ public sealed interface MetadataRecord {
     /**
      * These workers give their replicas away, or stay.
      *
-     * @param leave whether they do
+     * @param draining whether they do
      */
-    record WorkersDrained(List<String> workers, boolean leave) implements MetadataRecord {
+    record WorkersDrained(List<String> workers, boolean draining) implements MetadataRecord {
         public WorkersDrained {
             workers = List.copyOf(workers);
         }
@@ -119,15 +119,15 @@ public sealed interface MetadataRecord {
     /**
      * The cluster goes on with what is left; it counts only while the map has the version {@code basedOn}.
      *
-     * @param heard the disks that stay; every other one is given up
+     * @param survivors the disks that stay; every other one is given up
      * @param partitions those that begin again, each in a greater term
      * @param mapVersion no less than that of any map that a worker has
      * @param accessVersion the version that the rules of access take
      */
     record Salvaged(
             long basedOn,
-            SalvageMark mark,
-            List<Member> heard,
+            SalvageRecord salvage,
+            List<Member> survivors,
             List<PartitionState> partitions,
             long mapVersion,
             long accessVersion)
@@ -136,7 +136,7 @@ public sealed interface MetadataRecord {
         public static final int LEVEL = 3;
 
         public Salvaged {
-            heard = List.copyOf(heard);
+            survivors = List.copyOf(survivors);
             partitions = List.copyOf(partitions);
         }
 
@@ -154,7 +154,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int level() {
-            return Level.V0_3;
+            return FeatureLevel.V0_3;
         }
     }
 
@@ -162,14 +162,14 @@ public sealed interface MetadataRecord {
      * These workers are registered although they run on old copies of their disks. It precedes the {@link Salvaged}
      * that restarts all their partitions, and counts under the same condition.
      */
-    record CopiesAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {
-        public CopiesAccepted {
+    record StaleDisksAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {
+        public StaleDisksAccepted {
             workers = List.copyOf(workers);
         }
 
         @Override
         public int level() {
-            return Level.V0_3;
+            return FeatureLevel.V0_3;
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param configuration of {@code term}
  * @param elected the leader of {@code term}, as far as one was elected
  * @param establishedTerm the greatest term whose leader is known to have committed its barrier; 0 for none
- * @param kept the configuration established last and that of every later term in which a leader was elected, in order
+ * @param retained the configuration established last and that of every later term in which a leader was elected, in order
  *     of terms: every election fences them all
  * @param learners who is fed without counting
  * @param move the replacement under way; in its last phase {@code configuration} is its target
@@ -25,13 +25,13 @@ public record PartitionState(
         int partition,
         long term,
         Configuration configuration,
-        Optional<Elected> elected,
+        Optional<ElectedLeader> elected,
         long establishedTerm,
-        List<KeptConfiguration> kept,
+        List<RetainedConfiguration> retained,
         List<Member> learners,
         Optional<Move> move) {
     public PartitionState {
-        kept = List.copyOf(kept);
+        retained = List.copyOf(retained);
         learners = List.copyOf(learners);
     }
 
@@ -56,7 +56,7 @@ public record PartitionState(
                 next,
                 Optional.empty(),
                 establishedTerm,
-                kept,
+                retained,
                 stillLearning,
                 aborted ? Optional.empty() : move);
     }
@@ -65,13 +65,13 @@ public record PartitionState(
      * After a leader was elected in the greatest term. Of equal configurations that are not established the last one
      * says it all: a fence asks the same of each, and only the leader elected last can answer for all.
      */
-    PartitionState elect(Elected leader) {
-        List<KeptConfiguration> more = new ArrayList<>(kept);
-        more.removeIf(earlier ->
+    PartitionState elect(ElectedLeader leader) {
+        List<RetainedConfiguration> extended = new ArrayList<>(retained);
+        extended.removeIf(earlier ->
                 earlier.term() > establishedTerm && earlier.configuration().equals(configuration));
-        more.add(new KeptConfiguration(term, configuration, leader));
+        extended.add(new RetainedConfiguration(term, configuration, leader));
         return new PartitionState(
-                partition, term, configuration, Optional.of(leader), establishedTerm, more, learners, move);
+                partition, term, configuration, Optional.of(leader), establishedTerm, extended, learners, move);
     }
 
     /**
@@ -85,28 +85,29 @@ public record PartitionState(
                 configuration,
                 elected,
                 term,
-                List.of(kept.getLast()),
+                List.of(retained.getLast()),
                 learners,
                 inLastPhase() ? Optional.empty() : move);
     }
 
     /** After the learners and the move that they are for changed. */
-    PartitionState learn(List<Member> newLearners, Optional<Move> newMove) {
-        return new PartitionState(partition, term, configuration, elected, establishedTerm, kept, newLearners, newMove);
+    PartitionState withLearners(List<Member> newLearners, Optional<Move> newMove) {
+        return new PartitionState(
+                partition, term, configuration, elected, establishedTerm, retained, newLearners, newMove);
     }
 
     /** The configuration by which writes may still be taken: the oldest that is kept. */
-    public Configuration inForce() {
-        return kept.stream()
-                .filter(KeptConfiguration::wasLed)
-                .map(KeptConfiguration::configuration)
+    public Configuration effectiveConfiguration() {
+        return retained.stream()
+                .filter(RetainedConfiguration::hadLeader)
+                .map(RetainedConfiguration::configuration)
                 .findFirst()
                 .orElse(configuration);
     }
 
     /** Whether the member was elected in the greatest term. */
     public boolean isLedBy(Member member) {
-        return elected.filter(has -> has.leader().equals(member)).isPresent();
+        return elected.filter(current -> current.leader().equals(member)).isPresent();
     }
 
     /** Whether the leader of the greatest term has committed its barrier. */
@@ -116,7 +117,7 @@ public record PartitionState(
 
     /** Whether the configuration is already the one that the move leads to. */
     public boolean inLastPhase() {
-        return move.map(under -> under.target().equals(configuration)).orElse(false);
+        return move.map(active -> active.target().equals(configuration)).orElse(false);
     }
 
     /** Whether learners are being prepared for a later configuration. */
@@ -126,27 +127,27 @@ public record PartitionState(
 
     /** Whether the member may hold something that is needed, or is to hold it soon. */
     public boolean needs(Member member) {
-        return configuration.contains(member) || keeps(member) || learners.contains(member);
+        return configuration.contains(member) || isRetained(member) || learners.contains(member);
     }
 
     /** Whether the member belongs to a kept configuration. */
-    public boolean keeps(Member member) {
-        return kept.stream().anyMatch(each -> each.configuration().contains(member));
+    public boolean isRetained(Member member) {
+        return retained.stream().anyMatch(each -> each.configuration().contains(member));
     }
 
     /** Everybody whom a fence of {@code term} is sent to. */
-    public SortedSet<Member> fenced() {
+    public SortedSet<Member> fenceTargets() {
         SortedSet<Member> members = new TreeSet<>(Members.ORDER);
         members.addAll(configuration.members());
-        kept.forEach(each -> members.addAll(each.configuration().members()));
+        retained.forEach(each -> members.addAll(each.configuration().members()));
         return members;
     }
 
     /** Every member that appears in it, whatever for. */
-    public SortedSet<Member> everybody() {
-        SortedSet<Member> members = fenced();
+    public SortedSet<Member> allMembers() {
+        SortedSet<Member> members = fenceTargets();
         members.addAll(learners);
-        move.ifPresent(under -> members.addAll(under.target().members()));
+        move.ifPresent(active -> members.addAll(active.target().members()));
         return members;
     }
 }

@@ -20,40 +20,40 @@ import java.util.function.Supplier;
 
 /** Reads what a {@link RecordWriter} wrote. */
 final class RecordReader {
-    private final StateReader pieces;
+    private final StateReader chunks;
     private final ByteReader in;
 
-    RecordReader(StateReader pieces) {
-        this.pieces = pieces;
-        this.in = pieces.in;
+    RecordReader(StateReader chunks) {
+        this.chunks = chunks;
+        this.in = chunks.in;
     }
 
     MetadataRecord record() {
         int code = in.u8();
         return switch (code) {
-            case RecordWriter.CLUSTER_CREATED -> new ClusterCreated(in.uuid(), pieces.settings());
+            case RecordWriter.CLUSTER_CREATED -> new ClusterCreated(in.uuid(), chunks.settings());
             case RecordWriter.SETTINGS_CHANGED -> new SettingsChanged(in.nonNegativeInt(), in.nonNegativeInt());
-            case RecordWriter.WORKER_REGISTERED -> new WorkerRegistered(pieces.worker());
+            case RecordWriter.WORKER_REGISTERED -> new WorkerRegistered(chunks.worker());
             case RecordWriter.TERMS_STARTED -> new TermsStarted(batch(this::start));
             case RecordWriter.LEADERS_ELECTED -> new LeadersElected(batch(this::election));
             case RecordWriter.LEADERS_ESTABLISHED -> new LeadersEstablished(batch(this::establishment));
             case RecordWriter.LEARNERS_CHANGED -> new LearnersChanged(batch(this::learning));
             case RecordWriter.LEVEL_RAISED -> new LevelRaised(in.nonNegativeInt());
-            case RecordWriter.WORKERS_FORGOTTEN -> new WorkersForgotten(pieces.workers());
+            case RecordWriter.WORKERS_FORGOTTEN -> new WorkersForgotten(chunks.workers());
             case RecordWriter.BACKUP_CHANGED -> new MetadataRecord.BackupChanged(BackupCodecV1.readState(in));
             case RecordWriter.ACCESS_CHANGED -> new AccessChanged(AccessRulesCodec.read(in));
             case RecordWriter.SALVAGED ->
                 new Salvaged(
                         in.nonNegative(),
-                        pieces.mark(),
-                        pieces.members(),
-                        batch(pieces::partition),
+                        chunks.mark(),
+                        chunks.members(),
+                        batch(chunks::partition),
                         in.nonNegative(),
                         in.nonNegative());
-            case RecordWriter.WORKERS_DRAINED -> new WorkersDrained(pieces.workers(), in.flag());
-            case RecordWriter.WATERMARKS_RAISED -> new MetadataRecord.WatermarksRaised(pieces.watermarks());
+            case RecordWriter.WORKERS_DRAINED -> new WorkersDrained(chunks.workers(), in.flag());
+            case RecordWriter.WATERMARKS_RAISED -> new MetadataRecord.WatermarksRaised(chunks.watermarks());
             case RecordWriter.COPIES_ACCEPTED ->
-                new MetadataRecord.CopiesAccepted(in.nonNegative(), pieces.registered());
+                new MetadataRecord.StaleDisksAccepted(in.nonNegative(), chunks.registered());
             default -> throw in.unknown("kind of record", code);
         };
     }
@@ -63,19 +63,19 @@ final class RecordReader {
     }
 
     private TermsStarted.Start start() {
-        return new TermsStarted.Start(in.nonNegativeInt(), in.nonNegative(), in.nonNegative(), pieces.configuration());
+        return new TermsStarted.Start(in.nonNegativeInt(), in.nonNegative(), in.nonNegative(), chunks.configuration());
     }
 
     private LeadersElected.Election election() {
-        return new LeadersElected.Election(in.nonNegativeInt(), in.nonNegative(), pieces.elected());
+        return new LeadersElected.Election(in.nonNegativeInt(), in.nonNegative(), chunks.elected());
     }
 
     private LeadersEstablished.Establishment establishment() {
         return new LeadersEstablished.Establishment(in.nonNegativeInt(), in.nonNegative());
     }
 
-    private LearnersChanged.Learning learning() {
-        return new LearnersChanged.Learning(
-                in.nonNegativeInt(), in.nonNegative(), pieces.members(), pieces.optional(pieces::move));
+    private LearnersChanged.LearnerChange learning() {
+        return new LearnersChanged.LearnerChange(
+                in.nonNegativeInt(), in.nonNegative(), chunks.members(), chunks.optional(chunks::move));
     }
 }

@@ -35,12 +35,12 @@ final class RecordWriter {
     static final int WATERMARKS_RAISED = 21;
     static final int COPIES_ACCEPTED = 22;
 
-    private final StateWriter pieces;
+    private final StateWriter chunks;
     private final ByteWriter out;
 
-    RecordWriter(StateWriter pieces) {
-        this.pieces = pieces;
-        this.out = pieces.out;
+    RecordWriter(StateWriter chunks) {
+        this.chunks = chunks;
+        this.out = chunks.out;
     }
 
     void record(MetadataRecord record) {
@@ -48,7 +48,7 @@ final class RecordWriter {
             case ClusterCreated created -> {
                 out.u8(CLUSTER_CREATED);
                 out.uuid(created.cluster());
-                pieces.settings(created.settings());
+                chunks.settings(created.settings());
             }
             case SettingsChanged changed -> {
                 out.u8(SETTINGS_CHANGED);
@@ -57,7 +57,7 @@ final class RecordWriter {
             }
             case WorkerRegistered registered -> {
                 out.u8(WORKER_REGISTERED);
-                pieces.worker(registered.worker());
+                chunks.worker(registered.worker());
             }
             case TermsStarted started -> {
                 out.u8(TERMS_STARTED);
@@ -81,7 +81,7 @@ final class RecordWriter {
             }
             case WorkersForgotten forgotten -> {
                 out.u8(WORKERS_FORGOTTEN);
-                pieces.workers(forgotten.workers());
+                chunks.workers(forgotten.workers());
             }
             case MetadataRecord.BackupChanged changed -> {
                 out.u8(BACKUP_CHANGED);
@@ -93,32 +93,32 @@ final class RecordWriter {
             }
             case Salvaged salvaged -> salvage(salvaged);
             case MetadataRecord.WatermarksRaised raised -> watermarks(raised);
-            case MetadataRecord.CopiesAccepted accepted -> copies(accepted);
+            case MetadataRecord.StaleDisksAccepted accepted -> copies(accepted);
             case WorkersDrained drained -> {
                 out.u8(WORKERS_DRAINED);
-                pieces.workers(drained.workers());
-                out.flag(drained.leave());
+                chunks.workers(drained.workers());
+                out.flag(drained.draining());
             }
         }
     }
 
     private void watermarks(MetadataRecord.WatermarksRaised raised) {
         out.u8(WATERMARKS_RAISED);
-        pieces.watermarks(raised.watermarks());
+        chunks.watermarks(raised.watermarks());
     }
 
-    private void copies(MetadataRecord.CopiesAccepted accepted) {
+    private void copies(MetadataRecord.StaleDisksAccepted accepted) {
         out.u8(COPIES_ACCEPTED);
         out.nonNegative(accepted.basedOn());
-        pieces.registered(accepted.workers());
+        chunks.registered(accepted.workers());
     }
 
     private void salvage(Salvaged salvaged) {
         out.u8(SALVAGED);
         out.nonNegative(salvaged.basedOn());
-        pieces.mark(salvaged.mark());
-        out.list(salvaged.heard(), StateWriter.MAX_MEMBERS_OF_PARTITION, (to, member) -> pieces.member(member));
-        out.list(salvaged.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> pieces.partition(partition));
+        chunks.mark(salvaged.salvage());
+        out.list(salvaged.survivors(), StateWriter.MAX_MEMBERS_OF_PARTITION, (to, member) -> chunks.member(member));
+        out.list(salvaged.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> chunks.partition(partition));
         out.nonNegative(salvaged.mapVersion());
         out.nonNegative(salvaged.accessVersion());
     }
@@ -127,13 +127,13 @@ final class RecordWriter {
         out.varint(start.partition());
         out.nonNegative(start.previousTerm());
         out.nonNegative(start.term());
-        pieces.configuration(start.configuration());
+        chunks.configuration(start.configuration());
     }
 
     private void election(LeadersElected.Election election) {
         out.varint(election.partition());
         out.nonNegative(election.term());
-        pieces.elected(election.elected());
+        chunks.elected(election.elected());
     }
 
     private void establishment(LeadersEstablished.Establishment establishment) {
@@ -141,10 +141,10 @@ final class RecordWriter {
         out.nonNegative(establishment.term());
     }
 
-    private void learning(LearnersChanged.Learning learning) {
+    private void learning(LearnersChanged.LearnerChange learning) {
         out.varint(learning.partition());
         out.nonNegative(learning.term());
-        pieces.learners(learning.learners());
-        pieces.optional(learning.move(), pieces::move);
+        chunks.learners(learning.learners());
+        chunks.optional(learning.move(), chunks::move);
     }
 }

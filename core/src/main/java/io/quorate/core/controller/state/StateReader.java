@@ -4,9 +4,9 @@ import io.quorate.api.Limits;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
@@ -46,8 +46,8 @@ final class StateReader {
         return in.list(StateWriter.MAX_MEMBERS_OF_PARTITION, 1, from -> member());
     }
 
-    Elected elected() {
-        return new Elected(member(), in.nonNegative());
+    ElectedLeader elected() {
+        return new ElectedLeader(member(), in.nonNegative());
     }
 
     Move move() {
@@ -83,9 +83,9 @@ final class StateReader {
                 optional(this::move));
     }
 
-    SalvageMark mark() {
-        return new SalvageMark(
-                in.flag() ? SalvageMark.Kind.CONTROLLERS : SalvageMark.Kind.REPLICAS,
+    SalvageRecord mark() {
+        return new SalvageRecord(
+                in.flag() ? SalvageRecord.Kind.CONTROLLERS : SalvageRecord.Kind.REPLICAS,
                 in.nonNegative(),
                 workers(),
                 in.list(Limits.MAX_PARTITIONS, 1, ByteReader::nonNegativeInt));
@@ -108,10 +108,10 @@ final class StateReader {
         SortedMap<Member, Long> incarnations = new TreeMap<>(Members.ORDER);
         in.list(MemberTable.MAX_MEMBERS, 2, from -> incarnations.put(member(), in.nonNegative()) == null);
         List<PartitionState> partitions = in.list(Limits.MAX_PARTITIONS, 1, from -> partition());
-        int level = levelled ? in.nonNegativeInt() : Level.FIRST;
+        int level = levelled ? in.nonNegativeInt() : FeatureLevel.FIRST;
         AccessRules access = level >= AccessRulesCodec.LEVEL ? AccessRulesCodec.read(in) : AccessRules.NONE;
         SortedSet<String> drained = new TreeSet<>(level >= AccessRulesCodec.LEVEL ? workers() : List.of());
-        List<SalvageMark> salvages =
+        List<SalvageRecord> salvages =
                 level >= Salvaged.LEVEL ? in.list(StateWriter.MAX_MARKS, 1, from -> mark()) : List.of();
         BackupState backup = level >= BackupState.LEVEL ? BackupCodecV1.readState(in) : BackupState.NONE;
         return new ClusterState.Contents(
@@ -126,7 +126,7 @@ final class StateReader {
                 drained,
                 salvages,
                 backup,
-                level >= Level.V0_3 ? watermarks() : new TreeMap<>(Members.ORDER));
+                level >= FeatureLevel.V0_3 ? watermarks() : new TreeMap<>(Members.ORDER));
     }
 
     List<RegisteredWorker> registered() {
@@ -146,8 +146,8 @@ final class StateReader {
         return in.flag() ? Optional.of(reader.get()) : Optional.empty();
     }
 
-    private KeptConfiguration kept() {
-        return new KeptConfiguration(in.nonNegative(), configuration(), elected());
+    private RetainedConfiguration kept() {
+        return new RetainedConfiguration(in.nonNegative(), configuration(), elected());
     }
 
     private String name() {

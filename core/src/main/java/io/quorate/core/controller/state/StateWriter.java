@@ -2,9 +2,9 @@ package io.quorate.core.controller.state;
 
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.MetadataRecord.Salvaged;
 import io.quorate.core.wire.BackupCodecV1;
@@ -22,7 +22,7 @@ final class StateWriter {
     static final int MAX_WORKERS = 65_536;
     static final int MAX_MEMBERS_OF_PARTITION = 1_024;
     static final int MAX_KEPT = 1 << 20;
-    static final int MAX_MARKS = 2 * ClusterState.MAX_MARKS_OF_KIND;
+    static final int MAX_MARKS = 2 * ClusterState.MAX_SALVAGES_PER_KIND;
 
     private final MemberTable members;
     final ByteWriter out;
@@ -41,7 +41,7 @@ final class StateWriter {
         out.varint(configuration.writeQuorum());
     }
 
-    void elected(Elected elected) {
+    void elected(ElectedLeader elected) {
         member(elected.leader());
         out.nonNegative(elected.incarnation());
     }
@@ -80,7 +80,7 @@ final class StateWriter {
         configuration(state.configuration());
         optional(state.elected(), this::elected);
         out.nonNegative(state.establishedTerm());
-        out.list(state.kept(), MAX_KEPT, (to, kept) -> {
+        out.list(state.retained(), MAX_KEPT, (to, kept) -> {
             out.nonNegative(kept.term());
             configuration(kept.configuration());
             elected(kept.elected());
@@ -93,10 +93,10 @@ final class StateWriter {
         out.list(ids, MAX_WORKERS, (to, id) -> to.text(id, WireLimits.MAX_NAME_BYTES));
     }
 
-    void mark(SalvageMark mark) {
-        out.flag(mark.kind() == SalvageMark.Kind.CONTROLLERS);
+    void mark(SalvageRecord mark) {
+        out.flag(mark.kind() == SalvageRecord.Kind.CONTROLLERS);
         out.nonNegative(mark.atMillis());
-        workers(mark.gone());
+        workers(mark.lostWorkers());
         out.list(mark.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> to.varint(partition));
     }
 
@@ -107,7 +107,7 @@ final class StateWriter {
         registered(state.workers());
         out.list(state.incarnations().entrySet(), MemberTable.MAX_MEMBERS, (to, entry) -> incarnation(entry));
         out.list(state.partitions(), Limits.MAX_PARTITIONS, (to, partition) -> partition(partition));
-        if (state.level() > Level.FIRST) {
+        if (state.level() > FeatureLevel.FIRST) {
             out.varint(state.level());
         }
         if (state.level() >= AccessRulesCodec.LEVEL) {
@@ -118,7 +118,7 @@ final class StateWriter {
             out.list(state.salvages(), MAX_MARKS, (to, mark) -> mark(mark));
             BackupCodecV1.writeState(out, state.backup());
         }
-        if (state.level() >= Level.V0_3) {
+        if (state.level() >= FeatureLevel.V0_3) {
             watermarks(state.watermarks());
         }
     }

@@ -19,7 +19,7 @@ public final class Progress {
     }
 
     private static final long MAX_BACKOFF_FACTOR = 8;
-    private static final long NARROWEST = 8;
+    private static final long MAX_WINDOW_DIVISOR = 8;
 
     public final Member member;
     public final boolean learner;
@@ -31,22 +31,23 @@ public final class Progress {
     public long grantedNanos = Rules.NEVER;
     public long leaseSentNanos = Rules.NEVER;
 
-    @Nullable public SnapshotSender snapshot;
+    @Nullable
+    public SnapshotSender snapshot;
     /** The entries that are kept for the replica while it is sent a snapshot or lags. */
-    public Retention.@Nullable Hold hold;
+    public Retention.@Nullable Pin pin;
     /** How much should be kept while the next snapshot is sent, because less was not enough. */
     long wantedBytes;
     /** Whether the worker runs on another disk, so that nothing sent there reaches this replica. */
-    boolean diskIsGone;
+    boolean diskReplaced;
 
     /** When the oldest message that waits for an answer was sent, or when the last answer came. */
     private long waitsSinceNanos;
 
-    private boolean awaitsAnswer;
+    private boolean awaitsReply;
     private boolean everSent;
-    private long heardNanos;
+    private long lastReplyNanos;
     private long backoff = 1;
-    private long narrowing = 1;
+    private long windowDivisor = 1;
     /** The last index before the entries that were sent to it in this term. */
     private final long sentAfter;
 
@@ -64,7 +65,7 @@ public final class Progress {
 
     /** How many bytes may be on their way to the replica. */
     long windowBytes(WorkerSettings settings) {
-        return settings.inFlightBytes() / narrowing;
+        return settings.inFlightBytes() / windowDivisor;
     }
 
     /**
@@ -73,25 +74,25 @@ public final class Progress {
      */
     void sent(long nowNanos) {
         if (!everSent) {
-            heardNanos = nowNanos;
+            lastReplyNanos = nowNanos;
             everSent = true;
         }
-        if (mode != Mode.REPLICATE || !awaitsAnswer) {
+        if (mode != Mode.REPLICATE || !awaitsReply) {
             waitsSinceNanos = nowNanos;
         }
-        awaitsAnswer = true;
+        awaitsReply = true;
     }
 
-    void heard(long nowNanos) {
+    void replied(long nowNanos) {
         backoff = 1;
-        heardNanos = nowNanos;
+        lastReplyNanos = nowNanos;
         waitsSinceNanos = nowNanos;
-        awaitsAnswer = false;
+        awaitsReply = false;
     }
 
     /** How long the replica has been silent, counted from the first message if it has never answered. */
     long silentNanos(long nowNanos) {
-        return nowNanos - heardNanos;
+        return nowNanos - lastReplyNanos;
     }
 
     /** When the next answer becomes overdue. */
@@ -106,12 +107,12 @@ public final class Progress {
     /** Notes that an answer is overdue, and sends less at a time until acknowledgements come again. */
     void overdue() {
         backOff();
-        narrowing = NARROWEST;
+        windowDivisor = MAX_WINDOW_DIVISOR;
     }
 
     void matched(long index) {
         if (index > match) {
-            narrowing = Math.max(1, narrowing / 2);
+            windowDivisor = Math.max(1, windowDivisor / 2);
         }
         match = Math.max(match, index);
         next = Math.max(next, match + 1);

@@ -27,23 +27,23 @@ public final class Replicator {
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
-    private final ExplainedWrites explained;
+    private final LeaderTerm term;
+    private final WriteTracer tracer;
     private final Retention retention;
     private long noticeAtNanos = Long.MAX_VALUE;
 
-    public Replicator(Replica replica, WorkerContext context, LedTerm term, ExplainedWrites explained) {
+    public Replicator(Replica replica, WorkerContext context, LeaderTerm term, WriteTracer tracer) {
         this.replica = replica;
         this.context = context;
         this.term = term;
-        this.explained = explained;
+        this.tracer = tracer;
         this.retention = new Retention(replica, context, term);
     }
 
     /** Forgets applied entries that nobody needs any more. */
     public void trimLog() {
         if (retention.trim()) {
-            term.everybody().stream().filter(retention::isOutrun).forEach(this::giveUp);
+            term.peers().stream().filter(retention::pinOverflowed).forEach(this::abortTransfer);
         }
     }
 
@@ -54,15 +54,15 @@ public final class Replicator {
 
     /** Sends what is new to every replica that can take it. */
     public void replicate() {
-        term.everybody().forEach(this::sendNew);
+        term.peers().forEach(this::sendNew);
     }
 
     private void sendNew(Progress progress) {
         long last = replica.log().last().index();
-        if (progress.diskIsGone) {
+        if (progress.diskReplaced) {
             return;
         }
-        while (progress.mode == Progress.Mode.REPLICATE && progress.next <= last && hasRoomInFlight(progress)) {
+        while (progress.mode == Progress.Mode.REPLICATE && progress.next <= last && windowIsOpen(progress)) {
             if (!sendOne(progress)) {
                 return;
             }
@@ -72,7 +72,7 @@ public final class Replicator {
         }
     }
 
-    private boolean hasRoomInFlight(Progress progress) {
+    private boolean windowIsOpen(Progress progress) {
         long acknowledged = progress.acknowledged();
         ReplicaLog log = replica.log();
         return progress.next - 1 - acknowledged < MAX_IN_FLIGHT
@@ -100,8 +100,8 @@ public final class Replicator {
         Invariants.check(previous.term() >= 0, "entries follow a position that the log does not have");
         progress.sent(context.nanos());
         progress.sentCommit = replica.commitIndex();
-        if (explained.isAsked()) {
-            explained.sending(progress, progress.next, entries.size());
+        if (tracer.isActive()) {
+            tracer.sending(progress, progress.next, entries.size());
         }
         context.emit(new Effect.SendRequest(
                 progress.member.worker(),
@@ -116,9 +116,9 @@ public final class Replicator {
     }
 
     public void appended(Progress progress, Replication.Appended reply) {
-        progress.heard(context.nanos());
+        progress.replied(context.nanos());
         progress.applied = Math.max(progress.applied, reply.appliedIndex());
-        noteNews(progress, reply.index());
+        reportProgress(progress, reply.index());
         progress.matched(reply.index());
         SnapshotSender snapshot = progress.snapshot;
         if (snapshot != null && snapshot.isEndedBy(reply.index())) {
@@ -139,7 +139,7 @@ public final class Replicator {
     }
 
     /** Has the controller told of a replica's first acknowledgement, and of a replica that has everything. */
-    private void noteNews(Progress progress, long index) {
+    private void reportProgress(Progress progress, long index) {
         boolean first = progress.match < 0;
         boolean complete =
                 index > progress.match && index >= replica.log().last().index();
@@ -155,7 +155,7 @@ public final class Replicator {
      * replica has lost entries. Either way its acknowledgements stop counting until it confirms them again.
      */
     public void mismatch(Progress progress, long hint) {
-        progress.heard(context.nanos());
+        progress.replied(context.nanos());
         if (progress.mode == Progress.Mode.SNAPSHOT || hint + 1 >= progress.next) {
             return;
         }
@@ -171,7 +171,7 @@ public final class Replicator {
     /** Replaces a replica's state; a repair that is under way begins again. */
     public void repair(Progress progress) {
         if (progress.snapshot != null && progress.snapshot.isForced()) {
-            forget(progress);
+            release(progress);
         }
         if (progress.snapshot == null) {
             sendSnapshot(progress, true);
@@ -180,8 +180,8 @@ public final class Replicator {
 
     /** Sends the applied state. If too many transfers are under way, this one waits and is tried again. */
     void sendSnapshot(Progress progress, boolean forced) {
-        forget(progress);
-        if (!retention.begin(progress)) {
+        release(progress);
+        if (!retention.pin(progress)) {
             progress.mode = Progress.Mode.PROBE;
             progress.sent(context.nanos());
             context.wakeBy(progress.resendAtNanos(context.settings));
@@ -195,36 +195,36 @@ public final class Replicator {
         context.wakeBy(progress.resendAtNanos(context.settings));
     }
 
-    public void pieceRead(long transfer, Bytes piece, boolean last, long estimatedBytes) {
-        for (Progress progress : term.everybody()) {
+    public void chunkRead(long transfer, Bytes chunk, boolean last, long estimatedBytes) {
+        for (Progress progress : term.peers()) {
             SnapshotSender sender = progress.snapshot;
             if (sender != null && sender.transfer() == transfer) {
-                sender.pieceRead(piece, last, estimatedBytes);
+                sender.chunkRead(chunk, last, estimatedBytes);
                 context.changed.set(replica.partition);
             }
         }
     }
 
-    public void snapshotTaken(Progress progress, Replication.SnapshotTaken reply) {
+    public void chunkAcknowledged(Progress progress, Replication.SnapshotAck reply) {
         SnapshotSender sender = progress.snapshot;
         if (sender == null || sender.transfer() != reply.transfer()) {
             return;
         }
-        progress.heard(context.nanos());
+        progress.replied(context.nanos());
         progress.sent(context.nanos());
-        if (reply.sequence() == SnapshotReceiver.FROM_THE_BEGINNING) {
-            forget(progress);
+        if (reply.sequence() == SnapshotReceiver.RESTART) {
+            release(progress);
             progress.probeFrom(progress.next);
             context.wakeBy(context.nanos());
         } else {
-            sender.taken(reply.sequence());
+            sender.acknowledged(reply.sequence());
         }
     }
 
     /** Ends the transfer to a replica and keeps no more entries for it. */
-    public void forget(Progress progress) {
+    public void release(Progress progress) {
         close(progress);
-        retention.end(progress);
+        retention.unpin(progress);
     }
 
     private static void close(Progress progress) {
@@ -245,11 +245,11 @@ public final class Replicator {
 
     /** Sends again what was on its way to the worker, because it may have been lost with the link. */
     public void linkUp(String worker) {
-        for (Progress progress : term.everybody()) {
+        for (Progress progress : term.peers()) {
             if (progress.member.worker().equals(worker)) {
-                progress.heard(context.nanos());
+                progress.replied(context.nanos());
                 progress.leaseSentNanos = Rules.NEVER;
-                progress.diskIsGone = false;
+                progress.diskReplaced = false;
                 resend(progress);
             }
         }
@@ -264,11 +264,11 @@ public final class Replicator {
             context.wakeBy(noticeAtNanos);
         }
         long last = replica.log().last().index();
-        for (Progress progress : term.everybody()) {
-            if (progress.diskIsGone) {
+        for (Progress progress : term.peers()) {
+            if (progress.diskReplaced) {
                 continue;
             }
-            giveUpTransfer(progress);
+            abortIfSilent(progress);
             boolean waits = progress.match < last
                     || progress.mode != Progress.Mode.REPLICATE
                     || progress.applied < replica.commitIndex();
@@ -295,10 +295,10 @@ public final class Replicator {
         }
     }
 
-    private void giveUpTransfer(Progress progress) {
+    private void abortIfSilent(Progress progress) {
         long limit = progress.snapshot == null ? MAX_LAG_SILENCE_NANOS : MAX_SILENCE_NANOS;
-        if (progress.hold != null && progress.silentNanos(context.nanos()) > limit) {
-            giveUp(progress);
+        if (progress.pin != null && progress.silentNanos(context.nanos()) > limit) {
+            abortTransfer(progress);
         }
     }
 
@@ -306,10 +306,10 @@ public final class Replicator {
      * Gives up what the replica was sent or should still be sent, because it has become useless. A repair begins again
      * at once, other transfers when the replica asks for entries.
      */
-    void giveUp(Progress progress) {
+    void abortTransfer(Progress progress) {
         boolean repairs = progress.snapshot != null && progress.snapshot.isForced();
         boolean sends = progress.snapshot != null;
-        forget(progress);
+        release(progress);
         if (repairs) {
             sendSnapshot(progress, true);
         } else if (sends) {

@@ -14,27 +14,27 @@ import io.quorate.core.replica.state.WorkerContext;
  */
 public final class Retention {
     /** Keeps the entries after an index, up to that many bytes. */
-    public record Hold(long after, long bytes) {}
+    public record Pin(long after, long bytes) {}
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
+    private final LeaderTerm term;
 
-    Retention(Replica replica, WorkerContext context, LedTerm term) {
+    Retention(Replica replica, WorkerContext context, LeaderTerm term) {
         this.replica = replica;
         this.context = context;
         this.term = term;
     }
 
     /** Keeps the entries that are not applied yet for that replica; returns false if too much is kept for others. */
-    boolean begin(Progress progress) {
-        return begin(progress, replica.table().applied().index());
+    boolean pin(Progress progress) {
+        return pin(progress, replica.table().applied().index());
     }
 
-    private boolean begin(Progress progress, long after) {
+    private boolean pin(Progress progress, long after) {
         long granted = context.startTransfer(progress.wantedBytes);
         if (granted > 0) {
-            progress.hold = new Hold(after, granted);
+            progress.pin = new Pin(after, granted);
         }
         return granted > 0;
     }
@@ -43,21 +43,21 @@ public final class Retention {
     private boolean lags(Progress progress) {
         long match = progress.match;
         ReplicaLog log = replica.log();
-        return progress.hold == null
+        return progress.pin == null
                 && match >= log.base().index()
                 && match < replica.table().applied().index()
                 && log.bytesAfter(match) > context.settings.retainedBytes()
-                && answers(progress);
+                && isResponsive(progress);
     }
 
-    private boolean answers(Progress progress) {
-        return !progress.diskIsGone && progress.silentNanos(context.nanos()) <= Replicator.MAX_LAG_SILENCE_NANOS;
+    private boolean isResponsive(Progress progress) {
+        return !progress.diskReplaced && progress.silentNanos(context.nanos()) <= Replicator.MAX_LAG_SILENCE_NANOS;
     }
 
-    void end(Progress progress) {
-        if (progress.hold != null) {
-            context.endTransfer(progress.hold.bytes());
-            progress.hold = null;
+    void unpin(Progress progress) {
+        if (progress.pin != null) {
+            context.endTransfer(progress.pin.bytes());
+            progress.pin = null;
         }
     }
 
@@ -66,8 +66,8 @@ public final class Retention {
      */
     void caughtUp(Progress progress) {
         boolean near = replica.log().bytesAfter(progress.match) <= context.settings.retainedBytes();
-        if (progress.hold != null && progress.snapshot == null && near) {
-            end(progress);
+        if (progress.pin != null && progress.snapshot == null && near) {
+            unpin(progress);
             progress.wantedBytes = 0;
         }
     }
@@ -90,24 +90,24 @@ public final class Retention {
         if (log.bytes() <= retained) {
             return;
         }
-        for (Progress progress : term.everybody()) {
+        for (Progress progress : term.peers()) {
             if (lags(progress)) {
-                begin(progress, progress.match);
+                pin(progress, progress.match);
             }
-            if (progress.hold != null && log.bytes() <= retained + progress.hold.bytes()) {
-                last = Math.min(last, neededAfter(progress, progress.hold));
+            if (progress.pin != null && log.bytes() <= retained + progress.pin.bytes()) {
+                last = Math.min(last, neededAfter(progress, progress.pin));
             }
         }
         log.trim(last, retained);
     }
 
     /** Whether entries that were kept for the replica are gone; if so, more will be kept the next time. */
-    boolean isOutrun(Progress progress) {
-        Hold hold = progress.hold;
-        if (hold == null || neededAfter(progress, hold) >= replica.log().base().index()) {
+    boolean pinOverflowed(Progress progress) {
+        Pin pin = progress.pin;
+        if (pin == null || neededAfter(progress, pin) >= replica.log().base().index()) {
             return false;
         }
-        progress.wantedBytes = 2 * hold.bytes();
+        progress.wantedBytes = 2 * pin.bytes();
         return true;
     }
 
@@ -116,10 +116,10 @@ public final class Retention {
      */
     void trimTo(long retainedBytes) {
         long last = replica.table().applied().index();
-        for (Progress progress : term.everybody()) {
-            boolean follows = progress.match >= replica.log().base().index() && answers(progress);
-            if (progress.hold != null) {
-                last = Math.min(last, neededAfter(progress, progress.hold));
+        for (Progress progress : term.peers()) {
+            boolean follows = progress.match >= replica.log().base().index() && isResponsive(progress);
+            if (progress.pin != null) {
+                last = Math.min(last, neededAfter(progress, progress.pin));
             } else if (follows) {
                 last = Math.min(last, progress.match);
             }
@@ -127,7 +127,7 @@ public final class Retention {
         replica.log().trim(last, retainedBytes);
     }
 
-    private static long neededAfter(Progress progress, Hold hold) {
-        return Math.max(hold.after(), progress.match);
+    private static long neededAfter(Progress progress, Pin pin) {
+        return Math.max(pin.after(), progress.match);
     }
 }

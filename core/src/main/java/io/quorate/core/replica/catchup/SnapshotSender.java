@@ -18,7 +18,7 @@ public final class SnapshotSender {
     private final LogPosition position;
     private final long logTimeMillis;
     private final ClockOffset clockOffset;
-    private final int remembered;
+    private final int idempotencyRecords;
     private final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
     /** Whether the next piece is already being read, as a piece may be acknowledged more than once. */
@@ -36,7 +36,7 @@ public final class SnapshotSender {
         this.position = replica.table().applied();
         this.logTimeMillis = replica.table().logTimeMillis();
         this.clockOffset = replica.table().clockOffset();
-        this.remembered = replica.table().remembered();
+        this.idempotencyRecords = replica.table().idempotencyRecords();
     }
 
     long transfer() {
@@ -61,11 +61,11 @@ public final class SnapshotSender {
         replica.store().submit(new Effect.OpenSnapshot(replica.partition, transfer));
     }
 
-    void pieceRead(Bytes piece, boolean last, long estimatedBytes) {
+    void chunkRead(Bytes chunk, boolean last, long estimatedBytes) {
         reading = false;
         int sequence = current == null ? 0 : current.sequence() + 1;
         totalBytes = estimatedBytes;
-        sentBytes += piece.length();
+        sentBytes += chunk.length();
         current = new Replication.SnapshotChunk(
                 replica.partition,
                 replica.term(),
@@ -74,11 +74,11 @@ public final class SnapshotSender {
                 position,
                 logTimeMillis,
                 clockOffset,
-                remembered,
+                idempotencyRecords,
                 sequence,
                 last,
                 forced,
-                piece);
+                chunk);
         resend();
     }
 
@@ -90,10 +90,10 @@ public final class SnapshotSender {
     }
 
     /** Notes that the receiver took the piece, and reads the next one. */
-    void taken(int sequence) {
+    void acknowledged(int sequence) {
         if (current != null && sequence == current.sequence() && !current.last() && !reading) {
             reading = true;
-            replica.store().submit(new Effect.ReadPiece(replica.partition, transfer));
+            replica.store().submit(new Effect.ReadChunk(replica.partition, transfer));
         }
     }
 

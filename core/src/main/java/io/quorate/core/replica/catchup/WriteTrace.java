@@ -27,17 +27,17 @@ final class WriteTrace {
     }
 
     private final long arrivedNanos;
-    private long answerByNanos;
+    private long respondByNanos;
     private final Map<String, ReplicaTrace> replicas = new TreeMap<>();
     private @Nullable Revision revision;
     private long appendedNanos;
     private long committedNanos = Rules.NEVER;
-    private long answeredNanos = Rules.NEVER;
+    private long respondedNanos = Rules.NEVER;
     private Outcome.@Nullable Applied outcome;
 
-    WriteTrace(long arrivedNanos, long answerByNanos) {
+    WriteTrace(long arrivedNanos, long respondByNanos) {
         this.arrivedNanos = arrivedNanos;
-        this.answerByNanos = answerByNanos;
+        this.respondByNanos = respondByNanos;
     }
 
     void appended(Revision at, long nanos) {
@@ -96,15 +96,15 @@ final class WriteTrace {
     }
 
     /** Notes the outcome, which waits for reports until {@code patientUntilNanos} at most. */
-    void answered(Outcome.Applied applied, long nanos, long patientUntilNanos) {
+    void responded(Outcome.Applied applied, long nanos, long reportDeadlineNanos) {
         outcome = applied;
-        answeredNanos = nanos;
-        answerByNanos = Math.min(answerByNanos, patientUntilNanos);
+        respondedNanos = nanos;
+        respondByNanos = Math.min(respondByNanos, reportDeadlineNanos);
     }
 
     /** How long the outcome waits for reports; {@link Long#MAX_VALUE} while there is none. */
-    long answerByNanos() {
-        return outcome == null ? Long.MAX_VALUE : answerByNanos;
+    long respondByNanos() {
+        return outcome == null ? Long.MAX_VALUE : respondByNanos;
     }
 
     Optional<Outcome.Applied> outcome() {
@@ -135,7 +135,7 @@ final class WriteTrace {
                 0,
                 micros(appendedNanos),
                 micros(committedNanos),
-                micros(answeredNanos),
+                micros(respondedNanos),
                 micros(nowNanos),
                 times);
     }
@@ -157,8 +157,8 @@ final class WriteTrace {
             return new ReplicaTimes(
                     worker, OptionalLong.empty(), OptionalLong.empty(), acknowledged, OptionalLong.empty());
         }
-        long underWay = Math.max(0, (replica.acknowledgedNanos - replica.sentNanos - report.onDiskNanos()) / 2);
-        long received = replica.sentNanos + underWay;
+        long oneWayNanos = Math.max(0, (replica.acknowledgedNanos - replica.sentNanos - report.onDiskNanos()) / 2);
+        long received = replica.sentNanos + oneWayNanos;
         return new ReplicaTimes(
                 worker,
                 since(received),

@@ -1,5 +1,5 @@
 /**
- * Bringing the other replicas up to a leader's log. {@code LedTerm} has what is known of each ({@code Progress}) and
+ * Bringing the other replicas up to a leader's log. {@code LeaderTerm} has what is known of each ({@code Progress}) and
  * counts acknowledgements. {@code Replicator} sends entries, or a snapshot if they are no longer kept.
  */
 @NullMarked

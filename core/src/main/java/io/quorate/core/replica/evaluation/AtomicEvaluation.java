@@ -24,10 +24,10 @@ public sealed interface AtomicEvaluation {
      * @param changes one for each key that changes
      * @param items the result of each command
      */
-    record Done(List<Change> changes, List<ItemResult> items) implements AtomicEvaluation {}
+    record Accepted(List<Change> changes, List<ItemResult> items) implements AtomicEvaluation {}
 
     /** One command is refused, so none is done. */
-    record Refused(Outcome outcome) implements AtomicEvaluation {}
+    record Rejected(Outcome outcome) implements AtomicEvaluation {}
 
     /** @param recordOf finds the record of a key; empty if it has expired */
     static AtomicEvaluation of(
@@ -46,16 +46,16 @@ public sealed interface AtomicEvaluation {
                     after.put(key, Optional.empty());
                     items.add(new ItemResult(current.isPresent(), Optional.empty()));
                 }
-                case Evaluation.Verdict.Tell _ -> items.add(ItemResult.of(current.map(evaluation::toWallTime)));
-                case Evaluation.Verdict.Refuse(Outcome outcome) -> {
-                    return new Refused(numbered(outcome, items.size()));
+                case Evaluation.Verdict.Read _ -> items.add(ItemResult.of(current.map(evaluation::toWallTime)));
+                case Evaluation.Verdict.Reject(Outcome outcome) -> {
+                    return new Rejected(numbered(outcome, items.size()));
                 }
             }
         }
         List<Change> changes = new ArrayList<>();
         after.forEach((key, record) -> changes.add(
                 record.<Change>map(found -> new Change.Put(key, found)).orElseGet(() -> new Change.Delete(key))));
-        return new Done(changes, items);
+        return new Accepted(changes, items);
     }
 
     private static Outcome numbered(Outcome outcome, int item) {

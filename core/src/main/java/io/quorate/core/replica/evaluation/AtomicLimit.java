@@ -17,23 +17,23 @@ public final class AtomicLimit {
     private static final int MAX_BYTES = 2 << 20;
 
     /** What a named write reads is kept for as long as its name, so the limit is lower. */
-    private static final int MAX_KEPT_BYTES = 64 << 10;
+    private static final int MAX_RECORDED_BYTES = 64 << 10;
 
     private AtomicLimit() {}
 
     /** The reason why a write is too large; empty if it is not. */
-    public static Optional<Outcome> refusal(WriteRequest request, List<Change> changes, List<ItemResult> items) {
+    public static Optional<Outcome> rejection(WriteRequest request, List<Change> changes, List<ItemResult> items) {
         if (!request.isAtomic()) {
             return Optional.empty();
         }
-        long told = EntrySizes.ofResults(items);
+        long read = EntrySizes.ofResults(items);
         long changed = changes.stream().mapToLong(EntrySizes::of).sum();
-        if (told + changed > MAX_BYTES) {
+        if (read + changed > MAX_BYTES) {
             return tooLarge("the commands of this write change and read, together, more than " + MAX_BYTES + " bytes");
         }
-        return told > MAX_KEPT_BYTES && request.name().isPresent()
+        return read > MAX_RECORDED_BYTES && request.name().isPresent()
                 ? tooLarge("what a named write reads is kept in case it is repeated, and this write reads more than "
-                        + MAX_KEPT_BYTES + " bytes: read less with it, or send it without a name")
+                        + MAX_RECORDED_BYTES + " bytes: read less with it, or send it without a name")
                 : Optional.empty();
     }
 

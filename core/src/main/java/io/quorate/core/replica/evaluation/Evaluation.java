@@ -24,13 +24,13 @@ public final class Evaluation {
         record Store(Record record, Optional<Bytes> result) implements Verdict {}
 
         /** Nothing changes; the answer tells what is there. */
-        record Tell() implements Verdict {}
+        record Read() implements Verdict {}
 
         /** The key is removed, whether or not it exists. */
         record Remove() implements Verdict {}
 
         /** Nothing changes, and the answer says why. */
-        record Refuse(Outcome outcome) implements Verdict {}
+        record Reject(Outcome outcome) implements Verdict {}
     }
 
     private static final int MAX_DIGITS = 20;
@@ -73,7 +73,7 @@ public final class Evaluation {
         return switch (command) {
             case Command.Put put -> put(put, current);
             case Command.Delete _ -> new Verdict.Remove();
-            case Command.Get _ -> new Verdict.Tell();
+            case Command.Get _ -> new Verdict.Read();
             case Command.Add add -> add(add, current);
             case Command.Retime retime ->
                 current.<Verdict>map(record -> retime(retime, record)).orElseGet(() -> conditionFailed(current));
@@ -85,7 +85,7 @@ public final class Evaluation {
 
     private static Verdict conditionFailed(Optional<Record> current) {
         Revision revision = current.map(Record::revision).orElse(Revision.NONE);
-        return new Verdict.Refuse(new Outcome.ConditionFailed(revision));
+        return new Verdict.Reject(new Outcome.ConditionFailed(revision));
     }
 
     private Verdict put(Command.Put command, Optional<Record> current) {
@@ -132,7 +132,7 @@ public final class Evaluation {
     }
 
     private static Verdict notAnInteger(String detail) {
-        return new Verdict.Refuse(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, detail));
+        return new Verdict.Reject(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, detail));
     }
 
     /** The number that the bytes spell, if they are exactly what adding would write. */
@@ -144,7 +144,7 @@ public final class Evaluation {
             try {
                 long number = Long.parseLong(text);
                 return Long.toString(number).equals(text) ? Optional.of(number) : Optional.empty();
-            } catch (NumberFormatException notOne) {
+            } catch (NumberFormatException notANumber) {
                 return Optional.empty();
             }
         });

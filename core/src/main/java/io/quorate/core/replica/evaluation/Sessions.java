@@ -8,8 +8,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.SessionSequence;
 import io.quorate.api.Value;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.Remembered;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
+import io.quorate.core.log.IdempotencyRecord;
 import io.quorate.core.log.SessionState;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
@@ -33,13 +33,13 @@ public final class Sessions {
     /** What to do with a write. */
     public sealed interface Verdict {
         /** The write is new and is taken. */
-        record Take() implements Verdict {}
+        record Accept() implements Verdict {}
 
         /** The session's state has the answer. It holds whoever leads, once that state is committed. */
-        record Decided(Outcome outcome) implements Verdict {}
+        record Replay(Outcome outcome) implements Verdict {}
 
         /** The write is not taken at present. */
-        record Refused(Outcome outcome) implements Verdict {}
+        record Reject(Outcome outcome) implements Verdict {}
     }
 
     private final WorkerSettings settings;
@@ -52,8 +52,8 @@ public final class Sessions {
 
     /** The change that opens a session for this user. */
     public Change open(String user, Revision revision, long logTimeMillis) {
-        return new Change.Remember(
-                RememberedIds.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
+        return new Change.RecordOutcome(
+                IdempotencyIds.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
     }
 
     /** Whether the session has ended by that log time, so that its writes are refused. */
@@ -74,31 +74,31 @@ public final class Sessions {
      *
      * @param user empty for an anonymous client, which gets this far only while it may do everything
      */
-    public Verdict judge(String user, SessionSequence write, Record session, Repeats repeats) {
+    public Verdict evaluate(String user, SessionSequence write, Record session, IdempotencyRecords records) {
         if (!user.isEmpty() && !session.origin().isEmpty() && !user.equals(session.origin())) {
-            return new Verdict.Refused(new Outcome.NotApplied(
+            return new Verdict.Reject(new Outcome.NotApplied(
                     Problem.FORBIDDEN,
                     "session %s belongs to another user: open a session as %s".formatted(write.session(), user)));
         }
         SessionState state = state(session, write);
-        Optional<Remembered> outcome = state.outcome(write.sequence());
+        Optional<IdempotencyRecord> outcome = state.outcome(write.sequence());
         if (write.sequence() < state.lowest()) {
-            return new Verdict.Decided(new Outcome.Unknown(
+            return new Verdict.Replay(new Outcome.Unknown(
                     "session %s has answers to all writes below number %d and has forgotten what became of number %d; it is not done again"
                             .formatted(write.session(), state.lowest(), write.sequence()),
                     true));
         }
         if (outcome.isPresent()) {
-            return new Verdict.Decided(repeats.answer(write, outcome.get()));
+            return new Verdict.Replay(records.replay(write, outcome.get()));
         }
         boolean full = session.value().bytes().length() > MAX_STATE_BYTES
                 && SessionStateCodecV1.encode(state).length() > MAX_STATE_BYTES;
         return full
-                ? new Verdict.Refused(new Outcome.NotApplied(
+                ? new Verdict.Reject(new Outcome.NotApplied(
                         Problem.OVERLOADED,
                         "session %s remembers the outcomes of %d writes, more than %d bytes: say with the next write which of them are answered"
-                                .formatted(write.session(), state.decided().size(), MAX_STATE_BYTES)))
-                : new Verdict.Take();
+                                .formatted(write.session(), state.outcomes().size(), MAX_STATE_BYTES)))
+                : new Verdict.Accept();
     }
 
     /** The change that remembers a write's outcome in its session. It is logged with the write's effect. */
@@ -106,18 +106,18 @@ public final class Sessions {
             String user,
             SessionSequence write,
             Record session,
-            Remembered outcome,
+            IdempotencyRecord outcome,
             Revision revision,
             long logTimeMillis) {
         String owner = user.isEmpty() ? session.origin() : user;
-        return new Change.Renew(
-                RememberedIds.of(write),
+        return new Change.RenewSession(
+                IdempotencyIds.of(write),
                 record(state(session, write).with(write.sequence(), outcome), owner, revision, logTimeMillis));
     }
 
     private SessionState state(Record session, SessionSequence write) {
-        SessionState kept = SessionStateCodecV1.decode(session.value().bytes());
-        return kept.from(rules.lowest(kept.lowest(), write.lowest()));
+        SessionState stored = SessionStateCodecV1.decode(session.value().bytes());
+        return stored.from(rules.lowest(stored.lowest(), write.lowest()));
     }
 
     private Record record(SessionState state, String owner, Revision revision, long logTimeMillis) {

@@ -17,7 +17,7 @@ public final class WriteAttempt {
     final long arrivedNanos;
     public final long deadlineNanos;
     private final Map<Bytes, Lookup> keys = new TreeMap<>();
-    private Lookup remembered = Lookup.NotInMemory.NOT_IN_MEMORY;
+    private Lookup idempotencyRecord = Lookup.NotInMemory.NOT_IN_MEMORY;
 
     public WriteAttempt(Origin origin, WriteRequest request, long arrivedNanos, long deadlineNanos) {
         this.origin = origin;
@@ -28,14 +28,14 @@ public final class WriteAttempt {
 
     /** Notes what the store has of one of the write's keys. */
     public void loaded(Space space, Bytes key, Optional<Record> record) {
-        saw(space, key, record.<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT));
+        observed(space, key, record.<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT));
     }
 
     /** Notes what memory has of a key. It is newer than what the store had, and may move to the store soon. */
-    public void saw(Space space, Bytes key, Lookup found) {
+    public void observed(Space space, Bytes key, Lookup found) {
         switch (space) {
             case KEYS -> keys.put(key, found);
-            case REMEMBERED -> remembered = found;
+            case IDEMPOTENCY -> idempotencyRecord = found;
         }
     }
 
@@ -43,7 +43,7 @@ public final class WriteAttempt {
     public Lookup known(Space space, Bytes key) {
         return switch (space) {
             case KEYS -> keys.getOrDefault(key, Lookup.NotInMemory.NOT_IN_MEMORY);
-            case REMEMBERED -> remembered;
+            case IDEMPOTENCY -> idempotencyRecord;
         };
     }
 }

@@ -1,5 +1,5 @@
 /**
- * What a write does. {@code AtomicEvaluation.of} evaluates its commands against what is there. {@code Repeats} and
+ * What a write does. {@code AtomicEvaluation.of} evaluates its commands against what is there. {@code IdempotencyRecords} and
  * {@code Sessions} know the outcome of a named write that is sent again.
  */
 @NullMarked

@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 /** Reports what became of the entries that a follower's leader asked about. No other entries are timed. */
 public final class EntryTraces {
     /** The most entries that are traced at once; the oldest make room for new ones. */
-    static final int MAX_AT_ONCE = 64;
+    static final int MAX_TRACES = 64;
 
-    private static final class Asked {
+    private static final class PendingTrace {
         final Replication.Trace trace;
         long receivedNanos = Rules.NEVER;
         long onDiskNanos = Rules.NEVER;
 
-        Asked(Replication.Trace trace) {
+        PendingTrace(Replication.Trace trace) {
             this.trace = trace;
         }
     }
@@ -25,7 +25,7 @@ public final class EntryTraces {
     private final int partition;
     private final WorkerContext context;
     private final Consumer<Replication.Reply> report;
-    private final Deque<Asked> asked = new ArrayDeque<>();
+    private final Deque<PendingTrace> pending = new ArrayDeque<>();
 
     EntryTraces(int partition, WorkerContext context, Consumer<Replication.Reply> report) {
         this.partition = partition;
@@ -34,16 +34,16 @@ public final class EntryTraces {
     }
 
     /** Traces an entry that the leader is about to send. */
-    public void ask(Replication.Trace trace) {
-        if (asked.size() >= MAX_AT_ONCE) {
-            asked.removeFirst();
+    public void start(Replication.Trace trace) {
+        if (pending.size() >= MAX_TRACES) {
+            pending.removeFirst();
         }
-        asked.addLast(new Asked(trace));
+        pending.addLast(new PendingTrace(trace));
     }
 
     /** Notes that an entry arrived. */
     void received(long index) {
-        for (Asked each : asked) {
+        for (PendingTrace each : pending) {
             if (each.trace.index() == index && each.receivedNanos == Rules.NEVER) {
                 each.receivedNanos = context.nanos();
             }
@@ -53,7 +53,7 @@ public final class EntryTraces {
     /** Notes how far the log is on disk and applied, and reports the entries that are both. */
     void advanced(long onDisk, long applied) {
         long now = context.nanos();
-        for (Asked each : asked) {
+        for (PendingTrace each : pending) {
             if (each.receivedNanos != Rules.NEVER && each.onDiskNanos == Rules.NEVER && each.trace.index() <= onDisk) {
                 each.onDiskNanos = now;
             }
@@ -67,15 +67,15 @@ public final class EntryTraces {
                         now - each.receivedNanos));
             }
         }
-        asked.removeIf(each -> each.trace.index() <= applied);
+        pending.removeIf(each -> each.trace.index() <= applied);
     }
 
     boolean isEmpty() {
-        return asked.isEmpty();
+        return pending.isEmpty();
     }
 
     /** Drops all traces, because another leader asks for its own. */
-    void forget() {
-        asked.clear();
+    void clear() {
+        pending.clear();
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.core.replica.follow;
 
-import io.quorate.core.message.OrderAnswer;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -45,7 +45,7 @@ public final class Fencing {
      *
      * @param leasesReleasedTerm the leaders of terms up to this one have given up their leases
      */
-    public void answer(String controller, long leasesReleasedTerm) {
+    public void requestFence(String controller, long leasesReleasedTerm) {
         releasedTerm = Math.max(releasedTerm, leasesReleasedTerm);
         waitingController = controller;
         poll();
@@ -77,9 +77,9 @@ public final class Fencing {
             context.wakeBy(promisedUntilNanos);
             return true;
         }
-        context.emit(new Effect.AnswerOrder(
+        context.emit(new Effect.ReplyToController(
                 waitingController,
-                new OrderAnswer.Fenced(
+                new DirectiveReply.Fenced(
                         replica.partition,
                         replica.term(),
                         context.self,

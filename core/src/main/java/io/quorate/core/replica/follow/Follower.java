@@ -55,7 +55,7 @@ public final class Follower {
         leader = null;
         confirmed = 0;
         leaderCommit = 0;
-        traces.forget();
+        traces.clear();
     }
 
     /** Follows this leader, which is the only one of the replica's term. */
@@ -79,7 +79,7 @@ public final class Follower {
         ReplicaLog log = replica.log();
         LogPosition previous = append.previous();
         boolean fits = previous.index() < log.base().index() || log.matches(previous);
-        if (context.leavesEntries() && !(fits && append.entries().isEmpty())) {
+        if (context.dropsAppends() && !(fits && append.entries().isEmpty())) {
             if (fits) {
                 learn(previous.index(), append.commitIndex());
             }
@@ -89,7 +89,7 @@ public final class Follower {
             reply(new Replication.Mismatch(replica.partition, replica.term(), context.self, hint(previous)));
             return;
         }
-        append.entries().forEach(this::take);
+        append.entries().forEach(this::appendEntry);
         learn(previous.index() + append.entries().size(), append.commitIndex());
         if (acknowledged() >= confirmed) {
             acknowledge();
@@ -107,7 +107,7 @@ public final class Follower {
         confirmed = Math.max(confirmed, index);
     }
 
-    private void take(Entry entry) {
+    private void appendEntry(Entry entry) {
         ReplicaLog log = replica.log();
         if (entry.index() <= log.base().index()) {
             return;

@@ -12,27 +12,31 @@ import org.jspecify.annotations.Nullable;
 /** Receives a snapshot piece by piece and makes it the replica's state. Action {@code InstallSnapshot}. */
 public final class SnapshotReceiver {
     /** The answer to a piece that does not continue what is here, so that the leader begins again. */
-    public static final int FROM_THE_BEGINNING = -1;
+    public static final int RESTART = -1;
 
     private final Replica replica;
     private final WorkerContext context;
     private final Follower follower;
-    private final Comparison comparison;
+    private final ConsistencyCheck consistencyCheck;
     private final Fencing fencing;
     private @Nullable SnapshotChunk first;
     private long transfer;
-    private int taken;
+    private int acknowledgeChunk;
     private int stagedUpTo;
     private long bytes;
     private boolean lastSeen;
     private @Nullable ReplicaMeta installing;
 
     public SnapshotReceiver(
-            Replica replica, WorkerContext context, Follower follower, Comparison comparison, Fencing fencing) {
+            Replica replica,
+            WorkerContext context,
+            Follower follower,
+            ConsistencyCheck consistencyCheck,
+            Fencing fencing) {
         this.replica = replica;
         this.context = context;
         this.follower = follower;
-        this.comparison = comparison;
+        this.consistencyCheck = consistencyCheck;
         this.fencing = fencing;
     }
 
@@ -44,7 +48,7 @@ public final class SnapshotReceiver {
      * Ends the transfer, because its term or its replica has ended. An installation that has begun is finished all the
      * same.
      */
-    public void end() {
+    public void cancel() {
         if (first != null && installing == null) {
             first = null;
             replica.store().submit(new Effect.AbandonSnapshot(replica.partition, transfer));
@@ -56,12 +60,12 @@ public final class SnapshotReceiver {
         if (replica.isInstalling()) {
             return;
         }
-        if (isHeld(chunk)) {
+        if (alreadyHas(chunk)) {
             follower.confirm(chunk.position().index());
             follower.advance();
             follower.acknowledge();
             if (chunk.forced()) {
-                refuse(chunk);
+                reject(chunk);
             }
         } else if (chunk.sequence() == 0 && (first == null || transfer != chunk.transfer())) {
             first = chunk;
@@ -70,11 +74,11 @@ public final class SnapshotReceiver {
             bytes = 0;
             stage(chunk);
         } else if (first == null || transfer != chunk.transfer()) {
-            taken(chunk.transfer(), FROM_THE_BEGINNING);
-        } else if (chunk.sequence() == taken) {
+            acknowledgeChunk(chunk.transfer(), RESTART);
+        } else if (chunk.sequence() == acknowledgeChunk) {
             stage(chunk);
         } else if (chunk.sequence() <= stagedUpTo) {
-            taken(transfer, stagedUpTo);
+            acknowledgeChunk(transfer, stagedUpTo);
         }
     }
 
@@ -82,7 +86,7 @@ public final class SnapshotReceiver {
      * Whether the replica holds the snapshot's position. If so, it ignores the snapshot and keeps the entries that
      * follow, unless it asked for a repair.
      */
-    private boolean isHeld(SnapshotChunk chunk) {
+    private boolean alreadyHas(SnapshotChunk chunk) {
         LogPosition position = chunk.position();
         boolean holds = position.index() <= replica.table().applied().index()
                 || replica.log().matches(position);
@@ -94,22 +98,22 @@ public final class SnapshotReceiver {
      * because entries that were applied since may exist nowhere else.
      */
     private boolean canRepair(LogPosition position) {
-        return (comparison.awaitsRepair() || replica.isDamaged())
+        return (consistencyCheck.awaitsRepair() || replica.isDamaged())
                 && position.index() >= replica.table().applied().index();
     }
 
     /** Refuses a repair that no longer fits, and asks for another one if it is still wanted. */
-    private void refuse(SnapshotChunk chunk) {
-        taken(chunk.transfer(), FROM_THE_BEGINNING);
-        comparison.askForRepair();
+    private void reject(SnapshotChunk chunk) {
+        acknowledgeChunk(chunk.transfer(), RESTART);
+        consistencyCheck.requestRepair();
     }
 
     private void stage(SnapshotChunk chunk) {
-        taken = chunk.sequence() + 1;
+        acknowledgeChunk = chunk.sequence() + 1;
         lastSeen = chunk.last();
         bytes += chunk.data().length();
         replica.store()
-                .submit(new Effect.StagePiece(replica.partition, chunk.transfer(), chunk.sequence(), chunk.data()));
+                .submit(new Effect.StageChunk(replica.partition, chunk.transfer(), chunk.sequence(), chunk.data()));
     }
 
     public void staged(long stagedTransfer, int sequence) {
@@ -117,14 +121,14 @@ public final class SnapshotReceiver {
             return;
         }
         stagedUpTo = sequence;
-        if (lastSeen && sequence == taken - 1) {
-            if (isHeld(first)) {
+        if (lastSeen && sequence == acknowledgeChunk - 1) {
+            if (alreadyHas(first)) {
                 abandon(first);
             } else {
                 install(first);
             }
         } else {
-            taken(transfer, sequence);
+            acknowledgeChunk(transfer, sequence);
         }
     }
 
@@ -134,7 +138,7 @@ public final class SnapshotReceiver {
     private void abandon(SnapshotChunk overtaken) {
         first = null;
         replica.store().submit(new Effect.AbandonSnapshot(replica.partition, transfer));
-        refuse(overtaken);
+        reject(overtaken);
     }
 
     private void install(SnapshotChunk chunk) {
@@ -146,10 +150,10 @@ public final class SnapshotReceiver {
                 chunk.position(),
                 chunk.logTimeMillis(),
                 chunk.clockOffset(),
-                chunk.remembered());
+                chunk.idempotencyRecords());
         installing = meta;
         replica.installing();
-        context.noteInstall();
+        context.countInstall();
         replica.store().submit(new Effect.InstallSnapshot(replica.partition, transfer, meta));
     }
 
@@ -163,7 +167,7 @@ public final class SnapshotReceiver {
         installing = null;
         first = null;
         replica.installed(meta, keepSuffix);
-        comparison.repaired(bytes);
+        consistencyCheck.repaired(bytes);
         if (replica.term() == term) {
             follower.confirm(meta.applied().index());
             follower.acknowledge();
@@ -171,8 +175,8 @@ public final class SnapshotReceiver {
         fencing.poll();
     }
 
-    private void taken(long ofTransfer, int sequence) {
+    private void acknowledgeChunk(long ofTransfer, int sequence) {
         follower.reply(
-                new Replication.SnapshotTaken(replica.partition, replica.term(), context.self, ofTransfer, sequence));
+                new Replication.SnapshotAck(replica.partition, replica.term(), context.self, ofTransfer, sequence));
     }
 }

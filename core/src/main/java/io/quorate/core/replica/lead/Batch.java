@@ -39,7 +39,7 @@ final class Batch {
     private final WorkerContext context;
     private final long term;
     private final LogClock clock;
-    private final Tail tail = new Tail();
+    private final UncommittedTail tail = new UncommittedTail();
     private List<Change> changes = new ArrayList<>();
     private final Set<Bytes> keys = new HashSet<>();
     private final Set<Bytes> ids = new HashSet<>();
@@ -87,8 +87,8 @@ final class Batch {
     }
 
     /** How many idempotency keys and sessions there will be then. */
-    int remembered() {
-        return replica.table().remembered() + tail.remembered();
+    int idempotencyRecords() {
+        return replica.table().idempotencyRecords() + tail.idempotencyRecords();
     }
 
     /** Drops what an applied entry did, because the tables have it. */
@@ -97,7 +97,7 @@ final class Batch {
     }
 
     /** The last index that any change was given. */
-    long lastTaken() {
+    long lastAssignedIndex() {
         return changes.isEmpty() ? index() - 1 : index();
     }
 
@@ -130,23 +130,23 @@ final class Batch {
      * Advances log time to a time that the leader's clock has reached; returns the index from which on log time is at
      * least that.
      */
-    long reach(long wantedMillis) {
-        long takenMillis = changes.isEmpty() ? closedMillis : logTimeMillis;
-        if (takenMillis < wantedMillis) {
+    long advanceTimeTo(long wantedMillis) {
+        long assignedMillis = changes.isEmpty() ? closedMillis : logTimeMillis;
+        if (assignedMillis < wantedMillis) {
             add(new Change.Time());
         }
-        return lastTaken();
+        return lastAssignedIndex();
     }
 
     /**
      * Makes sure that one entry can take a change of each of the keys, and of an idempotency key or session besides.
      */
     void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
-        boolean isTaken = id.isPresent() && ids.contains(id.get());
+        boolean conflicts = id.isPresent() && ids.contains(id.get());
         for (Bytes key : wanted) {
-            isTaken |= keys.contains(key);
+            conflicts |= keys.contains(key);
         }
-        if (isTaken || isFull() || changes.size() + wanted.size() >= MAX_CHANGES) {
+        if (conflicts || isFull() || changes.size() + wanted.size() >= MAX_CHANGES) {
             close();
         }
     }
@@ -173,7 +173,7 @@ final class Batch {
     }
 
     private void makeRoomFor(Change.Expire expire) {
-        if (taken(expire.space()).contains(expire.key()) || isFull()) {
+        if (changedKeys(expire.space()).contains(expire.key()) || isFull()) {
             close();
         }
     }
@@ -182,10 +182,10 @@ final class Batch {
         return changes.size() >= MAX_CHANGES - 1 || bytes >= MAX_BYTES;
     }
 
-    private Set<Bytes> taken(Space space) {
+    private Set<Bytes> changedKeys(Space space) {
         return switch (space) {
             case KEYS -> keys;
-            case REMEMBERED -> ids;
+            case IDEMPOTENCY -> ids;
         };
     }
 
@@ -195,9 +195,9 @@ final class Batch {
         switch (change) {
             case Change.Put put -> keys.add(put.key());
             case Change.Delete delete -> keys.add(delete.key());
-            case Change.Expire expire -> taken(expire.space()).add(expire.key());
-            case Change.Remember remember -> ids.add(remember.id());
-            case Change.Renew renew -> ids.add(renew.id());
+            case Change.Expire expire -> changedKeys(expire.space()).add(expire.key());
+            case Change.RecordOutcome remember -> ids.add(remember.id());
+            case Change.RenewSession renew -> ids.add(renew.id());
             case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
         }
         if (changes.isEmpty()) {

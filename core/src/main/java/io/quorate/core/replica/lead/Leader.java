@@ -8,19 +8,19 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.message.Order;
+import io.quorate.core.message.Directive;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.replica.catchup.ExplainedWrites;
-import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.catchup.Replicator;
+import io.quorate.core.replica.catchup.WriteTracer;
 import io.quorate.core.replica.lease.Lease;
-import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 
@@ -36,58 +36,58 @@ public final class Leader {
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
+    private final LeaderTerm term;
     private final Batch batch;
     private final Replicator replicator;
-    private final ExplainedWrites explained;
-    private final WideWrites wide;
+    private final WriteTracer tracer;
+    private final WriteResponder responder;
     private final Lease lease;
     private final Reads reads;
-    private final Stall stall;
+    private final StallDetector stall;
     private final Writes writes;
     private final Scans scans;
     private final Watches watches;
-    private final Sweeper sweeper;
-    private final Tap tap;
-    private final WaitingRoom waitingRoom;
+    private final ExpirySweeper sweeper;
+    private final BackupFeed backupFeed;
+    private final BarrierQueue barrierQueue;
     private final long barrier;
     private boolean established;
 
-    public Leader(Replica replica, WorkerContext context, Order.Lead order) {
+    public Leader(Replica replica, WorkerContext context, Directive.Lead directive) {
         this.replica = replica;
         this.context = context;
         this.barrier = replica.log().last().index() + 1;
-        this.term = new LedTerm(replica, context.self, order.term(), order.configuration());
-        this.batch = new Batch(replica, context, order.term());
-        this.explained = new ExplainedWrites(replica, context, term);
-        this.replicator = new Replicator(replica, context, term, explained);
-        this.wide = new WideWrites(context, term, replica.answers(), explained);
+        this.term = new LeaderTerm(replica, context.self, directive.term(), directive.configuration());
+        this.batch = new Batch(replica, context, directive.term());
+        this.tracer = new WriteTracer(replica, context, term);
+        this.replicator = new Replicator(replica, context, term, tracer);
+        this.responder = new WriteResponder(context, term, replica.responder(), tracer);
         this.lease = new Lease(replica, context, term);
         this.reads = new Reads(replica, context, term, lease, batch);
-        this.stall = new Stall(replica, context, lease);
-        this.writes = new Writes(replica, context, term, batch, lease, stall, wide);
+        this.stall = new StallDetector(replica, context, lease);
+        this.writes = new Writes(replica, context, term, batch, lease, stall, responder);
         this.scans = new Scans(replica, context, term, lease, reads, batch);
         this.watches = new Watches(replica, context, lease, barrier);
-        this.sweeper = new Sweeper(replica, context, batch);
-        this.tap = new Tap(replica, context, lease);
-        this.waitingRoom = new WaitingRoom(replica, context);
-        feed(order.learners());
+        this.sweeper = new ExpirySweeper(replica, context, batch);
+        this.backupFeed = new BackupFeed(replica, context, lease);
+        this.barrierQueue = new BarrierQueue(replica, context);
+        updateLearners(directive.learners());
     }
 
-    public void begin() {
+    public void start() {
         batch.add(new Change.Barrier());
         flush();
-        serveIfDue();
+        establishIfReady();
     }
 
     /** Feeds exactly these learners besides the members. */
-    public void feed(List<Member> wanted) {
-        term.feed(wanted).forEach(replicator::forget);
+    public void updateLearners(List<Member> wanted) {
+        term.updateLearners(wanted).forEach(replicator::release);
         context.changed.set(replica.partition);
         context.wakeBy(context.nanos());
     }
 
-    public LedTerm term() {
+    public LeaderTerm term() {
         return term;
     }
 
@@ -95,18 +95,18 @@ public final class Leader {
         return replicator;
     }
 
-    public Tap tap() {
-        return tap;
+    public BackupFeed backupFeed() {
+        return backupFeed;
     }
 
     public boolean isEstablished() {
         return established;
     }
 
-    /** Takes a client's request; {@link Answers} receives the answer. */
-    public void take(Origin origin, ClientRequest request, long deadlineNanos) {
+    /** Takes a client's request; {@link Responder} receives the answer. */
+    public void handleRequest(Origin origin, ClientRequest request, long deadlineNanos) {
         if (!established) {
-            waitingRoom.enter(origin, request, deadlineNanos);
+            barrierQueue.add(origin, request, deadlineNanos);
             return;
         }
         switch (request) {
@@ -135,38 +135,38 @@ public final class Leader {
     /** Ends a turn of the event loop: closes the entry being gathered and sends what is new. */
     public void flush() {
         batch.close();
-        stall.turnEnded();
+        stall.batchFlushed();
         replicator.replicate();
     }
 
     /** Commits what W members have, and answers the requests that waited for it. */
     public void advance() {
-        if (explained.isAsked()) {
-            explained.durable(replica.log().durableIndex());
+        if (tracer.isActive()) {
+            tracer.durable(replica.log().durableIndex());
         }
         long committed = context.rules.committed(
                 term.configuration(), replica.log().durableIndex(), term.acknowledged(), barrier);
         if (committed <= replica.commitIndex()) {
             return;
         }
-        stall.answered();
-        if (explained.isAsked()) {
-            explained.committed(committed);
+        stall.commitAdvanced();
+        if (tracer.isActive()) {
+            tracer.committed(committed);
         }
         replica.committed(committed);
-        serveIfDue();
-        writes.answerCommitted();
+        establishIfReady();
+        writes.respondToCommitted();
         reads.advanced();
         watches.advanced();
         replicator.commitAdvanced();
     }
 
-    private void serveIfDue() {
+    private void establishIfReady() {
         if (!established && context.rules.serves(replica.commitIndex(), barrier)) {
             established = true;
             context.changed.set(replica.partition);
             context.emit(new Effect.ReportNow());
-            waitingRoom.open(this::take);
+            barrierQueue.release(this::handleRequest);
             sweeper.tick();
         }
     }
@@ -174,34 +174,34 @@ public final class Leader {
     public void applied(Entry entry) {
         batch.applied(entry);
         sweeper.applied(entry);
-        tap.pass();
+        backupFeed.emitApplied();
     }
 
-    public void answer(Replication.Reply reply) {
+    public void handleReply(Replication.Reply reply) {
         Progress progress = term.find(reply.from());
         if (progress == null || progress.learner) {
-            term.otherDiskAnswers(reply.from()).forEach(replicator::forget);
+            term.markReplacedDisks(reply.from()).forEach(replicator::release);
         }
         if (progress == null || !context.rules.counts(reply.term(), term.number())) {
             return;
         }
         switch (reply) {
             case Replication.Appended appended -> {
-                if (explained.isAsked()) {
-                    explained.acknowledged(progress, appended.index());
+                if (tracer.isActive()) {
+                    tracer.acknowledged(progress, appended.index());
                 }
                 replicator.appended(progress, appended);
                 if (appended.index() > replica.commitIndex()) {
                     advance();
                 }
-                wide.acknowledged();
+                responder.acknowledged();
             }
             case Replication.Mismatch mismatch -> replicator.mismatch(progress, mismatch.hint());
             case Replication.NoReplica _ -> progress.backOff();
             case Replication.LeaseGranted granted -> lease.granted(progress, granted.sentNanos());
-            case Replication.SnapshotTaken taken -> replicator.snapshotTaken(progress, taken);
-            case Replication.Traced traced -> explained.traced(progress, traced);
-            case Replication.Deposed _, Replication.ChecksumIs _ -> {}
+            case Replication.SnapshotAck taken -> replicator.chunkAcknowledged(progress, taken);
+            case Replication.Traced traced -> tracer.traced(progress, traced);
+            case Replication.Deposed _, Replication.ChecksumReply _ -> {}
         }
     }
 
@@ -210,7 +210,7 @@ public final class Leader {
      * begins again.
      */
     public void repair(String worker) {
-        term.everybody().stream()
+        term.peers().stream()
                 .filter(progress -> progress.member.worker().equals(worker))
                 .forEach(replicator::repair);
     }
@@ -219,11 +219,11 @@ public final class Leader {
     public void tick() {
         batch.logOffset();
         replicator.tick();
-        wide.tick();
+        responder.tick();
         reads.tick();
         lease.tick();
         watches.tick();
-        waitingRoom.tick();
+        barrierQueue.tick();
         if (established) {
             sweeper.tick();
         }
@@ -231,8 +231,8 @@ public final class Leader {
     }
 
     /** Whether something waits for the quorum to answer. */
-    public boolean waits() {
-        return stall.waits();
+    public boolean awaitsQuorum() {
+        return stall.awaitsQuorum();
     }
 
     /** Whether its quorum has not answered for longer than it should. */
@@ -242,18 +242,18 @@ public final class Leader {
 
     public void stepDown() {
         term.end();
-        wide.stepDown();
+        responder.stepDown();
         writes.stepDown();
         lease.stepDown();
         reads.stepDown();
         watches.stepDown();
-        waitingRoom.close();
-        term.everybody().forEach(replicator::forget);
+        barrierQueue.close();
+        term.peers().forEach(replicator::release);
     }
 
     public List<PartitionReport.PeerProgress> peers() {
         long last = replica.log().last().index();
-        return term.everybody().stream()
+        return term.peers().stream()
                 .map(progress -> progress.report(last, CLOSE_ENTRIES))
                 .toList();
     }

@@ -7,7 +7,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Space;
-import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
@@ -31,20 +31,20 @@ final class Reads {
      * A look-up that is repeated once log time has advanced far enough.
      *
      * @param index of the entry with that log time
-     * @param refuse refuses the request with a reason
+     * @param reject refuses the request with a reason
      */
-    record AtLogTime(long index, Origin origin, long deadlineNanos, Runnable again, Consumer<String> refuse) {}
+    record AtLogTime(long index, Origin origin, long deadlineNanos, Runnable retry, Consumer<String> reject) {}
 
-    private record Reading(Origin origin, Bytes key, long arrivedNanos, long deadlineNanos) {}
+    private record PendingRead(Origin origin, Bytes key, long arrivedNanos, long deadlineNanos) {}
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
+    private final LeaderTerm term;
     private final Lease lease;
     private final Batch batch;
     private final Deque<AtLogTime> awaitingLogTime = new ArrayDeque<>();
 
-    Reads(Replica replica, WorkerContext context, LedTerm term, Lease lease, Batch batch) {
+    Reads(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Batch batch) {
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -55,58 +55,58 @@ final class Reads {
     void read(Origin origin, Bytes key, long deadlineNanos) {
         if (lease.waiting() + awaitingLogTime.size() + replica.storeReads().loadsInFlight()
                 >= context.settings.maxWaiting()) {
-            refuse(origin, Problem.OVERLOADED, "too many reads wait in partition " + replica.partition);
+            reject(origin, Problem.OVERLOADED, "too many reads wait in partition " + replica.partition);
             return;
         }
         lease.renew();
-        look(new Reading(origin, key, context.nanos(), deadlineNanos));
+        lookUp(new PendingRead(origin, key, context.nanos(), deadlineNanos));
     }
 
-    private void look(Reading reading) {
+    private void lookUp(PendingRead read) {
         LogPosition applied = replica.table().applied();
         long logTime = replica.table().logTimeMillis();
-        switch (replica.table().lookup(Space.KEYS, reading.key())) {
-            case Lookup.Found found -> valueRead(reading, Optional.of(found.record()), applied, logTime);
-            case Lookup.Absent _ -> valueRead(reading, Optional.empty(), applied, logTime);
+        switch (replica.table().lookup(Space.KEYS, read.key())) {
+            case Lookup.Found found -> valueRead(read, Optional.of(found.record()), applied, logTime);
+            case Lookup.Absent _ -> valueRead(read, Optional.empty(), applied, logTime);
             case Lookup.NotInMemory _ ->
                 replica.storeReads()
                         .load(
                                 Space.KEYS,
-                                reading.key(),
-                                value -> valueRead(reading, value, applied, logTime),
-                                () -> replica.answers().notLeader(reading.origin(), replica.term()));
+                                read.key(),
+                                value -> valueRead(read, value, applied, logTime),
+                                () -> replica.responder().notLeader(read.origin(), replica.term()));
         }
     }
 
-    private void valueRead(Reading reading, Optional<Record> found, LogPosition applied, long logTimeMillis) {
-        if (term.isOver()) {
-            replica.answers().notLeader(reading.origin(), replica.term());
+    private void valueRead(PendingRead read, Optional<Record> found, LogPosition applied, long logTimeMillis) {
+        if (term.hasEnded()) {
+            replica.responder().notLeader(read.origin(), replica.term());
             return;
         }
         Optional<Record> value = found.filter(record -> !record.expiredAt(logTimeMillis));
         Optional<Record> expiring = value.filter(
                 record -> record.expiresMillis() != Record.NEVER && record.expiredAt(batch.logTimeMillis()));
         if (expiring.isEmpty()) {
-            claim(reading, value, applied);
+            claim(read, value, applied);
         } else if (context.rules.waitsForLogTime()) {
             atLogTime(new AtLogTime(
-                    batch.reach(expiring.get().expiresMillis()),
-                    reading.origin(),
-                    reading.deadlineNanos(),
-                    () -> look(reading),
-                    detail -> refuse(reading.origin(), Problem.NO_QUORUM, detail)));
+                    batch.advanceTimeTo(expiring.get().expiresMillis()),
+                    read.origin(),
+                    read.deadlineNanos(),
+                    () -> lookUp(read),
+                    detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
         } else {
-            claim(reading, Optional.empty(), applied);
+            claim(read, Optional.empty(), applied);
         }
     }
 
-    private void claim(Reading reading, Optional<Record> value, LogPosition applied) {
+    private void claim(PendingRead read, Optional<Record> value, LogPosition applied) {
         lease.confirm(new Lease.Claim(
-                reading.origin(),
-                reading.arrivedNanos(),
-                reading.deadlineNanos(),
-                () -> replica.answers().read(reading.origin(), outcome(value, applied)),
-                detail -> refuse(reading.origin(), Problem.NO_QUORUM, detail)));
+                read.origin(),
+                read.arrivedNanos(),
+                read.deadlineNanos(),
+                () -> replica.responder().read(read.origin(), outcome(value, applied)),
+                detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
     }
 
     /** Repeats the look-up as soon as the entry is applied. */
@@ -120,7 +120,7 @@ final class Reads {
     void advanced() {
         long applied = replica.table().applied().index();
         while (!awaitingLogTime.isEmpty() && awaitingLogTime.getFirst().index() <= applied) {
-            awaitingLogTime.removeFirst().again().run();
+            awaitingLogTime.removeFirst().retry().run();
         }
     }
 
@@ -135,26 +135,26 @@ final class Reads {
     /** Refuses the requests that have waited for log time for too long. */
     void tick() {
         if (!awaitingLogTime.isEmpty()) {
-            giveUpLateReadings();
+            rejectOverdue();
         }
     }
 
-    private void giveUpLateReadings() {
+    private void rejectOverdue() {
         List<AtLogTime> late = awaitingLogTime.stream()
                 .filter(wait -> wait.deadlineNanos() <= context.nanos())
                 .toList();
         awaitingLogTime.removeAll(late);
-        late.forEach(wait -> wait.refuse()
+        late.forEach(wait -> wait.reject()
                 .accept("the quorum of partition " + replica.partition + " did not confirm the time of the log"));
         awaitingLogTime.forEach(wait -> context.wakeBy(wait.deadlineNanos()));
     }
 
     void stepDown() {
-        awaitingLogTime.forEach(wait -> replica.answers().notLeader(wait.origin(), replica.term()));
+        awaitingLogTime.forEach(wait -> replica.responder().notLeader(wait.origin(), replica.term()));
         awaitingLogTime.clear();
     }
 
-    private void refuse(Origin origin, Problem problem, String detail) {
-        replica.answers().read(origin, new ReadOutcome.NotServed(problem, detail));
+    private void reject(Origin origin, Problem problem, String detail) {
+        replica.responder().read(origin, new ReadOutcome.NotServed(problem, detail));
     }
 }

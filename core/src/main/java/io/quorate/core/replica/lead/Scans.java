@@ -8,8 +8,8 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
-import io.quorate.core.message.ClientAnswer;
-import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
@@ -27,21 +27,21 @@ import java.util.List;
  */
 final class Scans {
     /** The most pages of a partition that are being read or wait to be answered. */
-    static final int MAX_UNDER_WAY = 16;
+    static final int MAX_IN_FLIGHT = 16;
 
     /** @param arrivedMillis the log time that an entry would have got when the scan arrived */
-    private record Scanning(
+    private record PendingScan(
             Origin origin, ScanRequest request, long arrivedNanos, long arrivedMillis, long deadlineNanos) {}
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
+    private final LeaderTerm term;
     private final Lease lease;
     private final Reads reads;
     private final Batch batch;
-    private int underWay;
+    private int inFlight;
 
-    Scans(Replica replica, WorkerContext context, LedTerm term, Lease lease, Reads reads, Batch batch) {
+    Scans(Replica replica, WorkerContext context, LeaderTerm term, Lease lease, Reads reads, Batch batch) {
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -51,66 +51,65 @@ final class Scans {
     }
 
     void scan(Origin origin, ScanRequest request, long deadlineNanos) {
-        if (underWay >= MAX_UNDER_WAY) {
-            answer(
+        if (inFlight >= MAX_IN_FLIGHT) {
+            respond(
                     origin,
                     new ScanOutcome.NotServed(
                             Problem.OVERLOADED, "too many scans wait in partition " + replica.partition));
             return;
         }
-        underWay++;
+        inFlight++;
         lease.renew();
-        look(new Scanning(origin, request, context.nanos(), batch.logTimeMillis(), deadlineNanos));
+        readPage(new PendingScan(origin, request, context.nanos(), batch.logTimeMillis(), deadlineNanos));
     }
 
-    private void look(Scanning scanning) {
+    private void readPage(PendingScan scan) {
         LogPosition applied = replica.table().applied();
-        replica.storeReads()
-                .scan(scanning.request(), page -> found(scanning, page, applied), () -> notLeader(scanning));
+        replica.storeReads().scan(scan.request(), page -> found(scan, page, applied), () -> notLeader(scan));
     }
 
-    private void found(Scanning scanning, ScannedPage page, LogPosition applied) {
-        if (term.isOver()) {
-            notLeader(scanning);
-        } else if (page.expiresMillis() <= scanning.arrivedMillis()) {
+    private void found(PendingScan scan, ScannedPage page, LogPosition applied) {
+        if (term.hasEnded()) {
+            notLeader(scan);
+        } else if (page.expiresMillis() <= scan.arrivedMillis()) {
             reads.atLogTime(new Reads.AtLogTime(
-                    batch.reach(scanning.arrivedMillis()),
-                    scanning.origin(),
-                    scanning.deadlineNanos(),
-                    () -> look(scanning),
-                    detail -> refuse(scanning, detail)));
+                    batch.advanceTimeTo(scan.arrivedMillis()),
+                    scan.origin(),
+                    scan.deadlineNanos(),
+                    () -> readPage(scan),
+                    detail -> reject(scan, detail)));
         } else {
             lease.confirm(new Lease.Claim(
-                    scanning.origin(),
-                    scanning.arrivedNanos(),
-                    scanning.deadlineNanos(),
-                    () -> answer(scanning, page, applied),
-                    detail -> refuse(scanning, detail)));
+                    scan.origin(),
+                    scan.arrivedNanos(),
+                    scan.deadlineNanos(),
+                    () -> respond(scan, page, applied),
+                    detail -> reject(scan, detail)));
         }
     }
 
-    private void answer(Scanning scanning, ScannedPage page, LogPosition applied) {
-        underWay--;
+    private void respond(PendingScan scan, ScannedPage page, LogPosition applied) {
+        inFlight--;
         var served = new ReadOutcome.Served(
                 context.self.worker(), "leader", Consistency.LINEARIZABLE, Positions.revision(applied));
         ClockOffset offset = replica.clock().offset();
         List<KeyedRecord> records = offset.isNone()
                 ? page.records()
                 : page.records().stream().map(offset::toWallTime).toList();
-        answer(scanning.origin(), new ScanOutcome.Page(records, page.count(), page.next(), served));
+        respond(scan.origin(), new ScanOutcome.Page(records, page.count(), page.next(), served));
     }
 
-    private void answer(Origin origin, ScanOutcome outcome) {
-        replica.answers().answer(origin, new ClientAnswer.Scanned(outcome));
+    private void respond(Origin origin, ScanOutcome outcome) {
+        replica.responder().respond(origin, new ClientReply.Scanned(outcome));
     }
 
-    private void refuse(Scanning scanning, String detail) {
-        underWay--;
-        answer(scanning.origin(), new ScanOutcome.NotServed(Problem.NO_QUORUM, detail));
+    private void reject(PendingScan scan, String detail) {
+        inFlight--;
+        respond(scan.origin(), new ScanOutcome.NotServed(Problem.NO_QUORUM, detail));
     }
 
-    private void notLeader(Scanning scanning) {
-        underWay--;
-        replica.answers().notLeader(scanning.origin(), replica.term());
+    private void notLeader(PendingScan scan) {
+        inFlight--;
+        replica.responder().notLeader(scan.origin(), replica.term());
     }
 }

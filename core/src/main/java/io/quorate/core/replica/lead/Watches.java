@@ -10,7 +10,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Positions;
@@ -34,7 +34,7 @@ final class Watches {
     static final int MAX_WAITING = 1_024;
 
     /** An answer ends after this many changes were looked at, whether or not they were asked for. */
-    static final int MAX_LOOKED_AT = 20_000;
+    static final int MAX_EXAMINED = 20_000;
 
     /** How long the leader has to prove that it leads. */
     private static final long CONFIRM_NANOS = 1_000 * Now.NANOS_PER_MILLI;
@@ -42,13 +42,13 @@ final class Watches {
     /**
      * A waiting watch is answered once the entries that have passed it make up one part in this many of what is kept.
      */
-    private static final int PASSED_SHARE = 4;
+    private static final int SKIPPED_DIVISOR = 4;
 
     /**
-     * @param begun the entry after which the watch began
-     * @param looked the last entry that had nothing for it
+     * @param startIndex the entry after which the watch began
+     * @param examinedIndex the last entry that had nothing for it
      */
-    private record Waiting(Origin origin, WatchRequest request, long untilNanos, long begun, long looked) {}
+    private record Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex, long examinedIndex) {}
 
     private final Replica replica;
     private final WorkerContext context;
@@ -67,7 +67,7 @@ final class Watches {
 
     void watch(Origin origin, WatchRequest request, long deadlineNanos) {
         if (request.after().isEmpty()) {
-            answer(origin, List.of(), replica.table().applied().index());
+            respond(origin, List.of(), replica.table().applied().index());
             return;
         }
         ReplicaLog log = replica.log();
@@ -78,8 +78,8 @@ final class Watches {
         }
         long seen = request.items() == 0 ? after.index() : after.index() - 1;
         long base = log.base().index();
-        if (!context.rules.isKept(seen, base)) {
-            refuse(
+        if (!context.rules.isRetained(seen, base)) {
+            reject(
                     origin,
                     Problem.POSITION_GONE,
                     "partition %d keeps its changes after entry %d, and the position is at entry %d"
@@ -88,7 +88,7 @@ final class Watches {
         }
         long begin = Math.max(context.rules.watchedAfter(seen, barrier), base);
         long untilNanos = Math.min(deadlineNanos, context.nanos() + request.waitMillis() * Now.NANOS_PER_MILLI);
-        look(new Waiting(origin, request, untilNanos, begin, begin)).ifPresent(this::await);
+        poll(new Waiting(origin, request, untilNanos, begin, begin)).ifPresent(this::await);
     }
 
     private boolean hasOtherTerm(Revision after) {
@@ -105,21 +105,21 @@ final class Watches {
                 origin,
                 context.nanos(),
                 deadlineNanos,
-                () -> refuse(
+                () -> reject(
                         origin,
                         Problem.POSITION_GONE,
                         "the log of partition %d has no entry %s: the position is from another cluster, or from what was here before"
                                 .formatted(replica.partition, after)),
-                detail -> refuse(origin, Problem.NO_QUORUM, detail)));
+                detail -> reject(origin, Problem.NO_QUORUM, detail)));
     }
 
-    private void refuse(Origin origin, Problem problem, String detail) {
-        replica.answers().answer(origin, new ClientAnswer.Watched(new WatchOutcome.NotServed(problem, detail)));
+    private void reject(Origin origin, Problem problem, String detail) {
+        replica.responder().respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
     }
 
     private void await(Waiting watch) {
         if (waiting.size() >= MAX_WAITING) {
-            refuse(watch.origin(), Problem.OVERLOADED, "too many watches wait in partition " + replica.partition);
+            reject(watch.origin(), Problem.OVERLOADED, "too many watches wait in partition " + replica.partition);
             return;
         }
         waiting.removeIf(other -> other.origin().equals(watch.origin()));
@@ -135,35 +135,35 @@ final class Watches {
         }
         List<Waiting> before = waiting;
         waiting = new ArrayList<>();
-        before.forEach(watch -> look(watch).ifPresent(waiting::add));
+        before.forEach(watch -> poll(watch).ifPresent(waiting::add));
     }
 
     /**
      * Answers with the changes after the last entry looked at. If there are none and the watch may wait, it is
      * returned.
      */
-    private Optional<Waiting> look(Waiting watch) {
+    private Optional<Waiting> poll(Waiting watch) {
         WatchRequest request = watch.request();
         long end = context.rules.watchedUpTo(
                 replica.table().applied().index(), replica.log().last().index());
         List<KeyChange> changes = new ArrayList<>();
         long bytes = 0;
-        int lookedAt = 0;
-        long index = watch.looked();
-        while (index < end && bytes < request.maxBytes() && lookedAt < MAX_LOOKED_AT) {
+        int examined = 0;
+        long index = watch.examinedIndex();
+        while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
             Entry entry = replica.log().entryAt(index + 1);
             if (context.rules.endsWatches(entry)) {
                 cleared(watch, changes, index);
                 return Optional.empty();
             }
             index++;
-            lookedAt += 1 + entry.changes().size();
+            examined += 1 + entry.changes().size();
             bytes += add(changes, entry, seenItems(request, index), request.prefix());
         }
         if (changes.isEmpty() && index >= end && mayWait(watch, index)) {
-            return Optional.of(new Waiting(watch.origin(), request, watch.untilNanos(), watch.begun(), index));
+            return Optional.of(new Waiting(watch.origin(), request, watch.untilNanos(), watch.startIndex(), index));
         }
-        answer(watch.origin(), changes, index);
+        respond(watch.origin(), changes, index);
         return Optional.empty();
     }
 
@@ -173,13 +173,13 @@ final class Watches {
      */
     private void cleared(Waiting watch, List<KeyChange> before, long index) {
         if (before.isEmpty()) {
-            refuse(
+            reject(
                     watch.origin(),
                     Problem.POSITION_GONE,
                     "all keys of partition %d were deleted at once at entry %d, and the position is before it"
                             .formatted(replica.partition, index + 1));
         } else {
-            answer(watch.origin(), before, index);
+            respond(watch.origin(), before, index);
         }
     }
 
@@ -191,9 +191,10 @@ final class Watches {
      * Whether the watch may go on waiting. If it has waited long, in time or in entries that passed it, it is told its
      * position, so that it can continue elsewhere.
      */
-    private boolean mayWait(Waiting watch, long looked) {
-        long passed = replica.log().bytesAfter(watch.begun()) - replica.log().bytesAfter(looked);
-        return context.nanos() < watch.untilNanos() && passed <= context.retainedBytes() / PASSED_SHARE;
+    private boolean mayWait(Waiting watch, long examined) {
+        long skipped =
+                replica.log().bytesAfter(watch.startIndex()) - replica.log().bytesAfter(examined);
+        return context.nanos() < watch.untilNanos() && skipped <= context.retainedBytes() / SKIPPED_DIVISOR;
     }
 
     /** Adds the entry's changes from {@code fromItem} on; returns their bytes. */
@@ -202,15 +203,15 @@ final class Watches {
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
             if (change.clientKey().filter(key -> key.startsWith(prefix)).isPresent()) {
-                KeyChange shown = shown(change, entry, item);
-                changes.add(shown);
-                bytes += shown.bytes();
+                KeyChange keyChange = toKeyChange(change, entry, item);
+                changes.add(keyChange);
+                bytes += keyChange.bytes();
             }
         }
         return bytes;
     }
 
-    private KeyChange shown(Change change, Entry entry, int item) {
+    private KeyChange toKeyChange(Change change, Entry entry, int item) {
         ClockOffset offset = replica.clock().offset();
         long timeMillis = offset.toWallTime(entry.logTimeMillis());
         Revision revision = Positions.revision(entry.position());
@@ -222,19 +223,19 @@ final class Watches {
         };
     }
 
-    private void answer(Origin origin, List<KeyChange> changes, long upTo) {
-        answer(origin, changes, revisionAt(upTo));
+    private void respond(Origin origin, List<KeyChange> changes, long upTo) {
+        respond(origin, changes, revisionAt(upTo));
     }
 
     private Revision revisionAt(long index) {
         return new Revision(replica.log().termAt(index), index);
     }
 
-    private void answer(Origin origin, List<KeyChange> changes, Revision upTo) {
-        replica.answers()
-                .answer(
+    private void respond(Origin origin, List<KeyChange> changes, Revision upTo) {
+        replica.responder()
+                .respond(
                         origin,
-                        new ClientAnswer.Watched(new WatchOutcome.Changes(changes, upTo, context.self.worker())));
+                        new ClientReply.Watched(new WatchOutcome.Changes(changes, upTo, context.self.worker())));
     }
 
     /** Answers the watches that have waited long enough. */
@@ -243,19 +244,19 @@ final class Watches {
             return;
         }
         if (earliestNanos <= context.nanos()) {
-            answerDue();
+            respondToDue();
         }
         context.wakeBy(earliestNanos);
     }
 
-    private void answerDue() {
+    private void respondToDue() {
         earliestNanos = Long.MAX_VALUE;
         Iterator<Waiting> each = waiting.iterator();
         while (each.hasNext()) {
             Waiting watch = each.next();
             if (watch.untilNanos() <= context.nanos()) {
                 each.remove();
-                answerUnchanged(watch);
+                respondUnchanged(watch);
             } else {
                 earliestNanos = Math.min(earliestNanos, watch.untilNanos());
             }
@@ -263,18 +264,18 @@ final class Watches {
     }
 
     /** Answers that nothing has changed, once the leader has proved that it leads. */
-    private void answerUnchanged(Waiting watch) {
-        Revision looked = revisionAt(watch.looked());
+    private void respondUnchanged(Waiting watch) {
+        Revision examined = revisionAt(watch.examinedIndex());
         lease.confirm(new Lease.Claim(
                 watch.origin(),
                 context.nanos(),
                 context.nanos() + CONFIRM_NANOS,
-                () -> answer(watch.origin(), List.of(), looked),
-                detail -> refuse(watch.origin(), Problem.NO_QUORUM, detail)));
+                () -> respond(watch.origin(), List.of(), examined),
+                detail -> reject(watch.origin(), Problem.NO_QUORUM, detail)));
     }
 
     void stepDown() {
-        waiting.forEach(watch -> replica.answers().notLeader(watch.origin(), replica.term()));
+        waiting.forEach(watch -> replica.responder().notLeader(watch.origin(), replica.term()));
         waiting.clear();
     }
 }

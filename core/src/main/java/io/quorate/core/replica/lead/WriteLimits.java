@@ -4,9 +4,9 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.replica.catchup.LedTerm;
-import io.quorate.core.replica.state.Answers;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Optional;
 
@@ -14,20 +14,21 @@ import java.util.Optional;
 final class WriteLimits {
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
-    private final Stall stall;
-    private final WideWrites wide;
+    private final LeaderTerm term;
+    private final StallDetector stall;
+    private final WriteResponder responder;
 
-    WriteLimits(Replica replica, WorkerContext context, LedTerm term, Stall stall, WideWrites wide) {
+    WriteLimits(
+            Replica replica, WorkerContext context, LeaderTerm term, StallDetector stall, WriteResponder responder) {
         this.replica = replica;
         this.context = context;
         this.term = term;
         this.stall = stall;
-        this.wide = wide;
+        this.responder = responder;
     }
 
     /** The reason for refusing a write; empty if it can be taken now. */
-    Optional<Outcome> refusal(WriteRequest request, long deadlineNanos) {
+    Optional<Outcome> rejection(WriteRequest request, long deadlineNanos) {
         if (context.nanos() >= deadlineNanos) {
             return notApplied(Problem.NO_QUORUM, "the deadline passed before the leader could take the write");
         }
@@ -39,15 +40,15 @@ final class WriteLimits {
                                     term.configuration().writeQuorum(),
                                     term.configuration().members().size(),
                                     replica.partition,
-                                    Answers.SEE_STATUS));
+                                    Responder.SEE_STATUS));
         }
-        if (context.diskIsLow() && !isSmall(request)) {
+        if (context.diskIsLow() && !addsNoData(request)) {
             return notApplied(
                     Problem.DISK_FULL,
                     "the disk of worker %s is nearly full: free space, or delete keys"
                             .formatted(context.self.worker()));
         }
-        if (context.memoryIsShort() && !isSmall(request)) {
+        if (context.memoryIsShort() && !addsNoData(request)) {
             return notApplied(
                     Problem.OVERLOADED,
                     "worker %s is short of memory until it has written more to its store"
@@ -58,11 +59,11 @@ final class WriteLimits {
                 || replica.uncommittedBytes() > context.settings.maxUncommittedBytes();
         return full
                 ? notApplied(Problem.OVERLOADED, "too many writes wait in partition " + replica.partition)
-                : wide.refusal(request);
+                : responder.rejection(request);
     }
 
     /** Whether the write adds no data. A named write that reads does, because what it reads is kept. */
-    private static boolean isSmall(WriteRequest request) {
+    private static boolean addsNoData(WriteRequest request) {
         return WriteRequest.isOfWholePartition(request.command())
                 || request.commands().stream()
                         .allMatch(command -> command instanceof Command.Delete

@@ -9,9 +9,9 @@ import io.quorate.api.Revision;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.log.Change;
-import io.quorate.core.log.RememberedIds;
+import io.quorate.core.log.IdempotencyIds;
 import io.quorate.core.log.Space;
-import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
 import io.quorate.core.replica.evaluation.AtomicLimit;
 import io.quorate.core.replica.evaluation.Evaluation;
@@ -19,7 +19,7 @@ import io.quorate.core.replica.evaluation.Sessions;
 import io.quorate.core.replica.evaluation.WriteAttempt;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Origin;
-import io.quorate.core.replica.state.Orphans;
+import io.quorate.core.replica.state.OrphanedWrites;
 import io.quorate.core.replica.state.PendingWrite;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
@@ -41,66 +41,66 @@ import java.util.Optional;
 final class Writes {
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
-    private final WideWrites wide;
+    private final LeaderTerm term;
+    private final WriteResponder responder;
     private final WriteLimits limits;
     private final Batch batch;
-    private final Loading loading;
-    private final Naming naming;
-    private final Refusals refusals;
+    private final PendingLoads loads;
+    private final Deduplicator deduplicator;
+    private final PendingRejections rejections;
     private final Deque<PendingWrite> inLog = new ArrayDeque<>();
 
     Writes(
             Replica replica,
             WorkerContext context,
-            LedTerm term,
+            LeaderTerm term,
             Batch batch,
             Lease lease,
-            Stall stall,
-            WideWrites wide) {
+            StallDetector stall,
+            WriteResponder responder) {
         this.replica = replica;
         this.context = context;
         this.term = term;
         this.batch = batch;
-        this.wide = wide;
-        this.limits = new WriteLimits(replica, context, term, stall, wide);
-        this.loading = new Loading(replica, this::resume);
-        this.refusals = new Refusals(replica, lease, wide);
-        this.naming =
-                new Naming(replica.partition, context, term.configuration(), this, batch, wide, loading, refusals);
+        this.responder = responder;
+        this.limits = new WriteLimits(replica, context, term, stall, responder);
+        this.loads = new PendingLoads(replica, this::resume);
+        this.rejections = new PendingRejections(replica, lease, responder);
+        this.deduplicator = new Deduplicator(
+                replica.partition, context, term.configuration(), this, batch, responder, loads, rejections);
     }
 
     void write(Origin origin, WriteRequest request, long deadlineNanos) {
-        wide.take(origin, request, deadlineNanos);
+        responder.register(origin, request, deadlineNanos);
         admit(new WriteAttempt(origin, request, context.nanos(), deadlineNanos));
     }
 
     private void resume(WriteAttempt attempt) {
-        if (term.isOver()) {
-            replica.answers().notLeader(attempt.origin, replica.term());
+        if (term.hasEnded()) {
+            replica.responder().notLeader(attempt.origin, replica.term());
         } else {
             admit(attempt);
         }
     }
 
     private void admit(WriteAttempt attempt) {
-        Optional<Outcome> refusal = limits.refusal(attempt.request, attempt.deadlineNanos);
-        if (refusal.isPresent()) {
-            wide.answer(attempt.origin, refusal.get());
+        Optional<Outcome> rejection = limits.rejection(attempt.request, attempt.deadlineNanos);
+        if (rejection.isPresent()) {
+            responder.respond(attempt.origin, rejection.get());
         } else if (attempt.request.opensSession()) {
-            naming.open(attempt);
+            deduplicator.open(attempt);
         } else if (attempt.request.clears()) {
             clear(attempt);
         } else if (attempt.request.name().isPresent()) {
-            naming.admit(attempt, attempt.request.name().get());
+            deduplicator.admit(attempt, attempt.request.name().get());
         } else {
-            take(attempt);
+            accept(attempt);
         }
     }
 
     /** Opens a session. An entry opens no more than one, because its position is the session's name. */
     void open(WriteAttempt attempt, Sessions sessions) {
-        batch.makeRoomFor(List.of(), Optional.of(RememberedIds.ofSession(batch.revision())));
+        batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.ofSession(batch.revision())));
         batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
         inLog(PendingWrite.evaluated(attempt.origin, batch.revision(), false, Optional.empty()));
     }
@@ -114,7 +114,7 @@ final class Writes {
     }
 
     /** Takes a write that was not taken before. */
-    void take(WriteAttempt attempt) {
+    void accept(WriteAttempt attempt) {
         WriteRequest request = attempt.request;
         boolean blind = !request.isRepeatable() && !request.isAtomic() && Evaluation.isBlind(request.command());
         Optional<Bytes> unknown = Optional.empty();
@@ -124,11 +124,11 @@ final class Writes {
                 unknown = Optional.of(command.key());
             }
         }
-        Optional<Bytes> wanted = unknown.filter(key -> !blind || loading.isUnderWay(Space.KEYS, key));
+        Optional<Bytes> wanted = unknown.filter(key -> !blind || loads.isInFlight(Space.KEYS, key));
         if (wanted.isPresent()) {
-            loading.await(Space.KEYS, wanted.get(), attempt);
+            loads.await(Space.KEYS, wanted.get(), attempt);
         } else if (blind) {
-            blind(attempt, attempt.known(Space.KEYS, request.key()));
+            appendBlind(attempt, attempt.known(Space.KEYS, request.key()));
         } else {
             evaluate(attempt);
         }
@@ -138,13 +138,13 @@ final class Writes {
     Lookup known(WriteAttempt attempt, Space space, Bytes key) {
         Lookup inMemory = batch.lookup(space, key);
         if (!(inMemory instanceof Lookup.NotInMemory)) {
-            attempt.saw(space, key, inMemory);
+            attempt.observed(space, key, inMemory);
         }
         return attempt.known(space, key);
     }
 
     /** Appends the write at once. Whether it replaced something is looked up while the disk works. */
-    private void blind(WriteAttempt attempt, Lookup before) {
+    private void appendBlind(WriteAttempt attempt, Lookup before) {
         Command command = attempt.request.command();
         batch.makeRoomFor(List.of(command.key()), Optional.empty());
         long logTime = batch.logTimeMillis();
@@ -153,7 +153,7 @@ final class Writes {
                 switch (batch.evaluation().of(command, Optional.empty())) {
                     case Evaluation.Verdict.Store store -> new Change.Put(command.key(), store.record());
                     case Evaluation.Verdict.Remove _ -> new Change.Delete(command.key());
-                    case Evaluation.Verdict.Tell _, Evaluation.Verdict.Refuse _ ->
+                    case Evaluation.Verdict.Read _, Evaluation.Verdict.Reject _ ->
                         throw new IllegalStateException("a blind write is not refused");
                 });
         PendingWrite write = new PendingWrite(attempt.origin, revision);
@@ -169,9 +169,9 @@ final class Writes {
                                 record -> {
                                     write.existed = record.filter(found -> !found.expiredAt(logTime))
                                             .isPresent();
-                                    answerIfCommitted(write, applied(write));
+                                    respondIfCommitted(write, applied(write));
                                 },
-                                () -> unread(write));
+                                () -> loadFailed(write));
         }
     }
 
@@ -179,14 +179,14 @@ final class Writes {
      * Ends a look-up that failed. Nobody can tell whether the write replaced something: a record that cannot be read
      * may have expired, and a replica that was deleted knows nothing any more.
      */
-    private void unread(PendingWrite write) {
-        write.unread();
-        answerIfCommitted(write, term.isOver() ? Orphans.UNKNOWN : applied(write));
+    private void loadFailed(PendingWrite write) {
+        write.loadFailed();
+        respondIfCommitted(write, term.hasEnded() ? OrphanedWrites.UNKNOWN : applied(write));
     }
 
-    private void answerIfCommitted(PendingWrite write, Outcome outcome) {
+    private void respondIfCommitted(PendingWrite write, Outcome outcome) {
         if (write.committed) {
-            wide.answer(write.origin, outcome);
+            responder.respond(write.origin, outcome);
         }
     }
 
@@ -194,31 +194,31 @@ final class Writes {
         WriteRequest request = attempt.request;
         batch.makeRoomFor(
                 request.commands().stream().map(Command::key).toList(),
-                request.name().map(RememberedIds::of));
+                request.name().map(IdempotencyIds::of));
         long logTime = batch.logTimeMillis();
         Evaluation evaluation = batch.evaluation();
         switch (AtomicEvaluation.of(request.commands(), evaluation, key -> unexpired(attempt, key, logTime))) {
-            case AtomicEvaluation.Refused(Outcome outcome) -> {
-                reachWhatHasExpired(attempt, logTime);
-                refused(attempt, outcome);
+            case AtomicEvaluation.Rejected(Outcome outcome) -> {
+                advanceTimePastExpiries(attempt, logTime);
+                rejected(attempt, outcome);
             }
-            case AtomicEvaluation.Done(List<Change> changes, List<ItemResult> items) -> {
-                Optional<Outcome> tooLarge = AtomicLimit.refusal(request, changes, items);
+            case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
+                Optional<Outcome> tooLarge = AtomicLimit.rejection(request, changes, items);
                 if (tooLarge.isPresent()) {
-                    wide.answer(attempt.origin, tooLarge.get());
+                    responder.respond(attempt.origin, tooLarge.get());
                 } else {
-                    done(attempt, changes, items);
+                    appendAccepted(attempt, changes, items);
                 }
             }
         }
     }
 
     /** Advances log time to the expiry of the write's expired keys, because the refusal reveals that they are gone. */
-    private void reachWhatHasExpired(WriteAttempt attempt, long logTimeMillis) {
+    private void advanceTimePastExpiries(WriteAttempt attempt, long logTimeMillis) {
         for (Command command : attempt.request.commands()) {
             found(attempt, command.key())
                     .filter(record -> record.expiredAt(logTimeMillis))
-                    .ifPresent(record -> batch.reach(record.expiresMillis()));
+                    .ifPresent(record -> batch.advanceTimeTo(record.expiresMillis()));
         }
     }
 
@@ -232,7 +232,7 @@ final class Writes {
         return found(attempt, key).filter(record -> !record.expiredAt(logTimeMillis));
     }
 
-    private void done(WriteAttempt attempt, List<Change> changes, List<ItemResult> items) {
+    private void appendAccepted(WriteAttempt attempt, List<Change> changes, List<ItemResult> items) {
         ItemResult first = items.getFirst();
         PendingWrite write = attempt.request.isAtomic()
                 ? PendingWrite.evaluated(
@@ -246,45 +246,45 @@ final class Writes {
         }
         attempt.request
                 .name()
-                .ifPresent(name -> batch.add(naming.remember(attempt, name, write, batch.logTimeMillis())));
+                .ifPresent(name -> batch.add(deduplicator.recordOutcome(attempt, name, write, batch.logTimeMillis())));
         inLog(write);
     }
 
-    private void refused(WriteAttempt attempt, Outcome outcome) {
+    private void rejected(WriteAttempt attempt, Outcome outcome) {
         Optional<WriteName> name = attempt.request.name();
         if (name.isPresent()) {
-            batch.makeRoomFor(List.of(attempt.request.key()), name.map(RememberedIds::of));
-            PendingWrite write = PendingWrite.refused(attempt.origin, batch.revision(), outcome);
-            batch.add(naming.remember(attempt, name.get(), write, batch.logTimeMillis()));
+            batch.makeRoomFor(List.of(attempt.request.key()), name.map(IdempotencyIds::of));
+            PendingWrite write = PendingWrite.rejected(attempt.origin, batch.revision(), outcome);
+            batch.add(deduplicator.recordOutcome(attempt, name.get(), write, batch.logTimeMillis()));
             inLog(write);
         } else {
-            refuse(attempt, outcome);
+            reject(attempt, outcome);
         }
     }
 
     /** Answers with what was found, if nobody else leads. Nothing is logged. */
-    void refuse(WriteAttempt attempt, Outcome outcome) {
-        refusals.add(attempt, outcome, batch.lastTaken(), context.nanos());
-        answerCommitted();
+    void reject(WriteAttempt attempt, Outcome outcome) {
+        rejections.add(attempt, outcome, batch.lastAssignedIndex(), context.nanos());
+        respondToCommitted();
     }
 
     private void inLog(PendingWrite write) {
         inLog.addLast(write);
-        wide.appended(write);
+        responder.appended(write);
     }
 
     /** Answers everything that is committed and applied. */
-    void answerCommitted() {
+    void respondToCommitted() {
         long applied = replica.table().applied().index();
         while (!inLog.isEmpty() && inLog.getFirst().revision.index() <= applied) {
             PendingWrite write = inLog.removeFirst();
             if (write.existed != null) {
-                wide.answer(write.origin, applied(write));
+                responder.respond(write.origin, applied(write));
             } else {
                 write.committed = true;
             }
         }
-        refusals.answerCommitted();
+        rejections.respondToCommitted();
     }
 
     private Outcome applied(PendingWrite write) {
@@ -301,11 +301,11 @@ final class Writes {
             if (write.revision.index() <= last) {
                 replica.orphans().add(write, term.configuration());
             } else {
-                replica.answers().notLeader(write.origin, replica.term());
+                replica.responder().notLeader(write.origin, replica.term());
             }
         }
         inLog.clear();
-        refusals.stepDown();
-        loading.stepDown();
+        rejections.stepDown();
+        loads.stepDown();
     }
 }

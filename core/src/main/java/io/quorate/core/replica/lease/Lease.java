@@ -1,14 +1,14 @@
 package io.quorate.core.replica.lease;
 
 import io.quorate.core.message.Replication;
-import io.quorate.core.replica.catchup.LedTerm;
+import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.catchup.Progress;
 import io.quorate.core.replica.rules.ClockSteps;
 import io.quorate.core.replica.rules.Rules;
-import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,20 +26,21 @@ public final class Lease {
      * An answer that may be given only if nobody else led when it was found.
      *
      * @param sinceNanos a quorum must have confirmed the leader at that time or later
-     * @param answer gives the answer
-     * @param refuse refuses the request with a reason
+     * @param respond gives the answer
+     * @param reject refuses the request with a reason
      */
-    public record Claim(Origin origin, long sinceNanos, long deadlineNanos, Runnable answer, Consumer<String> refuse) {}
+    public record Claim(
+            Origin origin, long sinceNanos, long deadlineNanos, Runnable respond, Consumer<String> reject) {}
 
     private record Waiting(Claim claim, long queuedNanos) {}
 
     private final Replica replica;
     private final WorkerContext context;
-    private final LedTerm term;
+    private final LeaderTerm term;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final ClockSteps steps;
 
-    public Lease(Replica replica, WorkerContext context, LedTerm term) {
+    public Lease(Replica replica, WorkerContext context, LeaderTerm term) {
         this.replica = replica;
         this.context = context;
         this.term = term;
@@ -54,7 +55,7 @@ public final class Lease {
     /** Answers the claim as soon as it is certain that nobody else led. */
     public void confirm(Claim claim) {
         if (confirmedAt() >= claim.sinceNanos() || holds()) {
-            claim.answer().run();
+            claim.respond().run();
         } else {
             waiting.addLast(new Waiting(claim, context.nanos()));
             context.waiting.set(replica.partition);
@@ -103,13 +104,14 @@ public final class Lease {
 
     private void request() {
         long now = context.nanos();
-        long again = context.settings.leaseNanos() / 8;
+        long minIntervalNanos = context.settings.leaseNanos() / 8;
         for (Progress progress : term.members()) {
-            boolean oldEnough = progress.leaseSentNanos == Rules.NEVER || now - progress.leaseSentNanos >= again;
-            boolean useless = !waiting.isEmpty()
+            boolean oldEnough =
+                    progress.leaseSentNanos == Rules.NEVER || now - progress.leaseSentNanos >= minIntervalNanos;
+            boolean predatesClaim = !waiting.isEmpty()
                     && progress.leaseSentNanos < waiting.getLast().claim().sinceNanos();
-            boolean answered = progress.grantedNanos >= progress.leaseSentNanos;
-            if (oldEnough || (useless && answered)) {
+            boolean replied = progress.grantedNanos >= progress.leaseSentNanos;
+            if (oldEnough || (predatesClaim && replied)) {
                 progress.leaseSentNanos = now;
                 context.emit(new Effect.SendRequest(
                         progress.member.worker(),
@@ -130,7 +132,7 @@ public final class Lease {
     private void serve() {
         long confirmed = confirmedAt();
         while (!waiting.isEmpty() && waiting.getFirst().claim().sinceNanos() <= confirmed) {
-            waiting.removeFirst().claim().answer().run();
+            waiting.removeFirst().claim().respond().run();
         }
         if (!waiting.isEmpty()) {
             request();
@@ -140,7 +142,7 @@ public final class Lease {
     /** Asks again for grants that were lost, and refuses the requests that are too late. */
     public void tick() {
         if (!waiting.isEmpty()) {
-            giveUpLateClaims();
+            rejectOverdue();
         }
         if (!waiting.isEmpty()) {
             request();
@@ -148,15 +150,15 @@ public final class Lease {
         }
     }
 
-    private void giveUpLateClaims() {
+    private void rejectOverdue() {
         List<Waiting> late = waiting.stream()
                 .filter(each -> each.claim().deadlineNanos() <= context.nanos())
                 .toList();
         waiting.removeAll(late);
         late.forEach(each -> each.claim()
-                .refuse()
+                .reject()
                 .accept("the leader could not confirm with a quorum that it still leads partition " + replica.partition
-                        + Answers.SEE_STATUS));
+                        + Responder.SEE_STATUS));
     }
 
     /** Since when the oldest answer has waited; {@link Long#MAX_VALUE} if none does. */
@@ -165,7 +167,7 @@ public final class Lease {
     }
 
     public void stepDown() {
-        waiting.forEach(each -> replica.answers().notLeader(each.claim().origin(), replica.term()));
+        waiting.forEach(each -> replica.responder().notLeader(each.claim().origin(), replica.term()));
         waiting.clear();
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.Order;
+import io.quorate.core.message.Directive;
 import java.util.Arrays;
 
 /**
@@ -97,8 +97,8 @@ public interface Rules {
      * @param term the replica's term
      * @param incarnation this worker's incarnation
      */
-    default boolean obeys(Order.Lead order, long term, long incarnation) {
-        return order.term() == term && order.incarnation() == incarnation;
+    default boolean acceptsLead(Directive.Lead directive, long term, long incarnation) {
+        return directive.term() == term && directive.incarnation() == incarnation;
     }
 
     /**
@@ -178,7 +178,7 @@ public interface Rules {
      *
      * @param base the last entry that is no longer kept
      */
-    default boolean isKept(long seen, long base) {
+    default boolean isRetained(long seen, long base) {
         return seen >= base;
     }
 
@@ -200,11 +200,11 @@ public interface Rules {
     /**
      * The lowest number of a session's writes that is not forgotten; a write below it is never done again.
      *
-     * @param kept the lowest number according to the session's state
-     * @param said the lowest number that the client sent with a write, which may be older
+     * @param stored the lowest number according to the session's state
+     * @param fromClient the lowest number that the client sent with a write, which may be older
      */
-    default long lowest(long kept, long said) {
-        return Math.max(kept, said);
+    default long lowest(long stored, long fromClient) {
+        return Math.max(stored, fromClient);
     }
 
     /** Whether a session has ended by that log time. From then on all its writes are refused, even the first one. */

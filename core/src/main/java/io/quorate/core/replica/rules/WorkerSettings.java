@@ -24,7 +24,7 @@ import io.quorate.core.cluster.Now;
  * @param maxUncommittedBytes entries of a partition that wait for their quorum; further writes are refused
  * @param maxWaiting requests that wait in one partition for a leader, a lease or a load
  * @param idempotencyMillis how long the outcome of a repeatable write is remembered, in log time
- * @param maxRemembered how many such outcomes and sessions a partition remembers; further ones are refused
+ * @param maxIdempotencyRecords how many such outcomes and sessions a partition remembers; further ones are refused
  * @param sessionIdleMillis a session ends after this much log time without a write
  */
 public record WorkerSettings(
@@ -42,7 +42,7 @@ public record WorkerSettings(
         long maxUncommittedBytes,
         int maxWaiting,
         long idempotencyMillis,
-        int maxRemembered,
+        int maxIdempotencyRecords,
         long sessionIdleMillis) {
     /** The product's settings. */
     public static final WorkerSettings STANDARD = new WorkerSettings(
@@ -87,7 +87,7 @@ public record WorkerSettings(
                 (long) (share * maxUncommittedBytes),
                 maxWaiting,
                 idempotencyMillis,
-                maxRemembered,
+                maxIdempotencyRecords,
                 sessionIdleMillis);
     }
 

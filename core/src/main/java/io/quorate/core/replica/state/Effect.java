@@ -8,10 +8,10 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
-import io.quorate.core.message.OrderAnswer;
 import io.quorate.core.message.Replication;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.table.FrozenTable;
@@ -32,7 +32,7 @@ public sealed interface Effect {
     record SendReply(String worker, Replication.Reply reply) implements Effect {}
 
     /** Answer an order on the link that the controller dialled. */
-    record AnswerOrder(String controller, OrderAnswer answer) implements Effect {}
+    record ReplyToController(String controller, DirectiveReply answer) implements Effect {}
 
     /** Send a client's request to the worker that leads. */
     record SendForward(String worker, ForwardedRequest request) implements Effect {}
@@ -41,7 +41,7 @@ public sealed interface Effect {
     record SendForwardReply(String worker, ForwardedReply reply) implements Effect {}
 
     /** Answer a request that this worker took. */
-    record Answer(long ticket, ClientAnswer answer) implements Effect {}
+    record Respond(long requestId, ClientReply answer) implements Effect {}
 
     /** Read the key from the store on the pool, then call {@code WorkerCore.loaded}. */
     record Load(int partition, long load, Space space, Bytes key) implements Effect {}
@@ -53,7 +53,7 @@ public sealed interface Effect {
     record BackUp(int partition, Entry entry) implements Effect {}
 
     /** Answer a backup's round with the partition's last committed entry. */
-    record TellEnd(BackupMessage.Round round, int partition, LogPosition end) implements Effect {}
+    record ReportEnd(BackupMessage.Round round, int partition, LogPosition end) implements Effect {}
 
     /** Send the next heartbeat at once. */
     record ReportNow() implements Effect {}
@@ -73,17 +73,18 @@ public sealed interface Effect {
     record OpenSnapshot(int partition, long transfer) implements StoreWork {}
 
     /** Read the next piece of an open snapshot, then call {@code WorkerCore.pieceRead}. */
-    record ReadPiece(int partition, long transfer) implements StoreWork {}
+    record ReadChunk(int partition, long transfer) implements StoreWork {}
 
     /** Close an open snapshot; no call follows. */
     record CloseSnapshot(int partition, long transfer) implements StoreWork {}
 
-    /** Open a snapshot of the stored state, which ends with that entry, for whoever called {@code BackupDesk.lend}. */
-    record LendSnapshot(int partition, long ticket, LogPosition position, long logTimeMillis, ClockOffset clockOffset)
+    /** Open a snapshot of the stored state, which ends with that entry, for whoever called {@code ReplicaBackupService.lend}. */
+    record OpenBackupSnapshot(
+            int partition, long requestId, LogPosition position, long logTimeMillis, ClockOffset clockOffset)
             implements StoreWork {}
 
     /** Stage a piece, then call {@code WorkerCore.pieceStaged}. The first piece replaces whatever was staged before. */
-    record StagePiece(int partition, long transfer, int sequence, Bytes piece) implements StoreWork {}
+    record StageChunk(int partition, long transfer, int sequence, Bytes chunk) implements StoreWork {}
 
     /** Make the staged pieces the replica's state, then call {@code WorkerCore.snapshotInstalled}. */
     record InstallSnapshot(int partition, long transfer, ReplicaMeta meta) implements StoreWork {}
@@ -101,5 +102,6 @@ public sealed interface Effect {
     record SyncStore(long checkpoint) implements Effect {}
 
     /** Answer {@code WorkerCore.pull}: how many partitions were compared with their leaders, and what that repaired. */
-    record PullDone(long ticket, int partitions, int behind, int repaired, long bytes, long millis) implements Effect {}
+    record PullDone(long requestId, int partitions, int behind, int repaired, long bytes, long millis)
+            implements Effect {}
 }

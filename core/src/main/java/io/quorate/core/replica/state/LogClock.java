@@ -1,6 +1,6 @@
 package io.quorate.core.replica.state;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.ClockOffset;
 import java.util.OptionalLong;
@@ -26,7 +26,7 @@ public final class LogClock {
     /** The term of the leader that {@link #distanceMillis} comes from; -1 while it is unknown. */
     private long sourceTerm = -1;
 
-    private long heardNanos;
+    private long observedNanos;
     private long lastMillis;
 
     /** Whether the log has an offset, which proves that every node can read one. */
@@ -40,13 +40,13 @@ public final class LogClock {
      * Takes the log time at which the leader of a term sent a message. A delayed message understates the time, so the
      * greatest sample of a term counts, until drift can explain the difference.
      */
-    public void heard(long term, long logTimeMillis) {
+    public void observe(long term, long logTimeMillis) {
         long sample = logTimeMillis - context.steadyMillis();
-        long driftMillis = context.now().millisSince(heardNanos) / DRIFT_PARTS;
+        long driftMillis = context.now().millisSince(observedNanos) / DRIFT_PARTS;
         if (term > sourceTerm || (term == sourceTerm && sample >= distanceMillis - driftMillis)) {
             distanceMillis = sample;
             sourceTerm = term;
-            heardNanos = context.nanos();
+            observedNanos = context.nanos();
         }
     }
 
@@ -58,7 +58,7 @@ public final class LogClock {
         long startMillis = Math.max(lastLogTimeMillis, context.rules.firstLogTime(continued, wallMillis));
         distanceMillis = rounded(startMillis - wallMillis, logged) + wallMillis - context.steadyMillis();
         sourceTerm = term;
-        heardNanos = context.nanos();
+        observedNanos = context.nanos();
         lastMillis = lastLogTimeMillis;
         offsetIsLogged = !logged.isNone();
     }
@@ -80,15 +80,15 @@ public final class LogClock {
     /** The leader's current offset; none while a node of the cluster cannot read offsets. */
     public ClockOffset offset() {
         long millis = context.steadyMillis() + distanceMillis - context.now().wallMillis();
-        return millis != 0 && isUnderstood() ? new ClockOffset(millis) : ClockOffset.NONE;
+        return millis != 0 && offsetsSupported() ? new ClockOffset(millis) : ClockOffset.NONE;
     }
 
     /** The log time that the leader sends with an append; empty while a node of the cluster cannot read it. */
     public OptionalLong announced() {
-        return isUnderstood() ? OptionalLong.of(next()) : OptionalLong.empty();
+        return offsetsSupported() ? OptionalLong.of(next()) : OptionalLong.empty();
     }
 
-    private boolean isUnderstood() {
-        return offsetIsLogged || context.level() >= Level.V0_3;
+    private boolean offsetsSupported() {
+        return offsetIsLogged || context.level() >= FeatureLevel.V0_3;
     }
 }

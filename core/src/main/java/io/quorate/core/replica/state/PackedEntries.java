@@ -16,37 +16,37 @@ import java.util.List;
  * all become old ones, which are expensive to copy and to collect.
  */
 final class PackedEntries {
-    private static final int ARRAY_BYTES = ReplicaLog.PIECE * (Integer.BYTES + 2 * Long.BYTES);
+    private static final int ARRAY_BYTES = ReplicaLog.CHUNK_ENTRIES * (Integer.BYTES + 2 * Long.BYTES);
 
     private int count;
     private long term;
     private long firstIndex;
     private ByteWriter encoded = new ByteWriter(0, 0);
     /** What {@link #encoded} was made for, in bytes. */
-    private int room;
+    private int capacity;
     /** Where each entry's encoding begins. This array and the next two are indexed by an entry's place in the piece. */
-    private final int[] starts = new int[ReplicaLog.PIECE];
+    private final int[] starts = new int[ReplicaLog.CHUNK_ENTRIES];
 
-    private final long[] sequences = new long[ReplicaLog.PIECE];
+    private final long[] sequences = new long[ReplicaLog.CHUNK_ENTRIES];
     /** The bytes of all the log's entries up to and including each one. */
-    private final long[] offsets = new long[ReplicaLog.PIECE];
+    private final long[] offsets = new long[ReplicaLog.CHUNK_ENTRIES];
 
-    /** Replaces what is in this piece by 1 to {@link ReplicaLog#PIECE} consecutive entries of one term. */
+    /** Replaces what is in this piece by 1 to {@link ReplicaLog#CHUNK_ENTRIES} consecutive entries of one term. */
     void fill(List<ReplicaLog.Slot> slots) {
         int bytes = bytesOf(slots);
-        if (bytes > room || bytes < room / 2) {
-            room = bytes + bytes / 8;
-            encoded = new ByteWriter(room, WireLimits.MAX_ENCODED_BYTES);
+        if (bytes > capacity || bytes < capacity / 2) {
+            capacity = bytes + bytes / 8;
+            encoded = new ByteWriter(capacity, WireLimits.MAX_ENCODED_BYTES);
         }
         encoded.clear();
         count = slots.size();
         term = slots.getFirst().entry().term();
         firstIndex = slots.getFirst().entry().index();
-        for (int place = 0; place < count; place++) {
-            ReplicaLog.Slot slot = slots.get(place);
-            starts[place] = encoded.size();
-            sequences[place] = slot.sequence();
-            offsets[place] = slot.offset();
+        for (int position = 0; position < count; position++) {
+            ReplicaLog.Slot slot = slots.get(position);
+            starts[position] = encoded.size();
+            sequences[position] = slot.sequence();
+            offsets[position] = slot.offset();
             EntryCodecV1.write(encoded, slot.entry());
         }
     }
@@ -62,7 +62,7 @@ final class PackedEntries {
 
     /** What it takes as long as it is not filled again; 0 before it was filled. */
     int memoryBytes() {
-        return room == 0 ? 0 : room + ARRAY_BYTES;
+        return capacity == 0 ? 0 : capacity + ARRAY_BYTES;
     }
 
     long firstIndex() {
@@ -73,24 +73,24 @@ final class PackedEntries {
         return new LogPosition(term, firstIndex + count - 1);
     }
 
-    private int place(long index) {
+    private int position(long index) {
         return (int) (index - firstIndex);
     }
 
     Entry entryAt(long index) {
-        return EntryCodecV1.read(new ByteReader(encoded.asBuffer().position(starts[place(index)])));
+        return EntryCodecV1.read(new ByteReader(encoded.asBuffer().position(starts[position(index)])));
     }
 
     long offset(long index) {
-        return offsets[place(index)];
+        return offsets[position(index)];
     }
 
     long sequence(long index) {
-        return sequences[place(index)];
+        return sequences[position(index)];
     }
 
-    /** See {@link ReplicaLog#writtenAgain}. */
-    void writtenAgain(long index, long sequence) {
-        sequences[place(index)] = sequence;
+    /** See {@link ReplicaLog#rewritten}. */
+    void rewritten(long index, long sequence) {
+        sequences[position(index)] = sequence;
     }
 }

@@ -8,26 +8,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A write that is in the leader's log and not answered yet. */
 public final class PendingWrite {
-    private static final Outcome UNREAD = new Outcome.Unknown(
+    private static final Outcome LOAD_FAILED = new Outcome.Unknown(
             "what the key held before this write does not read back; read the key to see the write");
 
     public final Origin origin;
     public final Revision revision;
     public final Optional<Bytes> result;
     /** The answer if the write was refused. Only the refusal was logged, so that it is remembered. */
-    public final Optional<Outcome> refusal;
+    public final Optional<Outcome> rejection;
     /** Whether the key existed before; null until it has been looked up. */
-    @Nullable public Boolean existed;
+    @Nullable
+    public Boolean existed;
     /** Whether the write is applied and waits only for {@link #existed}. */
     public boolean committed;
 
-    private boolean unread;
+    private boolean loadFailed;
 
-    private PendingWrite(Origin origin, Revision revision, Optional<Bytes> result, Optional<Outcome> refusal) {
+    private PendingWrite(Origin origin, Revision revision, Optional<Bytes> result, Optional<Outcome> rejection) {
         this.origin = origin;
         this.revision = revision;
         this.result = result;
-        this.refusal = refusal;
+        this.rejection = rejection;
     }
 
     /** A write that may or may not replace something; the key has yet to be looked up. */
@@ -41,24 +42,24 @@ public final class PendingWrite {
         return write;
     }
 
-    public static PendingWrite refused(Origin origin, Revision revision, Outcome refusal) {
-        PendingWrite write = new PendingWrite(origin, revision, Optional.empty(), Optional.of(refusal));
+    public static PendingWrite rejected(Origin origin, Revision revision, Outcome rejection) {
+        PendingWrite write = new PendingWrite(origin, revision, Optional.empty(), Optional.of(rejection));
         write.existed = true;
         return write;
     }
 
     /** Ends the look-up without a result. */
-    public void unread() {
+    public void loadFailed() {
         existed = true;
-        unread = true;
+        loadFailed = true;
     }
 
     /** The answer to the client once the write is applied. */
     public Outcome outcome(int acks, int replicas, int quorum) {
-        if (unread) {
-            return UNREAD;
+        if (loadFailed) {
+            return LOAD_FAILED;
         }
-        return refusal.orElseGet(
+        return rejection.orElseGet(
                 () -> new Outcome.Applied(revision, Boolean.TRUE.equals(existed), acks, replicas, quorum, result));
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.core.log.ClockOffset;
  *
  * @param log entries after the applied one; none of them is applied before a commit index covers it
  * @param applied the last position that the store contains
- * @param remembered how many idempotency keys and sessions the store contains
+ * @param idempotencyRecords how many idempotency keys and sessions the store contains
  * @param commitIndex a safe lower bound, carried by entries of the replica's own log
  */
 public record RecoveredReplica(
@@ -19,7 +19,7 @@ public record RecoveredReplica(
         LogPosition applied,
         long logTimeMillis,
         ClockOffset clockOffset,
-        int remembered,
+        int idempotencyRecords,
         long commitIndex) {
     /** Whether the store or the log contains the entry. Everything that was applied is in the store. */
     public boolean holds(LogPosition position) {

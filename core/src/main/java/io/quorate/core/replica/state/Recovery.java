@@ -22,23 +22,23 @@ import java.util.TreeMap;
  * are found there, so that replicas and watches that are behind can continue as if the worker had not restarted.
  */
 public final class Recovery {
-    private final Map<Integer, Building> replicas = new TreeMap<>();
+    private final Map<Integer, ReplicaBuilder> replicas = new TreeMap<>();
 
     private record Read(Entry entry, long sequence) {}
 
-    private static final class Building {
+    private static final class ReplicaBuilder {
         int generation;
         boolean present;
         long term;
         LogPosition applied = LogPosition.START;
         long logTimeMillis;
         ClockOffset clockOffset = ClockOffset.NONE;
-        int remembered;
+        int idempotencyRecords;
         long commitIndex;
         final List<Read> entries = new ArrayList<>();
 
         /** The last entries that the store has applied, as far as the shared log still has them without a gap. */
-        ReplicaLog kept = new ReplicaLog(LogPosition.START);
+        ReplicaLog retained = new ReplicaLog(LogPosition.START);
 
         void restart(int newGeneration, LogPosition base) {
             generation = newGeneration;
@@ -47,24 +47,25 @@ public final class Recovery {
             commitIndex = base.index();
         }
 
-        void keep(Entry entry, long sequence) {
+        void retain(Entry entry, long sequence) {
             long index = entry.index();
-            if (kept.termAt(index) == entry.term()) {
+            if (retained.termAt(index) == entry.term()) {
                 return;
             }
             LogPosition previous = new LogPosition(entry.previousTerm(), index - 1);
-            if (!kept.last().equals(previous)) {
-                kept = new ReplicaLog(previous);
+            if (!retained.last().equals(previous)) {
+                retained = new ReplicaLog(previous);
             }
-            kept.append(entry, sequence);
-            kept.trim(index, WorkerSettings.STANDARD.retainedBytes());
-            kept.pack(index);
+            retained.append(entry, sequence);
+            retained.trim(index, WorkerSettings.STANDARD.retainedBytes());
+            retained.pack(index);
         }
 
         /** The log to which the entries that are not applied are appended. */
         ReplicaLog appliedLog() {
-            boolean complete = kept.holds(applied.index()) && kept.last().equals(applied);
-            return complete ? kept : new ReplicaLog(applied);
+            boolean complete =
+                    retained.holds(applied.index()) && retained.last().equals(applied);
+            return complete ? retained : new ReplicaLog(applied);
         }
 
         LogPosition last() {
@@ -74,120 +75,120 @@ public final class Recovery {
 
     /** Takes in what the store knows of a replica; called before any record is read. */
     public void stored(ReplicaMeta meta) {
-        Building building = of(meta.partition());
-        building.generation = meta.generation();
-        building.present = meta.present();
-        building.term = meta.term();
-        building.applied = meta.applied();
-        building.logTimeMillis = meta.logTimeMillis();
-        building.clockOffset = meta.clockOffset();
-        building.remembered = meta.remembered();
-        building.commitIndex = meta.applied().index();
+        ReplicaBuilder builder = of(meta.partition());
+        builder.generation = meta.generation();
+        builder.present = meta.present();
+        builder.term = meta.term();
+        builder.applied = meta.applied();
+        builder.logTimeMillis = meta.logTimeMillis();
+        builder.clockOffset = meta.clockOffset();
+        builder.idempotencyRecords = meta.idempotencyRecords();
+        builder.commitIndex = meta.applied().index();
     }
 
     /** Takes in the next record of the shared log. */
     public void read(long sequence, LogRecord record) {
-        Building building = of(record.partition());
+        ReplicaBuilder builder = of(record.partition());
         switch (record) {
-            case LogRecord.EntryWritten written -> entry(building, sequence, written.entry());
-            case LogRecord.TermRaised raised -> building.term = Math.max(building.term, raised.term());
+            case LogRecord.EntryWritten written -> entry(builder, sequence, written.entry());
+            case LogRecord.TermRaised raised -> builder.term = Math.max(builder.term, raised.term());
             case LogRecord.ReplicaCreated created -> {
-                building.term = Math.max(building.term, created.term());
-                if (created.generation() > building.generation || !building.present) {
-                    created(building, created);
+                builder.term = Math.max(builder.term, created.term());
+                if (created.generation() > builder.generation || !builder.present) {
+                    created(builder, created);
                 }
             }
             case LogRecord.ReplicaDropped dropped -> {
-                building.term = Math.max(building.term, dropped.term());
-                if (dropped.generation() >= building.generation) {
-                    building.restart(dropped.generation(), LogPosition.START);
-                    building.present = false;
+                builder.term = Math.max(builder.term, dropped.term());
+                if (dropped.generation() >= builder.generation) {
+                    builder.restart(dropped.generation(), LogPosition.START);
+                    builder.present = false;
                 }
             }
             case LogRecord.BaseSet base -> {
-                if (base.generation() > building.generation) {
-                    building.restart(base.generation(), base.base());
-                } else if (base.generation() == building.generation) {
-                    building.entries.clear();
+                if (base.generation() > builder.generation) {
+                    builder.restart(base.generation(), base.base());
+                } else if (base.generation() == builder.generation) {
+                    builder.entries.clear();
                 }
             }
         }
     }
 
-    private static void created(Building building, LogRecord.ReplicaCreated created) {
-        if (created.generation() >= building.generation) {
-            building.restart(created.generation(), LogPosition.START);
-            building.present = true;
-            building.logTimeMillis = 0;
-            building.clockOffset = ClockOffset.NONE;
-            building.remembered = 0;
+    private static void created(ReplicaBuilder builder, LogRecord.ReplicaCreated created) {
+        if (created.generation() >= builder.generation) {
+            builder.restart(created.generation(), LogPosition.START);
+            builder.present = true;
+            builder.logTimeMillis = 0;
+            builder.clockOffset = ClockOffset.NONE;
+            builder.idempotencyRecords = 0;
         }
     }
 
-    private static void entry(Building building, long sequence, Entry entry) {
-        building.term = Math.max(building.term, entry.term());
-        if (!building.present) {
+    private static void entry(ReplicaBuilder builder, long sequence, Entry entry) {
+        builder.term = Math.max(builder.term, entry.term());
+        if (!builder.present) {
             return;
         }
-        if (entry.index() <= building.applied.index()) {
-            building.keep(entry, sequence);
+        if (entry.index() <= builder.applied.index()) {
+            builder.retain(entry, sequence);
             return;
         }
-        List<Read> entries = building.entries;
-        int place = (int) (entry.index() - building.applied.index() - 1);
-        if (place < entries.size() && entries.get(place).entry().term() == entry.term()) {
+        List<Read> entries = builder.entries;
+        int position = (int) (entry.index() - builder.applied.index() - 1);
+        if (position < entries.size() && entries.get(position).entry().term() == entry.term()) {
             return;
         }
         LogPosition previous = new LogPosition(entry.previousTerm(), entry.index() - 1);
-        boolean follows = place <= entries.size()
+        boolean follows = position <= entries.size()
                 && previous.equals(
-                        place == 0
-                                ? building.applied
-                                : entries.get(place - 1).entry().position());
+                        position == 0
+                                ? builder.applied
+                                : entries.get(position - 1).entry().position());
         if (follows) {
-            entries.subList(place, entries.size()).clear();
+            entries.subList(position, entries.size()).clear();
             entries.add(new Read(entry, sequence));
-            building.commitIndex = Math.max(building.commitIndex, entry.commitIndex());
+            builder.commitIndex = Math.max(builder.commitIndex, entry.commitIndex());
         }
     }
 
-    private Building of(int partition) {
-        return replicas.computeIfAbsent(partition, _ -> new Building());
+    private ReplicaBuilder of(int partition) {
+        return replicas.computeIfAbsent(partition, _ -> new ReplicaBuilder());
     }
 
     /** The replicas that this worker holds; called once, after the last record. */
     public List<RecoveredReplica> held() {
         List<RecoveredReplica> held = new ArrayList<>();
-        replicas.forEach((partition, building) -> {
-            if (building.present) {
-                held.add(recovered(partition, building));
+        replicas.forEach((partition, builder) -> {
+            if (builder.present) {
+                held.add(recovered(partition, builder));
             }
         });
         return held;
     }
 
-    private static RecoveredReplica recovered(int partition, Building building) {
-        ReplicaLog log = building.appliedLog();
-        building.entries.forEach(read -> log.append(read.entry(), read.sequence()));
+    private static RecoveredReplica recovered(int partition, ReplicaBuilder builder) {
+        ReplicaLog log = builder.appliedLog();
+        builder.entries.forEach(read -> log.append(read.entry(), read.sequence()));
         log.durableUpTo(Long.MAX_VALUE);
         return new RecoveredReplica(
                 partition,
-                building.generation,
-                building.term,
+                builder.generation,
+                builder.term,
                 log,
-                building.applied,
-                building.logTimeMillis,
-                building.clockOffset,
-                building.remembered,
-                Math.min(building.commitIndex, building.last().index()));
+                builder.applied,
+                builder.logTimeMillis,
+                builder.clockOffset,
+                builder.idempotencyRecords,
+                Math.min(builder.commitIndex, builder.last().index()));
     }
 
     /** The replicas that were deleted; their terms and generations are kept. */
     public List<ReplicaMeta> dropped() {
         List<ReplicaMeta> dropped = new ArrayList<>();
-        replicas.forEach((partition, building) -> {
-            if (!building.present) {
-                dropped.add(ReplicaMeta.dropped(partition, building.generation, building.term));
+        replicas.forEach((partition, builder) -> {
+            if (!builder.present) {
+                dropped.add(ReplicaMeta.dropped(partition, builder.generation, builder.term));
             }
         });
         return dropped;

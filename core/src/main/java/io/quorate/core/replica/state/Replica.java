@@ -10,7 +10,7 @@ import io.quorate.core.replica.table.KeyTable;
 import java.util.Optional;
 
 /** One partition on one worker: its term, its log and its applied state, whatever its role. */
-public final class Replica implements WorkerContext.DiskUser {
+public final class Replica implements WorkerContext.DurabilityListener {
     /** The role that a replica plays. The replica tells it what happens. */
     public interface Role {
         /** An entry was applied. */
@@ -25,28 +25,28 @@ public final class Replica implements WorkerContext.DiskUser {
 
     public final int partition;
     private final WorkerContext context;
-    private final Answers answers;
+    private final Responder responder;
     private final Role role;
     private final ReplicaLog log;
     private final KeyTable table;
     private final StoreQueue store;
     private final StoreReads storeReads;
-    private final Orphans orphans;
+    private final OrphanedWrites orphans;
     private final LogClock clock;
     private int generation;
     private long term;
     private long termSequence;
     private long flushedTerm;
     private LogPosition flushedPosition = LogPosition.START;
-    private long notedSequence;
+    private long durableSequence;
     private long commitIndex;
     private boolean installing;
     private boolean damaged;
 
-    public Replica(RecoveredReplica recovered, WorkerContext context, Answers answers, Role role) {
+    public Replica(RecoveredReplica recovered, WorkerContext context, Responder responder, Role role) {
         this.partition = recovered.partition();
         this.context = context;
-        this.answers = answers;
+        this.responder = responder;
         this.role = role;
         this.generation = recovered.generation();
         this.term = recovered.term();
@@ -55,13 +55,13 @@ public final class Replica implements WorkerContext.DiskUser {
                 recovered.applied(),
                 recovered.logTimeMillis(),
                 recovered.clockOffset(),
-                recovered.remembered(),
+                recovered.idempotencyRecords(),
                 context.incarnation,
                 context.writer);
         this.commitIndex = recovered.applied().index();
         this.store = new StoreQueue(context);
         this.storeReads = new StoreReads(this, context);
-        this.orphans = new Orphans(answers);
+        this.orphans = new OrphanedWrites(responder);
         this.clock = new LogClock(context);
     }
 
@@ -85,12 +85,12 @@ public final class Replica implements WorkerContext.DiskUser {
         return clock;
     }
 
-    public Orphans orphans() {
+    public OrphanedWrites orphans() {
         return orphans;
     }
 
-    public Answers answers() {
-        return answers;
+    public Responder responder() {
+        return responder;
     }
 
     public long term() {
@@ -152,11 +152,11 @@ public final class Replica implements WorkerContext.DiskUser {
 
     /** Notes how much of the log is on disk. Action {@code Sync}. */
     @Override
-    public boolean noteDurable(long sequence) {
-        boolean news = sequence > notedSequence;
-        notedSequence = sequence;
+    public boolean recordDurable(long sequence) {
+        boolean advanced = sequence > durableSequence;
+        durableSequence = sequence;
         log.durableUpTo(sequence);
-        return news;
+        return advanced;
     }
 
     @Override
@@ -208,7 +208,7 @@ public final class Replica implements WorkerContext.DiskUser {
                 table.applied(),
                 table.logTimeMillis(),
                 table.clockOffset(),
-                table.remembered());
+                table.idempotencyRecords());
     }
 
     /** The sequence number of the first entry that is not applied; {@link Long#MAX_VALUE} if all are. */
@@ -222,9 +222,9 @@ public final class Replica implements WorkerContext.DiskUser {
     }
 
     /** Writes the unapplied entries again, in their order, at the end of the shared log. */
-    public void writeUnappliedAgain() {
+    public void rewriteUnapplied() {
         for (long index = table.applied().index() + 1; index <= log.last().index(); index++) {
-            log.writtenAgain(index, persist(new LogRecord.EntryWritten(partition, log.entryAt(index))));
+            log.rewritten(index, persist(new LogRecord.EntryWritten(partition, log.entryAt(index))));
         }
     }
 
@@ -249,14 +249,14 @@ public final class Replica implements WorkerContext.DiskUser {
             persist(new LogRecord.BaseSet(partition, generation, meta.applied()));
             log.reset(meta.applied());
         }
-        orphans.passedOver(meta.applied().index());
+        orphans.skippedThrough(meta.applied().index());
         committed(meta.applied().index());
         context.changed.set(partition);
     }
 
     /** Ends the replica's requests and its work on the store, because it is deleted. */
     public void retire() {
-        orphans.passedOver(Long.MAX_VALUE);
+        orphans.skippedThrough(Long.MAX_VALUE);
         storeReads.drop();
         store.finish();
     }

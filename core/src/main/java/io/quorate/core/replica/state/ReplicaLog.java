@@ -15,17 +15,17 @@ import java.util.List;
  */
 public final class ReplicaLog {
     /** The number of entries that are packed together. */
-    static final int PIECE = 8;
+    static final int CHUNK_ENTRIES = 8;
 
     /** A piece ends earlier if its entries take more than this, in bytes. */
-    private static final long PIECE_BYTES = 64 << 10;
+    private static final long CHUNK_BYTES = 64 << 10;
 
     private LogPosition base;
     private long baseOffset;
     private long durableIndex;
 
     /** The older entries, all of them applied. */
-    private final Pieces packed = new Pieces();
+    private final ChunkRing packed = new ChunkRing();
 
     private final List<Slot> slots = new ArrayList<>();
     private LogPosition beforeSlots;
@@ -77,7 +77,7 @@ public final class ReplicaLog {
         if (index >= last().index()) {
             return lastOffset();
         }
-        return isPacked(index) ? piece(index).offset(index) : slot(index).offset();
+        return isPacked(index) ? chunk(index).offset(index) : slot(index).offset();
     }
 
     private long lastOffset() {
@@ -98,7 +98,7 @@ public final class ReplicaLog {
             return -1;
         }
         return isPacked(index)
-                ? piece(index).last().term()
+                ? chunk(index).last().term()
                 : slot(index).entry().term();
     }
 
@@ -107,7 +107,7 @@ public final class ReplicaLog {
     }
 
     public Entry entryAt(long index) {
-        return isPacked(index) ? piece(index).entryAt(index) : slot(index).entry();
+        return isPacked(index) ? chunk(index).entryAt(index) : slot(index).entry();
     }
 
     /** The sequence number of the first entry after {@code index}; {@link Long#MAX_VALUE} if there is none. */
@@ -116,7 +116,7 @@ public final class ReplicaLog {
     }
 
     private long sequence(long index) {
-        return isPacked(index) ? piece(index).sequence(index) : slot(index).sequence();
+        return isPacked(index) ? chunk(index).sequence(index) : slot(index).sequence();
     }
 
     /** The entries from {@code first} on, up to {@code maxBytes}, but at least one if there is one. */
@@ -140,12 +140,12 @@ public final class ReplicaLog {
     }
 
     /** Notes that the entry was written again; only the newer record counts from then on. */
-    void writtenAgain(long index, long sequence) {
+    void rewritten(long index, long sequence) {
         if (isPacked(index)) {
-            piece(index).writtenAgain(index, sequence);
+            chunk(index).rewritten(index, sequence);
         } else {
             Slot before = slot(index);
-            slots.set(place(index), new Slot(before.entry(), sequence, before.offset()));
+            slots.set(slotPosition(index), new Slot(before.entry(), sequence, before.offset()));
         }
     }
 
@@ -191,9 +191,9 @@ public final class ReplicaLog {
     /** Packs applied entries once there are enough for a piece. */
     void pack(long appliedIndex) {
         int begin = 0;
-        while (slots.size() - begin >= PIECE
-                && slots.get(begin + PIECE - 1).entry().index() <= appliedIndex) {
-            int end = endOfPiece(begin);
+        while (slots.size() - begin >= CHUNK_ENTRIES
+                && slots.get(begin + CHUNK_ENTRIES - 1).entry().index() <= appliedIndex) {
+            int end = endOfChunk(begin);
             packed.add(slots.subList(begin, end));
             Slot last = slots.get(end - 1);
             beforeSlots = last.entry().position();
@@ -203,12 +203,12 @@ public final class ReplicaLog {
         slots.subList(0, begin).clear();
     }
 
-    private int endOfPiece(int begin) {
+    private int endOfChunk(int begin) {
         long term = slots.get(begin).entry().term();
         int end = begin + 1;
-        while (end < begin + PIECE
+        while (end < begin + CHUNK_ENTRIES
                 && slots.get(end).entry().term() == term
-                && slots.get(end).offset() - offsetBeforeSlots <= PIECE_BYTES) {
+                && slots.get(end).offset() - offsetBeforeSlots <= CHUNK_BYTES) {
             end++;
         }
         return end;
@@ -239,20 +239,20 @@ public final class ReplicaLog {
         return index <= beforeSlots.index();
     }
 
-    private PackedEntries piece(long index) {
-        return packed.with(index);
+    private PackedEntries chunk(long index) {
+        return packed.containing(index);
     }
 
     private Slot slot(long index) {
-        return slots.get(place(index));
+        return slots.get(slotPosition(index));
     }
 
-    private int place(long index) {
+    private int slotPosition(long index) {
         return (int) (index - beforeSlots.index() - 1);
     }
 
     /** The last entries that it holds. */
-    public List<Entry> lastEntries(int most) {
-        return from(Math.max(base.index(), last().index() - most) + 1, Long.MAX_VALUE);
+    public List<Entry> lastEntries(int limit) {
+        return from(Math.max(base.index(), last().index() - limit) + 1, Long.MAX_VALUE);
     }
 }

@@ -19,9 +19,9 @@ public final class StoreReads {
      */
     private static final int MAX_ACTIVE_KEYS = 4_096;
 
-    private record Load(Consumer<Optional<Record>> whenLoaded, Runnable whenDropped) {}
+    private record Load(Consumer<Optional<Record>> onLoaded, Runnable onDropped) {}
 
-    private record Scan(Consumer<ScannedPage> whenScanned, Runnable whenDropped) {}
+    private record Scan(Consumer<ScannedPage> onScanned, Runnable onDropped) {}
 
     private final Replica replica;
     private final WorkerContext context;
@@ -36,11 +36,11 @@ public final class StoreReads {
     /**
      * Asks the store for a key that memory does not know.
      *
-     * @param whenDropped called if there is no answer, because the key cannot be read or the replica was deleted
+     * @param onDropped called if there is no answer, because the key cannot be read or the replica was deleted
      */
-    public void load(Space space, Bytes key, Consumer<Optional<Record>> whenLoaded, Runnable whenDropped) {
+    public void load(Space space, Bytes key, Consumer<Optional<Record>> onLoaded, Runnable onDropped) {
         long load = context.nextLoad();
-        loads.put(load, new Load(whenLoaded, whenDropped));
+        loads.put(load, new Load(onLoaded, onDropped));
         replica.store().loadIssued(load);
         context.emit(new Effect.Load(replica.partition, load, space, key));
     }
@@ -49,17 +49,17 @@ public final class StoreReads {
         Load waiting = loads.remove(load);
         replica.store().loadDone(load);
         if (waiting != null) {
-            waiting.whenLoaded().accept(record);
+            waiting.onLoaded().accept(record);
         }
     }
 
     /** Scans keys as they are at {@link KeyTable#applied}; see {@link #load}. */
-    public void scan(ScanRequest request, Consumer<ScannedPage> whenScanned, Runnable whenDropped) {
+    public void scan(ScanRequest request, Consumer<ScannedPage> onScanned, Runnable onDropped) {
         if (replica.table().activeKeys() > MAX_ACTIVE_KEYS) {
             replica.flush();
         }
         long load = context.nextLoad();
-        scans.put(load, new Scan(whenScanned, whenDropped));
+        scans.put(load, new Scan(onScanned, onDropped));
         replica.store().loadIssued(load);
         context.emit(new Effect.Scan(
                 replica.partition, load, request, replica.table().range(request.prefix())));
@@ -69,28 +69,28 @@ public final class StoreReads {
         Scan waiting = scans.remove(load);
         replica.store().loadDone(load);
         if (waiting != null) {
-            waiting.whenScanned().accept(page);
+            waiting.onScanned().accept(page);
         }
     }
 
     /** Ends a load or scan whose data does not read back. */
-    public void unread(long load) {
+    public void failed(long load) {
         Load loading = loads.remove(load);
         Scan scanning = scans.remove(load);
         replica.store().loadDone(load);
         if (loading != null) {
-            loading.whenDropped().run();
+            loading.onDropped().run();
         }
         if (scanning != null) {
-            scanning.whenDropped().run();
+            scanning.onDropped().run();
         }
     }
 
     /** Ends all loads and scans, because the replica is deleted. */
     void drop() {
-        loads.values().forEach(load -> load.whenDropped().run());
+        loads.values().forEach(load -> load.onDropped().run());
         loads.clear();
-        scans.values().forEach(scan -> scan.whenDropped().run());
+        scans.values().forEach(scan -> scan.onDropped().run());
         scans.clear();
     }
 

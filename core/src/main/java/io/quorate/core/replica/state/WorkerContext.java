@@ -1,6 +1,6 @@
 package io.quorate.core.replica.state;
 
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
@@ -28,19 +28,19 @@ public final class WorkerContext {
     private static final int MAX_TRANSFERS = 4;
 
     /** However many replicas there are, each keeps this part of the usual entries as long as there is memory. */
-    private static final int LEAST_RETAINED_PART = 4;
+    private static final int MIN_RETAINED_DIVISOR = 4;
 
     /** Writes records and is told when they are durable. */
-    interface DiskUser {
+    interface DurabilityListener {
         /** Notes that everything up to this sequence number is durable; returns whether that is news. */
-        boolean noteDurable(long sequence);
+        boolean recordDurable(long sequence);
 
         /** Acts on it; called once every user of the disk has noted it. */
         void durable();
     }
 
     /** What the worker still accepts, given the memory that is left. */
-    public enum Room {
+    public enum MemoryHeadroom {
         /** The worker accepts everything. */
         ENOUGH,
         /** The worker accepts entries of other leaders, but no client writes. */
@@ -54,7 +54,7 @@ public final class WorkerContext {
      */
     public record Compared(int partition, long comparison, boolean repaired, long bytes) {}
 
-    private record Mark(long sequence, long bytes, DiskUser user) {}
+    private record PendingRecord(long sequence, long bytes, DurabilityListener listener) {}
 
     public final Member self;
     public final long incarnation;
@@ -85,7 +85,7 @@ public final class WorkerContext {
 
     private List<Effect> effects = new ArrayList<>();
     private BitSet touched = new BitSet();
-    private final Deque<Mark> marks = new ArrayDeque<>();
+    private final Deque<PendingRecord> pendingRecords = new ArrayDeque<>();
     private long lastSequence;
     private long durableSequence;
     private long writtenBytes;
@@ -97,12 +97,12 @@ public final class WorkerContext {
     private long retainedBytes;
     private boolean diskLow;
     private boolean logFull;
-    private Room room = Room.ENOUGH;
-    private int level = Level.FIRST;
+    private MemoryHeadroom headroom = MemoryHeadroom.ENOUGH;
+    private int level = FeatureLevel.FIRST;
     private final SteadyClock steady = new SteadyClock();
     private long installs;
     private final List<Compared> comparisons = new ArrayList<>();
-    private long requestsTaken;
+    private long requestCount;
     private long wakeAtNanos = Long.MAX_VALUE;
 
     public WorkerContext(Member self, long incarnation, WorkerSettings settings, Rules rules, long lastSequence) {
@@ -172,11 +172,11 @@ public final class WorkerContext {
     }
 
     /** Writes the record, and tells its user when it is durable. */
-    long persist(LogRecord record, DiskUser user) {
+    long persist(LogRecord record, DurabilityListener listener) {
         long writtenBefore = writtenBytes;
         long sequence = persist(record);
         long bytes = writtenBytes - writtenBefore;
-        marks.addLast(new Mark(sequence, bytes, user));
+        pendingRecords.addLast(new PendingRecord(sequence, bytes, listener));
         backlogBytes += bytes;
         return sequence;
     }
@@ -203,15 +203,15 @@ public final class WorkerContext {
 
     public void durable(long sequence) {
         durableSequence = Math.max(durableSequence, sequence);
-        List<DiskUser> told = new ArrayList<>();
-        while (!marks.isEmpty() && marks.getFirst().sequence() <= sequence) {
-            Mark mark = marks.removeFirst();
-            backlogBytes -= mark.bytes();
-            if (mark.user().noteDurable(sequence)) {
-                told.add(mark.user());
+        List<DurabilityListener> toNotify = new ArrayList<>();
+        while (!pendingRecords.isEmpty() && pendingRecords.getFirst().sequence() <= sequence) {
+            PendingRecord pending = pendingRecords.removeFirst();
+            backlogBytes -= pending.bytes();
+            if (pending.listener().recordDurable(sequence)) {
+                toNotify.add(pending.listener());
             }
         }
-        told.forEach(DiskUser::durable);
+        toNotify.forEach(DurabilityListener::durable);
     }
 
     long nextLoad() {
@@ -242,20 +242,20 @@ public final class WorkerContext {
         return backlogBytes > settings.maxBacklogBytes();
     }
 
-    public void room(Room left) {
-        room = left;
+    public void headroom(MemoryHeadroom left) {
+        headroom = left;
     }
 
     /** Whether client writes would need the memory that is reserved for other leaders' entries. */
     public boolean memoryIsShort() {
-        return room != Room.ENOUGH;
+        return headroom != MemoryHeadroom.ENOUGH;
     }
 
     /**
      * Whether entries of other leaders are ignored, to be sent again later: the disk is behind, or memory is used up.
      */
-    public boolean leavesEntries() {
-        return diskIsBehind() || room == Room.NONE;
+    public boolean dropsAppends() {
+        return diskIsBehind() || headroom == MemoryHeadroom.NONE;
     }
 
     /** How many snapshots this worker has begun to install. */
@@ -263,7 +263,7 @@ public final class WorkerContext {
         return installs;
     }
 
-    public void noteInstall() {
+    public void countInstall() {
         installs++;
     }
 
@@ -286,7 +286,7 @@ public final class WorkerContext {
     /** Notes how many replicas there are: they share half of the memory for entries. */
     public void replicas(int count) {
         long share = settings.transferBytes() / 2 / Math.max(1, count);
-        retainedBytes = Math.clamp(share, settings.retainedBytes() / LEAST_RETAINED_PART, settings.retainedBytes());
+        retainedBytes = Math.clamp(share, settings.retainedBytes() / MIN_RETAINED_DIVISOR, settings.retainedBytes());
     }
 
     /**
@@ -306,12 +306,12 @@ public final class WorkerContext {
     }
 
     /** Counts a client's request. */
-    public void noteRequest() {
-        requestsTaken++;
+    public void countRequest() {
+        requestCount++;
     }
 
-    public long requestsTaken() {
-        return requestsTaken;
+    public long requestCount() {
+        return requestCount;
     }
 
     /** Asks for a tick at that time at the latest. */
@@ -323,7 +323,7 @@ public final class WorkerContext {
         return wakeAtNanos;
     }
 
-    public void forgetWake() {
+    public void clearWakeUp() {
         wakeAtNanos = Long.MAX_VALUE;
     }
 }

@@ -32,8 +32,8 @@ public final class EntrySizes {
             case Change.Put put -> of(put.key(), put.record());
             case Change.Delete delete -> OBJECT_BYTES + delete.key().length();
             case Change.Expire expire -> OBJECT_BYTES + expire.key().length();
-            case Change.Remember remember -> of(remember.id(), remember.record());
-            case Change.Renew renew -> of(renew.id(), renew.record());
+            case Change.RecordOutcome remember -> of(remember.id(), remember.record());
+            case Change.RenewSession renew -> of(renew.id(), renew.record());
             case Change.Clear _, Change.Barrier _, Change.Checksum _, Change.Time _ -> OBJECT_BYTES;
         };
     }

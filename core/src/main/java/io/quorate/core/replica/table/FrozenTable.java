@@ -13,15 +13,15 @@ import java.util.Optional;
  * Thread-safe.
  */
 public final class FrozenTable {
-    private final Layer layer;
+    private final MemTable layer;
 
-    FrozenTable(Layer layer) {
+    FrozenTable(MemTable layer) {
         this.layer = layer;
     }
 
     /** A table without changes. */
     public static FrozenTable empty() {
-        return new FrozenTable(new Layer(0));
+        return new FrozenTable(new MemTable(0));
     }
 
     /** Whether the store has to remove all clients' keys before it takes the changes. */
@@ -47,7 +47,7 @@ public final class FrozenTable {
         };
     }
 
-    Layer layer() {
+    MemTable layer() {
         return layer;
     }
 

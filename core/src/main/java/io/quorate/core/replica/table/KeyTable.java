@@ -26,14 +26,14 @@ public final class KeyTable {
 
     private final long seed;
     private final ByteWriter writer;
-    private Layer active;
+    private MemTable active;
     private final Deque<FrozenTable> frozen = new ArrayDeque<>();
     private final Deque<FrozenTable> cached = new ArrayDeque<>();
     private LogPosition applied;
     private long logTimeMillis;
     private ClockOffset clockOffset;
-    private int remembered;
-    private @Nullable FrozenTable firstOfItsOwn;
+    private int idempotencyRecords;
+    private @Nullable FrozenTable initialFlush;
 
     /**
      * @param seed for the hashes of its keys, see {@link Bytes#hash(long)}
@@ -43,23 +43,23 @@ public final class KeyTable {
             LogPosition applied,
             long logTimeMillis,
             ClockOffset clockOffset,
-            int remembered,
+            int idempotencyRecords,
             long seed,
             ByteWriter writer) {
         this.seed = seed;
         this.writer = writer;
-        this.active = new Layer(seed);
+        this.active = new MemTable(seed);
         this.applied = applied;
         this.logTimeMillis = logTimeMillis;
         this.clockOffset = clockOffset;
-        this.remembered = remembered;
+        this.idempotencyRecords = idempotencyRecords;
     }
 
     /**
      * Ignores what the store holds until this first flush has ended, because it may be the state of an earlier replica.
      */
-    public void startsOver(FrozenTable firstFlush) {
-        firstOfItsOwn = firstFlush;
+    public void ignoreStoreUntil(FrozenTable firstFlush) {
+        initialFlush = firstFlush;
     }
 
     public LogPosition applied() {
@@ -76,8 +76,8 @@ public final class KeyTable {
     }
 
     /** How many idempotency keys and sessions are in the state. */
-    public int remembered() {
-        return remembered;
+    public int idempotencyRecords() {
+        return idempotencyRecords;
     }
 
     /** Estimate of the bytes that the store does not have yet. */
@@ -106,11 +106,11 @@ public final class KeyTable {
         if (known == null) {
             known = inNewest(cached, space, key);
         }
-        return known == null ? elsewhere() : known;
+        return known == null ? onMiss() : known;
     }
 
-    private Lookup elsewhere() {
-        return firstOfItsOwn == null ? Lookup.NotInMemory.NOT_IN_MEMORY : Lookup.Absent.ABSENT;
+    private Lookup onMiss() {
+        return initialFlush == null ? Lookup.NotInMemory.NOT_IN_MEMORY : Lookup.Absent.ABSENT;
     }
 
     private static @Nullable Lookup inNewest(Deque<FrozenTable> tables, Space space, Bytes key) {
@@ -138,13 +138,13 @@ public final class KeyTable {
         switch (change) {
             case Change.Put put -> active.put(Space.KEYS, put.key(), put.record(), writer, bytes);
             case Change.Delete delete -> active.remove(Space.KEYS, delete.key(), bytes);
-            case Change.Remember remember -> {
-                remembered++;
-                active.put(Space.REMEMBERED, remember.id(), remember.record(), writer, bytes);
+            case Change.RecordOutcome remember -> {
+                idempotencyRecords++;
+                active.put(Space.IDEMPOTENCY, remember.id(), remember.record(), writer, bytes);
             }
-            case Change.Renew renew -> active.put(Space.REMEMBERED, renew.id(), renew.record(), writer, bytes);
+            case Change.RenewSession renew -> active.put(Space.IDEMPOTENCY, renew.id(), renew.record(), writer, bytes);
             case Change.Expire expire -> {
-                remembered -= expire.space() == Space.REMEMBERED ? 1 : 0;
+                idempotencyRecords -= expire.space() == Space.IDEMPOTENCY ? 1 : 0;
                 active.remove(expire.space(), expire.key(), bytes);
             }
             case Change.Clear _ -> active.clear(bytes);
@@ -158,7 +158,7 @@ public final class KeyTable {
     public FrozenTable freeze() {
         FrozenTable table = new FrozenTable(active);
         frozen.addFirst(table);
-        active = new Layer(seed);
+        active = new MemTable(seed);
         return table;
     }
 
@@ -169,8 +169,8 @@ public final class KeyTable {
 
     /** Notes that the store has this table, which becomes a cache. */
     public void flushed(FrozenTable table) {
-        if (table == firstOfItsOwn) {
-            firstOfItsOwn = null;
+        if (table == initialFlush) {
+            initialFlush = null;
         }
         if (frozen.remove(table) && !table.layer().isEmpty()) {
             cached.addFirst(table);
@@ -187,14 +187,14 @@ public final class KeyTable {
 
     /** Starts over from the state that a snapshot brought into the store. */
     public void reset(ReplicaMeta state) {
-        active = new Layer(seed);
+        active = new MemTable(seed);
         frozen.clear();
         cached.clear();
-        firstOfItsOwn = null;
+        initialFlush = null;
         applied = state.applied();
         logTimeMillis = state.logTimeMillis();
         clockOffset = state.clockOffset();
-        remembered = state.remembered();
+        idempotencyRecords = state.idempotencyRecords();
     }
 
     /** Whether all keys were removed at once and the store has yet to remove them, with the next flushes. */
@@ -210,6 +210,6 @@ public final class KeyTable {
     /** What memory knows, and the store does not, of the keys that begin with the prefix. */
     public MemoryRange range(Bytes prefix) {
         return new MemoryRange(
-                logTimeMillis, active.startingWith(prefix), List.copyOf(frozen).reversed(), firstOfItsOwn != null);
+                logTimeMillis, active.startingWith(prefix), List.copyOf(frozen).reversed(), initialFlush != null);
     }
 }

@@ -30,7 +30,7 @@ public final class MemoryRange {
 
     private final long logTimeMillis;
     /** The memory tables, oldest first. */
-    private final List<Layer> layers;
+    private final List<MemTable> layers;
 
     private final boolean hidesStore;
 
@@ -39,17 +39,17 @@ public final class MemoryRange {
      * @param frozen tables that are not in the store yet, oldest first
      * @param hidesStore whether the store still has the state of another replica
      */
-    MemoryRange(long logTimeMillis, Layer active, List<FrozenTable> frozen, boolean hidesStore) {
+    MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
         this.logTimeMillis = logTimeMillis;
         this.layers = Stream.concat(frozen.stream().map(FrozenTable::layer), Stream.of(active))
                 .toList();
-        this.hidesStore = hidesStore || layers.stream().anyMatch(Layer::clears);
+        this.hidesStore = hidesStore || layers.stream().anyMatch(MemTable::clears);
     }
 
     /** Reads the page that was asked for. All keys that begin with its prefix have to be in the range. */
     public ScannedPage page(ScanRequest request, Stored stored) {
         NavigableMap<Bytes, Lookup> memory = memory(request);
-        PageInProgress page = new PageInProgress(request, logTimeMillis);
+        PageBuilder page = new PageBuilder(request, logTimeMillis);
         Bytes from = request.start();
         boolean last = false;
         while (!last) {
@@ -59,28 +59,27 @@ public final class MemoryRange {
             Map<Bytes, Lookup> merged = last
                     ? memory.tailMap(from, true)
                     : memory.subMap(from, true, chunk.getLast().key(), true);
-            Optional<Bytes> next = fill(page, laidOver(request, chunk, merged));
+            Optional<Bytes> next = fill(page, overlay(request, chunk, merged));
             if (next.isPresent()) {
-                return page.end(next);
+                return page.build(next);
             }
             from = last ? from : chunk.getLast().key().successor();
         }
-        return page.end(Optional.empty());
+        return page.build(Optional.empty());
     }
 
     /** Adds keys to the page; returns the key where the next page begins, if this one is full. */
-    private static Optional<Bytes> fill(PageInProgress page, Map<Bytes, Lookup> keys) {
+    private static Optional<Bytes> fill(PageBuilder page, Map<Bytes, Lookup> keys) {
         for (Map.Entry<Bytes, Lookup> each : keys.entrySet()) {
             if (page.isFull()) {
                 return Optional.of(each.getKey());
             }
-            page.look(each.getKey(), each.getValue());
+            page.examine(each.getKey(), each.getValue());
         }
         return Optional.empty();
     }
 
-    private static Map<Bytes, Lookup> laidOver(
-            ScanRequest request, List<KeyedRecord> chunk, Map<Bytes, Lookup> memory) {
+    private static Map<Bytes, Lookup> overlay(ScanRequest request, List<KeyedRecord> chunk, Map<Bytes, Lookup> memory) {
         Map<Bytes, Lookup> merged = new TreeMap<>();
         for (KeyedRecord stored : chunk) {
             if (isWanted(request, stored.key())) {
@@ -93,7 +92,7 @@ public final class MemoryRange {
 
     private NavigableMap<Bytes, Lookup> memory(ScanRequest request) {
         NavigableMap<Bytes, Lookup> known = new TreeMap<>();
-        for (Layer layer : layers) {
+        for (MemTable layer : layers) {
             if (layer.clears()) {
                 known.clear();
             }

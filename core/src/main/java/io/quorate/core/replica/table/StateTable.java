@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * the older one is lost. Nothing is ever removed. Thread-safe only once no more keys are put.
  */
 final class StateTable {
-    private static final int FIRST_SLOTS = 16;
-    private static final int FIRST_CHUNK_BYTES = 1 << 10;
+    private static final int INITIAL_SLOTS = 16;
+    private static final int INITIAL_CHUNK_BYTES = 1 << 10;
     private static final int MAX_CHUNK_BYTES = 1 << 16;
 
     /** A key and state that take more than this get a chunk of their own. */
@@ -38,17 +38,17 @@ final class StateTable {
      */
     private static final int POSITION_BITS = 16;
 
-    private static final int PLACE_BITS = 40;
-    private static final int HASH_BITS = Long.SIZE - PLACE_BITS;
-    private static final int MAX_CHUNKS = (1 << (PLACE_BITS - POSITION_BITS)) - 1;
-    private static final long PLACE_MASK = (1L << PLACE_BITS) - 1;
+    private static final int ADDRESS_BITS = 40;
+    private static final int HASH_BITS = Long.SIZE - ADDRESS_BITS;
+    private static final int MAX_CHUNKS = (1 << (ADDRESS_BITS - POSITION_BITS)) - 1;
+    private static final long ADDRESS_MASK = (1L << ADDRESS_BITS) - 1;
 
     private final long seed;
     private final List<byte[]> chunks = new ArrayList<>();
     /** The chunk that is being filled: its index, its length, and how much of it is used. */
     private int current;
 
-    private int room;
+    private int capacity;
     private int end;
 
     /** Each slot has the upper bits of a key's hash and, below them, its place plus one; 0 marks a free slot. */
@@ -76,11 +76,12 @@ final class StateTable {
             return;
         }
         size += slots[slot] == 0 ? 1 : 0;
-        slots[slot] = (hash & ~PLACE_MASK) | (append(key, state) + 1);
+        slots[slot] = (hash & ~ADDRESS_MASK) | (append(key, state) + 1);
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
-    @Nullable ByteBuffer get(Bytes key) {
+    @Nullable
+    ByteBuffer get(Bytes key) {
         if (size == 0) {
             return null;
         }
@@ -90,55 +91,56 @@ final class StateTable {
 
     /** Passes on every key with its state, in no particular order. */
     void forEach(BiConsumer<Bytes, ByteBuffer> action) {
-        for (long taken : slots) {
-            if (taken != 0) {
-                int position = position(taken);
-                byte[] in = chunkOf(taken);
-                action.accept(Bytes.copyOf(in, position + HEADER_BYTES, (int) INT.get(in, position)), state(taken));
+        for (long word : slots) {
+            if (word != 0) {
+                int position = position(word);
+                byte[] chunk = chunkOf(word);
+                action.accept(
+                        Bytes.copyOf(chunk, position + HEADER_BYTES, (int) INT.get(chunk, position)), state(word));
             }
         }
     }
 
     /** The slot that has the key, or the free one where it belongs. */
     private int find(Bytes key, long hash) {
-        int slot = begin(hash);
-        while (slots[slot] != 0 && !isOf(slots[slot], key, hash)) {
+        int slot = homeSlot(hash);
+        while (slots[slot] != 0 && !matches(slots[slot], key, hash)) {
             slot = next(slot);
         }
         return slot;
     }
 
-    private boolean isOf(long taken, Bytes key, long hash) {
-        if (((taken ^ hash) & ~PLACE_MASK) != 0) {
+    private boolean matches(long word, Bytes key, long hash) {
+        if (((word ^ hash) & ~ADDRESS_MASK) != 0) {
             return false;
         }
-        byte[] in = chunkOf(taken);
-        int position = position(taken);
-        return key.equalTo(in, position + HEADER_BYTES, (int) INT.get(in, position));
+        byte[] chunk = chunkOf(word);
+        int position = position(word);
+        return key.equalTo(chunk, position + HEADER_BYTES, (int) INT.get(chunk, position));
     }
 
-    private byte[] chunkOf(long taken) {
-        return chunks.get((int) (((taken & PLACE_MASK) - 1) >>> POSITION_BITS));
+    private byte[] chunkOf(long word) {
+        return chunks.get((int) (((word & ADDRESS_MASK) - 1) >>> POSITION_BITS));
     }
 
-    private static int position(long taken) {
-        return ((int) taken - 1) & (MAX_CHUNK_BYTES - 1);
+    private static int position(long word) {
+        return ((int) word - 1) & (MAX_CHUNK_BYTES - 1);
     }
 
-    private ByteBuffer state(long taken) {
-        byte[] in = chunkOf(taken);
-        int position = position(taken);
-        int begin = position + HEADER_BYTES + (int) INT.get(in, position);
-        return ByteBuffer.wrap(in, begin, (int) INT.get(in, position + Integer.BYTES));
+    private ByteBuffer state(long word) {
+        byte[] chunk = chunkOf(word);
+        int position = position(word);
+        int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);
+        return ByteBuffer.wrap(chunk, begin, (int) INT.get(chunk, position + Integer.BYTES));
     }
 
-    private boolean replaced(long taken, ByteBuffer state) {
-        byte[] in = chunkOf(taken);
-        int position = position(taken);
-        boolean fits = (int) INT.get(in, position + Integer.BYTES) == state.remaining();
+    private boolean replaced(long word, ByteBuffer state) {
+        byte[] chunk = chunkOf(word);
+        int position = position(word);
+        boolean fits = (int) INT.get(chunk, position + Integer.BYTES) == state.remaining();
         if (fits) {
-            int begin = position + HEADER_BYTES + (int) INT.get(in, position);
-            state.get(state.position(), in, begin, state.remaining());
+            int begin = position + HEADER_BYTES + (int) INT.get(chunk, position);
+            state.get(state.position(), chunk, begin, state.remaining());
         }
         return fits;
     }
@@ -149,10 +151,10 @@ final class StateTable {
         if (bytes > LARGE_BYTES) {
             return write(add(bytes), 0, key, state);
         }
-        if (room - end < bytes) {
-            room = Math.clamp(2L * room, FIRST_CHUNK_BYTES, MAX_CHUNK_BYTES);
-            room = Math.max(room, bytes);
-            current = add(room);
+        if (capacity - end < bytes) {
+            capacity = Math.clamp(2L * capacity, INITIAL_CHUNK_BYTES, MAX_CHUNK_BYTES);
+            capacity = Math.max(capacity, bytes);
+            current = add(capacity);
             end = 0;
         }
         end += bytes;
@@ -177,14 +179,14 @@ final class StateTable {
 
     private void grow() {
         long[] before = slots;
-        slots = new long[Math.max(FIRST_SLOTS, 2 * before.length)];
-        for (long taken : before) {
-            if (taken != 0) {
-                int slot = begin(taken);
+        slots = new long[Math.max(INITIAL_SLOTS, 2 * before.length)];
+        for (long word : before) {
+            if (word != 0) {
+                int slot = homeSlot(word);
                 while (slots[slot] != 0) {
                     slot = next(slot);
                 }
-                slots[slot] = taken;
+                slots[slot] = word;
             }
         }
     }
@@ -193,8 +195,8 @@ final class StateTable {
      * Where the search for a key begins: the upper bits of its hash, which its slot has too, scaled to the number of
      * slots.
      */
-    private int begin(long hash) {
-        return (int) (((hash >>> PLACE_BITS) * slots.length) >>> HASH_BITS);
+    private int homeSlot(long hash) {
+        return (int) (((hash >>> ADDRESS_BITS) * slots.length) >>> HASH_BITS);
     }
 
     private int next(int slot) {

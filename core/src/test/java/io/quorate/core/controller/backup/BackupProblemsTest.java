@@ -6,7 +6,7 @@ import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
-import io.quorate.core.message.BackupMessage.Ends;
+import io.quorate.core.message.BackupMessage.CommitPositions;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,17 +15,18 @@ import org.junit.jupiter.api.Test;
 class BackupProblemsTest {
     private static final long TOKEN = 7;
 
-    private final BackupRounds rounds = new BackupRounds(new BackupPlan("/backup", 3_600_000, 1 << 20, 0), TOKEN, 3);
+    private final BackupScheduler rounds =
+            new BackupScheduler(new BackupPlan("/backup", 3_600_000, 1 << 20, 0), TOKEN, 3);
     private long millis;
 
     private void run(int count, Integer... answering) {
         Map<Integer, LogPosition> ends =
                 Stream.of(answering).collect(Collectors.toMap(partition -> partition, _ -> LogPosition.START));
         for (int round = 0; round < count; round++) {
-            millis += BackupRounds.ROUND_MILLIS;
+            millis += BackupScheduler.ROUND_MILLIS;
             Now now = new Now(millis * Now.NANOS_PER_MILLI, millis);
-            rounds.ask(ClusterMap.EMPTY, now);
-            rounds.heard(new Ends(TOKEN, now.monotonicNanos(), ends), now);
+            rounds.nextRound(ClusterMap.EMPTY, now);
+            rounds.received(new CommitPositions(TOKEN, now.monotonicNanos(), ends), now);
         }
     }
 

@@ -7,14 +7,14 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.controller.liveness.WorkerWatch;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
-import io.quorate.core.controller.state.DecisionBatch;
-import io.quorate.core.controller.state.Elected;
+import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
@@ -45,7 +45,7 @@ class ElectionTest {
     private final ClusterState state = new ClusterState();
     private final Workers workers = new Workers(ControllerSettings.defaults("c1"), state, Map.of(), START);
     private final Election election = new Election(state, workers, ControllerRules.STANDARD);
-    private final PartitionWatch watch = new PartitionWatch(0);
+    private final PartitionTracker watch = new PartitionTracker(0);
     private Now now = START;
 
     @BeforeEach
@@ -72,7 +72,7 @@ class ElectionTest {
     @Test
     void twoAnswersOfThreeAreEnoughAndTheLongerLogWins() {
         start(ABC);
-        workers.watch("w1", now).condition = WorkerWatch.Condition.DOWN;
+        workers.tracker("w1", now).condition = WorkerTracker.Condition.DOWN;
         answered(B, 1, 10);
         answered(C, 1, 11);
 
@@ -82,7 +82,7 @@ class ElectionTest {
     @Test
     void aHigherTermBeatsAHigherIndex() {
         start(ABC);
-        workers.watch("w1", now).condition = WorkerWatch.Condition.DOWN;
+        workers.tracker("w1", now).condition = WorkerTracker.Condition.DOWN;
         answered(B, 2, 5);
         answered(C, 1, 50);
 
@@ -148,7 +148,7 @@ class ElectionTest {
         start(DBC);
         apply(elected(2, D));
         start(DBC);
-        workers.watch("w4", now).condition = WorkerWatch.Condition.DOWN;
+        workers.tracker("w4", now).condition = WorkerTracker.Condition.DOWN;
 
         answered(A, 1, 10);
         answered(B, 1, 10);
@@ -177,7 +177,7 @@ class ElectionTest {
         answered(C, 1, 10);
         answered(D, 1, 9);
 
-        DecisionBatch batch = decide();
+        MetadataBatch batch = decide();
 
         assertThat(starts(batch)).singleElement().satisfies(start -> {
             assertThat(start.term()).isEqualTo(3);
@@ -238,7 +238,7 @@ class ElectionTest {
         answered(B, 1, 11);
         answered(C, 1, 10);
         answered(A, 1, 10);
-        workers.watch("w2", now).condition = WorkerWatch.Condition.SUSPECTED;
+        workers.tracker("w2", now).condition = WorkerTracker.Condition.SUSPECTED;
 
         assertThat(leader()).contains(A);
     }
@@ -260,16 +260,16 @@ class ElectionTest {
     private void start(Configuration configuration, int together) {
         long term = partition().term();
         apply(started(term, term + 1, configuration));
-        watch.follow(partition(), together, now);
+        watch.update(partition(), together, now);
     }
 
     private void answered(Member member, long term, long index) {
         watch.fenced.put(member, new LogPosition(term, index));
     }
 
-    private DecisionBatch decide() {
-        DecisionBatch batch = new DecisionBatch();
-        election.decide(partition(), watch, now, batch);
+    private MetadataBatch decide() {
+        MetadataBatch batch = new MetadataBatch();
+        election.propose(partition(), watch, now, batch);
         return batch;
     }
 
@@ -284,7 +284,7 @@ class ElectionTest {
                 .findFirst();
     }
 
-    private static List<TermsStarted.Start> starts(DecisionBatch batch) {
+    private static List<TermsStarted.Start> starts(MetadataBatch batch) {
         return batch.records().stream()
                 .filter(TermsStarted.class::isInstance)
                 .flatMap(record -> ((TermsStarted) record).starts().stream())
@@ -296,7 +296,7 @@ class ElectionTest {
     }
 
     private void up(Member member) {
-        workers.watch(member.worker(), now).condition = WorkerWatch.Condition.UP;
+        workers.tracker(member.worker(), now).condition = WorkerTracker.Condition.UP;
     }
 
     private void pass(long millis) {
@@ -321,7 +321,7 @@ class ElectionTest {
     }
 
     private static MetadataRecord elected(long term, Member leader) {
-        return new LeadersElected(List.of(new LeadersElected.Election(0, term, new Elected(leader, 1))));
+        return new LeadersElected(List.of(new LeadersElected.Election(0, term, new ElectedLeader(leader, 1))));
     }
 
     private static Member member(int number) {

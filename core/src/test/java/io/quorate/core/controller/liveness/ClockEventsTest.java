@@ -11,14 +11,14 @@ final class ClockEventsTest {
     private static final long HOUR = 3_600_000;
 
     private final ClockEvents events = new ClockEvents("c1", at(0, 0));
-    private final WorkerWatch worker = new WorkerWatch("w1", 100, at(0, 0));
+    private final WorkerTracker worker = new WorkerTracker("w1", 100, at(0, 0));
 
     private static Now at(long seconds, long errorMillis) {
         return new Now(seconds * 1_000 * Now.NANOS_PER_MILLI, 10 * HOUR + seconds * 1_000 + errorMillis);
     }
 
     private List<String> check(Now now, long skewMillis) {
-        worker.condition = WorkerWatch.Condition.UP;
+        worker.condition = WorkerTracker.Condition.UP;
         worker.skewMillis = skewMillis;
         return events.check(List.of(worker), now).stream()
                 .map(ClusterEvent::what)

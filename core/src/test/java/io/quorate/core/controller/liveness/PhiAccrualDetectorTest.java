@@ -21,7 +21,7 @@ class PhiAccrualDetectorTest {
     @Test
     void silenceCountsFromTheEndOfAnAnnouncedPause() {
         beat(50, 200);
-        detector.quiet(800 * Now.NANOS_PER_MILLI);
+        detector.expectPause(800 * Now.NANOS_PER_MILLI);
 
         assertThat(phiAfter(800)).isLessThan(1);
         assertThat(phiAfter(1_000)).isLessThan(1);
@@ -32,8 +32,8 @@ class PhiAccrualDetectorTest {
     void aHeartbeatThatEndsAnAnnouncedPauseEarlyMakesNobodyImpatient() {
         PhiAccrualDetector early = new PhiAccrualDetector(200, 0);
         for (long at = 200; at <= 6_400; at += 200) {
-            early.heard(at * Now.NANOS_PER_MILLI);
-            early.quiet(800 * Now.NANOS_PER_MILLI);
+            early.heartbeat(at * Now.NANOS_PER_MILLI);
+            early.expectPause(800 * Now.NANOS_PER_MILLI);
         }
 
         assertThat(early.phi((6_400 + 800 + 400) * Now.NANOS_PER_MILLI)).isLessThan(8);
@@ -56,7 +56,7 @@ class PhiAccrualDetectorTest {
         long at = 0;
         for (int i = 0; i < 60; i++) {
             at += i % 2 == 0 ? 50 : 650;
-            irregular.heard(at * Now.NANOS_PER_MILLI);
+            irregular.heartbeat(at * Now.NANOS_PER_MILLI);
         }
 
         assertThat(irregular.phi((at + 1_200) * Now.NANOS_PER_MILLI)).isLessThan(8);
@@ -91,7 +91,7 @@ class PhiAccrualDetectorTest {
     private void beat(int times, long everyMillis) {
         for (int i = 0; i < times; i++) {
             last += everyMillis * Now.NANOS_PER_MILLI;
-            detector.heard(last);
+            detector.heartbeat(last);
         }
     }
 

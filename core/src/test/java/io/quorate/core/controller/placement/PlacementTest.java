@@ -60,8 +60,8 @@ class PlacementTest {
 
     @Test
     void aFurtherWorkerLeavesMostOfTheRingAsItWas() {
-        Ring before = new Ring(workers(9, 0));
-        Ring after = new Ring(workers(10, 0));
+        HashRing before = new HashRing(workers(9, 0));
+        HashRing after = new HashRing(workers(10, 0));
 
         long same = IntStream.range(0, 1_000)
                 .filter(p -> before.from(p)[0] == after.from(p)[0])
@@ -76,11 +76,12 @@ class PlacementTest {
         List<Member> three =
                 workers.stream().map(RegisteredWorker::member).limit(3).toList();
 
-        assertThat(new Placement(workers, "").spare(7, three, worker -> 0))
+        assertThat(new Placement(workers, "").pickWorker(7, three, worker -> 0))
                 .contains(workers.getLast().member());
-        assertThat(new Placement(workers.subList(0, 3), "").spare(7, three, worker -> 0))
+        assertThat(new Placement(workers.subList(0, 3), "").pickWorker(7, three, worker -> 0))
                 .isEmpty();
-        assertThat(new Placement(List.of(), "").spare(7, three, worker -> 0)).isEmpty();
+        assertThat(new Placement(List.of(), "").pickWorker(7, three, worker -> 0))
+                .isEmpty();
     }
 
     @Test
@@ -91,10 +92,10 @@ class PlacementTest {
 
         for (int partition = 0; partition < 50; partition++) {
             assertThat(new Placement(workers, "")
-                            .spare(partition, two, worker -> worker.id().equals("w04") ? 2 : 10))
+                            .pickWorker(partition, two, worker -> worker.id().equals("w04") ? 2 : 10))
                     .hasValueSatisfying(spare -> assertThat(spare.worker()).isIn("w04", "w03", "w05"));
             assertThat(new Placement(workers, "")
-                            .spare(partition, two, worker -> worker.id().equals("w04") ? 100 : 10))
+                            .pickWorker(partition, two, worker -> worker.id().equals("w04") ? 100 : 10))
                     .hasValueSatisfying(spare -> assertThat(spare.worker()).isNotEqualTo("w04"));
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.controller.leadership.PartitionWatch;
+import io.quorate.core.controller.leadership.PartitionTracker;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.PartitionReport.PeerProgress;
 import io.quorate.core.message.PartitionReport.Role;
@@ -43,22 +43,22 @@ class ReplacementTest {
 
     @Test
     void aHigherWriteQuorumWaitsForAReplicaThatIsFarBehindAsWritesWouldWaitForIt() {
-        assertThat(Replacement.commits(new Configuration(MEMBERS, 3), leader(false)))
+        assertThat(Replacement.hasCaughtUpQuorum(new Configuration(MEMBERS, 3), leader(false)))
                 .isFalse();
-        assertThat(Replacement.commits(new Configuration(MEMBERS, 2), leader(false)))
+        assertThat(Replacement.hasCaughtUpQuorum(new Configuration(MEMBERS, 2), leader(false)))
                 .isTrue();
-        assertThat(Replacement.commits(new Configuration(MEMBERS, 3), leader(true)))
+        assertThat(Replacement.hasCaughtUpQuorum(new Configuration(MEMBERS, 3), leader(true)))
                 .isTrue();
     }
 
     @Test
     void noWholeCopyIsGivenUpForOneThatDoesNotReadBack() {
-        PartitionWatch watch = new PartitionWatch(0);
+        PartitionTracker watch = new PartitionTracker(0);
         watch.reports.put("w1", report(true, true));
 
-        assertThat(Replacement.holdsAll(new Configuration(MEMBERS.subList(0, 1), 1), watch))
+        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 1), 1), watch))
                 .isFalse();
-        assertThat(Replacement.holdsAll(new Configuration(MEMBERS.subList(0, 2), 1), watch))
+        assertThat(Replacement.hasIntactMember(new Configuration(MEMBERS.subList(0, 2), 1), watch))
                 .isTrue();
     }
 }

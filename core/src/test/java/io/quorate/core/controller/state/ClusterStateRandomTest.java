@@ -17,7 +17,7 @@ class ClusterStateRandomTest {
     private static final int SEEDS = 60;
     private static final int COMMANDS = 100;
 
-    private final Map<List<Long>, Elected> leaders = new HashMap<>();
+    private final Map<List<Long>, ElectedLeader> leaders = new HashMap<>();
 
     @Test
     void noOrderOfRecordsBreaksARule() {
@@ -35,14 +35,14 @@ class ClusterStateRandomTest {
             ClusterState.Contents before =
                     MetadataCodec.decodeState(MetadataCodec.encode(state)).contents();
             MetadataCommand command = records.command();
-            Changes changes = state.apply(command, 1);
+            StateChanges changes = state.apply(command, 1);
             check(before, state, changes, "seed " + seed + ", command " + i);
             copy.apply(MetadataCodec.decodeCommand(MetadataCodec.encode(command)), 1);
         }
         assertThat(MetadataCodec.encode(copy)).isEqualTo(MetadataCodec.encode(state));
     }
 
-    private void check(ClusterState.Contents before, ClusterState after, Changes changes, String where) {
+    private void check(ClusterState.Contents before, ClusterState after, StateChanges changes, String where) {
         Map<Integer, PartitionState> earlier = new TreeMap<>();
         before.partitions().forEach(partition -> earlier.put(partition.partition(), partition));
         for (PartitionState now : after.partitions().values()) {
@@ -64,19 +64,22 @@ class ClusterStateRandomTest {
     /** What holds of every partition at any time. */
     private void checkAlone(PartitionState now, String where) {
         assertThat(now.establishedTerm()).as(where).isLessThanOrEqualTo(now.term());
-        assertThat(now.kept()).as(where).extracting(KeptConfiguration::term).isSorted();
-        for (KeptConfiguration kept : now.kept()) {
+        assertThat(now.retained())
+                .as(where)
+                .extracting(RetainedConfiguration::term)
+                .isSorted();
+        for (RetainedConfiguration kept : now.retained()) {
             Member leader = kept.elected().leader();
             assertThat(kept.configuration().contains(leader)).as(where).isTrue();
-            Elected first =
+            ElectedLeader first =
                     leaders.computeIfAbsent(List.of((long) now.partition(), kept.term()), key -> kept.elected());
             assertThat(first).as("one leader for each term; " + where).isEqualTo(kept.elected());
         }
         if (now.elected().isPresent()) {
-            assertThat(now.kept().getLast().term()).as(where).isEqualTo(now.term());
+            assertThat(now.retained().getLast().term()).as(where).isEqualTo(now.term());
         }
         if (now.establishedTerm() > 0) {
-            assertThat(now.kept().getFirst().term()).as(where).isEqualTo(now.establishedTerm());
+            assertThat(now.retained().getFirst().term()).as(where).isEqualTo(now.establishedTerm());
         }
         assertThat(now.learners())
                 .as(where)
@@ -100,6 +103,8 @@ class ClusterStateRandomTest {
     }
 
     private static List<Configuration> configurations(PartitionState partition) {
-        return partition.kept().stream().map(KeptConfiguration::configuration).toList();
+        return partition.retained().stream()
+                .map(RetainedConfiguration::configuration)
+                .toList();
     }
 }

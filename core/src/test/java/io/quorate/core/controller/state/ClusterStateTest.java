@@ -75,9 +75,9 @@ class ClusterStateTest {
         apply(started(1, 2, ABC));
 
         assertThat(apply(elected(1, A)).isEmpty()).isTrue();
-        assertThat(partition().kept()).isEmpty();
+        assertThat(partition().retained()).isEmpty();
         apply(elected(2, A));
-        assertThat(partition().elected()).contains(new Elected(A, 1));
+        assertThat(partition().elected()).contains(new ElectedLeader(A, 1));
     }
 
     @Test
@@ -86,7 +86,7 @@ class ClusterStateTest {
         apply(elected(1, A));
 
         assertThat(apply(elected(1, B)).isEmpty()).isTrue();
-        assertThat(partition().elected()).contains(new Elected(A, 1));
+        assertThat(partition().elected()).contains(new ElectedLeader(A, 1));
     }
 
     @Test
@@ -106,7 +106,9 @@ class ClusterStateTest {
         apply(started(1, 2, ABD));
         apply(started(2, 3, ABC));
 
-        assertThat(partition().kept()).extracting(KeptConfiguration::term).containsExactly(1L);
+        assertThat(partition().retained())
+                .extracting(RetainedConfiguration::term)
+                .containsExactly(1L);
     }
 
     @Test
@@ -118,13 +120,17 @@ class ClusterStateTest {
         apply(elected(2, D));
         apply(started(2, 3, ABC));
         apply(elected(3, B));
-        assertThat(partition().kept()).extracting(KeptConfiguration::term).containsExactly(1L, 2L, 3L);
-        assertThat(partition().fenced()).containsExactly(A, B, C, D);
+        assertThat(partition().retained())
+                .extracting(RetainedConfiguration::term)
+                .containsExactly(1L, 2L, 3L);
+        assertThat(partition().fenceTargets()).containsExactly(A, B, C, D);
         assertThat(partition().needs(D)).isTrue();
 
         apply(established(3));
 
-        assertThat(partition().kept()).extracting(KeptConfiguration::term).containsExactly(3L);
+        assertThat(partition().retained())
+                .extracting(RetainedConfiguration::term)
+                .containsExactly(3L);
         assertThat(partition().needs(D)).isFalse();
     }
 
@@ -137,7 +143,7 @@ class ClusterStateTest {
         assertThat(apply(established(1)).isEmpty()).isTrue();
         assertThat(apply(established(2)).isEmpty()).isTrue();
         assertThat(partition().establishedTerm()).isZero();
-        assertThat(partition().kept()).hasSize(1);
+        assertThat(partition().retained()).hasSize(1);
     }
 
     @Test
@@ -145,8 +151,8 @@ class ClusterStateTest {
         apply(started(0, 1, ABC));
         apply(started(1, 2, ABC));
 
-        assertThat(apply(learning(1, Optional.of(ABD), D)).isEmpty()).isTrue();
-        apply(learning(2, Optional.of(ABD), D));
+        assertThat(apply(learnersChanged(1, Optional.of(ABD), D)).isEmpty()).isTrue();
+        apply(learnersChanged(2, Optional.of(ABD), D));
         assertThat(partition().learners()).containsExactly(D);
         assertThat(partition().inLearningPhase()).isTrue();
         assertThat(partition().needs(D)).isTrue();
@@ -167,7 +173,7 @@ class ClusterStateTest {
     @Test
     void anElectionInTheMiddleOfAMoveGoesOnWithIt() {
         apply(started(0, 1, ABC));
-        apply(learning(1, Optional.of(ABD), D));
+        apply(learnersChanged(1, Optional.of(ABD), D));
 
         apply(started(1, 2, ABC));
 
@@ -225,11 +231,11 @@ class ClusterStateTest {
         apply(started(0, 1, ABC));
         apply(elected(1, A));
         apply(established(1));
-        apply(learning(1, Optional.of(ABD), D));
+        apply(learnersChanged(1, Optional.of(ABD), D));
         apply(started(1, 2, ABD));
     }
 
-    private Changes apply(MetadataRecord record) {
+    private StateChanges apply(MetadataRecord record) {
         return state.apply(new MetadataCommand(1, List.of(record)), 1);
     }
 
@@ -242,15 +248,15 @@ class ClusterStateTest {
     }
 
     private static MetadataRecord elected(long term, Member leader) {
-        return new LeadersElected(List.of(new LeadersElected.Election(0, term, new Elected(leader, 1))));
+        return new LeadersElected(List.of(new LeadersElected.Election(0, term, new ElectedLeader(leader, 1))));
     }
 
     private static MetadataRecord established(long term) {
         return new LeadersEstablished(List.of(new LeadersEstablished.Establishment(0, term)));
     }
 
-    private static MetadataRecord learning(long term, Optional<Configuration> target, Member... learners) {
-        return new LearnersChanged(List.of(new LearnersChanged.Learning(
+    private static MetadataRecord learnersChanged(long term, Optional<Configuration> target, Member... learners) {
+        return new LearnersChanged(List.of(new LearnersChanged.LearnerChange(
                 0, term, List.of(learners), target.map(goal -> new Move(Move.Kind.REPAIR, goal)))));
     }
 

@@ -10,9 +10,9 @@ import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
-import io.quorate.core.cluster.SalvageMark;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.state.MetadataRecord.AccessChanged;
@@ -55,9 +55,9 @@ class MetadataCodecTest {
                     new WorkerRegistered(
                             new RegisteredWorker("w1", new UUID(1, 2), 9, new WorkerAddress("http://h:1", "h:2"), "z")),
                     new TermsStarted(List.of(new TermsStarted.Start(5, 0, 1, AB))),
-                    new LeadersElected(List.of(new LeadersElected.Election(5, 1, new Elected(A, 9)))),
+                    new LeadersElected(List.of(new LeadersElected.Election(5, 1, new ElectedLeader(A, 9)))),
                     new LeadersEstablished(List.of(new LeadersEstablished.Establishment(5, 1))),
-                    new LearnersChanged(List.of(new LearnersChanged.Learning(
+                    new LearnersChanged(List.of(new LearnersChanged.LearnerChange(
                             5, 1, List.of(C), Optional.of(new Move(Move.Kind.BALANCE, AC)))))));
 
     private static final String GOLDEN_COMMAND =
@@ -122,7 +122,7 @@ class MetadataCodecTest {
                 8,
                 List.of(
                         new LevelRaised(2),
-                        new AccessChanged(rules.after(AccessRules.NONE)),
+                        new AccessChanged(rules.succeeding(AccessRules.NONE)),
                         new WorkersDrained(List.of("w1"), true)));
         assertThat(hex(MetadataCodec.encode(command))).isEqualTo(GOLDEN_ACCESS);
         assertThat(MetadataCodec.decodeCommand(bytes(GOLDEN_ACCESS))).isEqualTo(command);
@@ -156,10 +156,10 @@ class MetadataCodecTest {
                 AC,
                 Optional.empty(),
                 1,
-                List.of(KeptConfiguration.ofSurvivors(1, List.of(C))),
+                List.of(RetainedConfiguration.ofSurvivors(1, List.of(C))),
                 List.of(),
                 Optional.empty());
-        SalvageMark mark = new SalvageMark(SalvageMark.Kind.CONTROLLERS, 99, List.of("w2"), List.of(5));
+        SalvageRecord mark = new SalvageRecord(SalvageRecord.Kind.CONTROLLERS, 99, List.of("w2"), List.of(5));
         MetadataCommand command = new MetadataCommand(
                 8, List.of(new LevelRaised(3), new Salvaged(0, mark, List.of(A, C), List.of(anew), 20, 30)));
         String golden =
@@ -185,7 +185,7 @@ class MetadataCodecTest {
                 List.of(
                         new LevelRaised(4),
                         new MetadataRecord.WatermarksRaised(watermarks),
-                        new MetadataRecord.CopiesAccepted(0, List.of(copy))));
+                        new MetadataRecord.StaleDisksAccepted(0, List.of(copy))));
         ClusterState state = new ClusterState();
         state.apply(command, 8);
         String goldenCommand =
@@ -220,11 +220,11 @@ class MetadataCodecTest {
     @Test
     void aNewerFormatIsNamed() {
         byte[] newer = MetadataCodec.encode(COMMAND).toArray();
-        newer[0] = Level.CURRENT + 2;
+        newer[0] = FeatureLevel.CURRENT + 2;
 
         assertThatThrownBy(() -> MetadataCodec.decodeCommand(Bytes.copyOf(newer)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("unknown format version " + (Level.CURRENT + 2));
+                .hasMessageContaining("unknown format version " + (FeatureLevel.CURRENT + 2));
     }
 
     @Test

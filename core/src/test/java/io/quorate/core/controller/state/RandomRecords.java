@@ -47,7 +47,7 @@ final class RandomRecords {
                 new LeadersEstablished(some(() -> new LeadersEstablished.Establishment(partition(), termNear())));
             case 11 -> new LevelRaised(random.nextInt(2));
             case 12 -> new WorkersForgotten(List.of(member().worker()));
-            default -> new LearnersChanged(some(this::learning));
+            default -> new LearnersChanged(some(this::learnerChange));
         };
     }
 
@@ -67,14 +67,14 @@ final class RandomRecords {
     }
 
     private LeadersElected.Election election() {
-        return new LeadersElected.Election(partition(), termNear(), new Elected(member(), random.nextInt(5)));
+        return new LeadersElected.Election(partition(), termNear(), new ElectedLeader(member(), random.nextInt(5)));
     }
 
-    private LearnersChanged.Learning learning() {
+    private LearnersChanged.LearnerChange learnerChange() {
         Optional<Move> move = random.nextBoolean()
                 ? Optional.empty()
                 : Optional.of(new Move(random.nextBoolean() ? Move.Kind.REPAIR : Move.Kind.BALANCE, configuration()));
-        return new LearnersChanged.Learning(partition(), termNear(), List.of(member()), move);
+        return new LearnersChanged.LearnerChange(partition(), termNear(), List.of(member()), move);
     }
 
     private int partition() {

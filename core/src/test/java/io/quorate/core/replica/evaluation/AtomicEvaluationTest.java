@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Test;
 final class AtomicEvaluationTest {
     private static final Revision REVISION = new Revision(2, 7);
 
-    private final Map<Bytes, Record> there = Map.of(key("a"), Entries.record("1"), key("text"), Entries.record("x"));
+    private final Map<Bytes, Record> existing = Map.of(key("a"), Entries.record("1"), key("text"), Entries.record("x"));
 
     private AtomicEvaluation of(Command... commands) {
         return AtomicEvaluation.of(
                 List.of(commands),
                 new Evaluation(REVISION, 100, ClockOffset.NONE),
-                key -> Optional.ofNullable(there.get(key)));
+                key -> Optional.ofNullable(existing.get(key)));
     }
 
     private static Command put(String key, String value) {
@@ -44,7 +44,7 @@ final class AtomicEvaluationTest {
     @Test
     void eachCommandIsDoneAndToldApart() {
         assertThat(of(put("a", "2"), put("b", "3"), new Command.Delete(key("c"))))
-                .isEqualTo(new AtomicEvaluation.Done(
+                .isEqualTo(new AtomicEvaluation.Accepted(
                         List.of(stored("a", "2"), stored("b", "3"), new Change.Delete(key("c"))),
                         List.of(
                                 new ItemResult(true, Optional.empty()),
@@ -56,7 +56,7 @@ final class AtomicEvaluationTest {
     void aCommandFindsWhatThoseBeforeItLeave() {
         Command ifAbsent = new Command.Put(key("a"), Value.json("3"), new Condition.Absent(), Lifetime.FOREVER);
         assertThat(of(new Command.Delete(key("a")), ifAbsent, new Command.Add(key("a"), 4)))
-                .isEqualTo(new AtomicEvaluation.Done(
+                .isEqualTo(new AtomicEvaluation.Accepted(
                         List.of(stored("a", "7")),
                         List.of(
                                 new ItemResult(true, Optional.empty()),
@@ -67,7 +67,7 @@ final class AtomicEvaluationTest {
     @Test
     void whatIsToldIsWhatThoseBeforeItLeave() {
         assertThat(of(new Command.Get(key("a")), new Command.Add(key("a"), 4), new Command.Get(key("a"))))
-                .isEqualTo(new AtomicEvaluation.Done(
+                .isEqualTo(new AtomicEvaluation.Accepted(
                         List.of(stored("a", "5")),
                         List.of(
                                 ItemResult.of(Optional.of(Entries.record("1"))),
@@ -75,9 +75,9 @@ final class AtomicEvaluationTest {
                                 ItemResult.of(
                                         Optional.of(new Record(Value.json("5"), REVISION, 100, Record.NEVER, ""))))));
         assertThat(of(new Command.Get(key("b"))))
-                .isEqualTo(new AtomicEvaluation.Done(List.of(), List.of(ItemResult.of(Optional.empty()))));
+                .isEqualTo(new AtomicEvaluation.Accepted(List.of(), List.of(ItemResult.of(Optional.empty()))));
         assertThat(of(put("b", "2"), new Command.Get(key("a"), new Condition.Absent())))
-                .isEqualTo(new AtomicEvaluation.Refused(
+                .isEqualTo(new AtomicEvaluation.Rejected(
                         new Outcome.ConditionFailed(Entries.record("1").revision(), 1)));
     }
 
@@ -85,10 +85,10 @@ final class AtomicEvaluationTest {
     void oneThatIsRefusedRefusesAll() {
         Command ifAbsent = new Command.Put(key("a"), Value.json("3"), new Condition.Absent(), Lifetime.FOREVER);
         assertThat(of(put("b", "2"), ifAbsent))
-                .isEqualTo(new AtomicEvaluation.Refused(
+                .isEqualTo(new AtomicEvaluation.Rejected(
                         new Outcome.ConditionFailed(Entries.record("1").revision(), 1)));
         assertThat(of(put("b", "2"), new Command.Add(key("text"), 1)))
-                .isEqualTo(new AtomicEvaluation.Refused(new Outcome.NotApplied(
+                .isEqualTo(new AtomicEvaluation.Rejected(new Outcome.NotApplied(
                         Problem.NOT_AN_INTEGER, "item 1: the value of the key is not a whole number of 64 bits")));
     }
 }

@@ -29,28 +29,28 @@ final class EvaluationTest {
     private static final Value NEW = Value.json("new");
     private static final long LOG_TIME = 5_000;
     private static final long EXPIRES = 9_000;
-    private static final Revision THERE = new Revision(2, 7);
+    private static final Revision EXISTING = new Revision(2, 7);
     private static final Revision OTHER = new Revision(2, 6);
-    private static final Revision HERE = new Revision(3, 9);
+    private static final Revision NEXT = new Revision(3, 9);
 
     private static final List<Condition> CONDITIONS = List.of(
             Condition.ALWAYS,
             new Condition.Exists(),
             new Condition.Absent(),
-            new Condition.AnyOf(List.of(OTHER, THERE)),
+            new Condition.AnyOf(List.of(OTHER, EXISTING)),
             new Condition.AnyOf(List.of(OTHER)),
             new Condition.AnyOf(List.of()),
-            new Condition.NoneOf(List.of(THERE)),
+            new Condition.NoneOf(List.of(EXISTING)),
             new Condition.NoneOf(List.of(OTHER)));
 
-    private final Evaluation evaluation = new Evaluation(HERE, LOG_TIME, ClockOffset.NONE);
+    private final Evaluation evaluation = new Evaluation(NEXT, LOG_TIME, ClockOffset.NONE);
 
-    private static Record there(String value) {
-        return new Record(Value.json(value), THERE, 1_000, EXPIRES, "");
+    private static Record existing(String value) {
+        return new Record(Value.json(value), EXISTING, 1_000, EXPIRES, "");
     }
 
     private static Record written(Value value, long expiresMillis) {
-        return new Record(value, HERE, LOG_TIME, expiresMillis, "");
+        return new Record(value, NEXT, LOG_TIME, expiresMillis, "");
     }
 
     private static Evaluation.Verdict stored(Record record) {
@@ -59,12 +59,12 @@ final class EvaluationTest {
 
     private static Evaluation.Verdict failed(Optional<Record> current) {
         Revision revision = current.map(Record::revision).orElse(Revision.NONE);
-        return new Evaluation.Verdict.Refuse(new Outcome.ConditionFailed(revision));
+        return new Evaluation.Verdict.Reject(new Outcome.ConditionFailed(revision));
     }
 
     static Stream<Arguments> conditionsAndStates() {
         return CONDITIONS.stream()
-                .flatMap(condition -> Stream.of(Optional.of(there("41")), Optional.<Record>empty())
+                .flatMap(condition -> Stream.of(Optional.of(existing("41")), Optional.<Record>empty())
                         .map(current -> Arguments.of(condition, current)));
     }
 
@@ -107,12 +107,12 @@ final class EvaluationTest {
     @ParameterizedTest
     @CsvSource({"1001, z, true", "1000, z, true", "1000, a, false", "999, z, false"})
     void aRecordFromElsewhereReplacesAnOlderOneOnly(long time, String origin, boolean newer) {
-        Optional<Record> current = Optional.of(new Record(Value.json("41"), THERE, 1_000, EXPIRES, "m"));
+        Optional<Record> current = Optional.of(new Record(Value.json("41"), EXISTING, 1_000, EXPIRES, "m"));
 
         var verdict = evaluation.of(new Command.Replicate(KEY, NEW, time, origin), current);
 
         assertThat(verdict)
-                .isEqualTo(newer ? stored(new Record(NEW, HERE, time, Record.NEVER, origin)) : failed(current));
+                .isEqualTo(newer ? stored(new Record(NEW, NEXT, time, Record.NEVER, origin)) : failed(current));
     }
 
     @Test
@@ -120,36 +120,36 @@ final class EvaluationTest {
         Command.Replicate command = new Command.Replicate(KEY, NEW, Command.Replicate.ONLY_IF_ABSENT, "eu");
 
         assertThat(evaluation.of(command, Optional.empty()))
-                .isEqualTo(stored(new Record(NEW, HERE, LOG_TIME, Record.NEVER, "eu")));
-        assertThat(evaluation.of(command, Optional.of(there("41")))).isEqualTo(failed(Optional.of(there("41"))));
+                .isEqualTo(stored(new Record(NEW, NEXT, LOG_TIME, Record.NEVER, "eu")));
+        assertThat(evaluation.of(command, Optional.of(existing("41")))).isEqualTo(failed(Optional.of(existing("41"))));
     }
 
     @Test
     void aPutThatKeepsTheLifetimeKeepsNothingElse() {
         Command keep = new Command.Put(KEY, NEW, Condition.ALWAYS, new Lifetime.Keep());
 
-        assertThat(evaluation.of(keep, Optional.of(there("41")))).isEqualTo(stored(written(NEW, EXPIRES)));
+        assertThat(evaluation.of(keep, Optional.of(existing("41")))).isEqualTo(stored(written(NEW, EXPIRES)));
         assertThat(evaluation.of(keep, Optional.empty())).isEqualTo(stored(written(NEW, Record.NEVER)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " 1", "1 ", "+1", "01", "-0", "1.0", "1e3", "0x1", "٣", "9223372036854775808", "abc"})
     void whatIsNotWrittenAsAddingWritesItIsNoNumber(String text) {
-        assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(there(text))))
-                .isInstanceOfSatisfying(Evaluation.Verdict.Refuse.class, EvaluationTest::isNotAnInteger);
+        assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(existing(text))))
+                .isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
     }
 
     @Test
     void bytesThatAreNoTextAreNoNumber() {
         Value bytes = Value.raw(Bytes.copyOf(new byte[] {-1, 49}), Value.OCTET_STREAM);
-        Record record = new Record(bytes, THERE, 0, Record.NEVER, "");
+        Record record = new Record(bytes, EXISTING, 0, Record.NEVER, "");
 
         assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(record)))
-                .isInstanceOfSatisfying(Evaluation.Verdict.Refuse.class, EvaluationTest::isNotAnInteger);
+                .isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
     }
 
-    private static void isNotAnInteger(Evaluation.Verdict.Refuse refusal) {
-        assertThat(refusal.outcome())
+    private static void isNotAnInteger(Evaluation.Verdict.Reject rejection) {
+        assertThat(rejection.outcome())
                 .isInstanceOfSatisfying(
                         Outcome.NotApplied.class,
                         not -> assertThat(not.problem()).isEqualTo(Problem.NOT_AN_INTEGER));
@@ -168,10 +168,10 @@ final class EvaluationTest {
         "5, -5, 0"
     })
     void aSumThatIsNoWholeNumberOf64BitsIsRefused(String before, long amount, String sum) {
-        var verdict = evaluation.of(new Command.Add(KEY, amount), Optional.of(there(before)));
+        var verdict = evaluation.of(new Command.Add(KEY, amount), Optional.of(existing(before)));
 
         if (sum == null) {
-            assertThat(verdict).isInstanceOfSatisfying(Evaluation.Verdict.Refuse.class, EvaluationTest::isNotAnInteger);
+            assertThat(verdict).isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
         } else {
             assertThat(verdict)
                     .isEqualTo(new Evaluation.Verdict.Store(
@@ -182,7 +182,7 @@ final class EvaluationTest {
     @Test
     void anAddKeepsFormAndContentType() {
         Value raw = Value.raw(Bytes.utf8("1"), "text/plain");
-        Record record = new Record(raw, THERE, 0, Record.NEVER, "");
+        Record record = new Record(raw, EXISTING, 0, Record.NEVER, "");
 
         assertThat(evaluation.of(new Command.Add(KEY, 1), Optional.of(record)))
                 .isInstanceOfSatisfying(Evaluation.Verdict.Store.class, store -> {

@@ -7,29 +7,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.Entries;
 import io.quorate.core.replica.ReplicaRoles;
-import io.quorate.core.replica.state.Answers;
 import io.quorate.core.replica.state.Origin;
 import io.quorate.core.replica.state.RecoveredReplica;
 import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class BatchTest {
-    private static final class Nobody implements Answers {
+    private static final class NoResponder implements Responder {
         @Override
-        public void answer(Origin origin, ClientAnswer answer) {}
+        public void respond(Origin origin, ClientReply answer) {}
 
         @Override
         public void notLeader(Origin origin, long term) {}
     }
 
     private final WorkerContext context = Entries.context();
-    private final Replica replica = new ReplicaRoles(RecoveredReplica.empty(0, 0, 1), context, new Nobody()).replica();
+    private final Replica replica =
+            new ReplicaRoles(RecoveredReplica.empty(0, 0, 1), context, new NoResponder()).replica();
     private final Batch batch = new Batch(replica, context, 1);
 
     private void add(String key, Change change) {
@@ -86,7 +87,7 @@ final class BatchTest {
     void nothingGatheredIsNoEntry() {
         batch.close();
         assertThat(log()).isEmpty();
-        assertThat(batch.lastTaken()).isZero();
+        assertThat(batch.lastAssignedIndex()).isZero();
         assertThat(context.drain()).isEmpty();
     }
 }

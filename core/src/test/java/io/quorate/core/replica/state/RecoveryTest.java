@@ -118,7 +118,7 @@ final class RecoveryTest {
         assertThat(replica.log().durableIndex()).isEqualTo(3);
         assertThat(replica.commitIndex()).isEqualTo(2);
         assertThat(replica.logTimeMillis()).isEqualTo(5);
-        assertThat(replica.remembered()).isEqualTo(2);
+        assertThat(replica.idempotencyRecords()).isEqualTo(2);
     }
 
     @Test

@@ -152,7 +152,7 @@ final class ReplicaLogTest {
         log.pack(100);
         assertThat(log.durableUpTo(150)).isTrue();
         assertThat(log.durableIndex()).isEqualTo(50);
-        log.writtenAgain(51, 900);
+        log.rewritten(51, 900);
         assertThat(log.durableUpTo(200)).isFalse();
         assertThat(log.durableUpTo(900)).isTrue();
         assertThat(log.durableIndex()).isEqualTo(100);

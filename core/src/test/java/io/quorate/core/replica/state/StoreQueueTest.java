@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class StoreQueueTest {
     private static final Effect.StoreWork FIRST = new Effect.OpenSnapshot(0, 1);
-    private static final Effect.StoreWork SECOND = new Effect.ReadPiece(0, 1);
+    private static final Effect.StoreWork SECOND = new Effect.ReadChunk(0, 1);
 
     private final WorkerContext context = Entries.context();
     private final StoreQueue queue = new StoreQueue(context);

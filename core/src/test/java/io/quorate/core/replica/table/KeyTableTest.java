@@ -63,7 +63,7 @@ final class KeyTableTest {
         assertThat(lookup("b")).isEqualTo(found("2"));
         assertThat(lookup("c")).isEqualTo(ABSENT);
         assertThat(lookup("only the store has it")).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.REMEMBERED, key("a"))).isEqualTo(found("a"));
+        assertThat(table.lookup(Space.IDEMPOTENCY, key("a"))).isEqualTo(found("a"));
 
         FrozenTable clearing = table.freeze();
         assertThat(first.clears()).isFalse();
@@ -74,7 +74,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(ABSENT);
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.REMEMBERED, key("a"))).isEqualTo(UNKNOWN);
+        assertThat(table.lookup(Space.IDEMPOTENCY, key("a"))).isEqualTo(UNKNOWN);
         table.evictOldest();
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
     }
@@ -133,7 +133,7 @@ final class KeyTableTest {
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
         assertThat(table.applied()).isEqualTo(new LogPosition(2, 9));
         assertThat(table.logTimeMillis()).isEqualTo(90);
-        assertThat(table.remembered()).isEqualTo(3);
+        assertThat(table.idempotencyRecords()).isEqualTo(3);
     }
 
     @Test
@@ -143,7 +143,7 @@ final class KeyTableTest {
     }
 
     private static Change remember(String id) {
-        return new Change.Remember(key(id), record(id));
+        return new Change.RecordOutcome(key(id), record(id));
     }
 
     private static Change expire(Space space, String key) {
@@ -153,11 +153,11 @@ final class KeyTableTest {
     @Test
     void idempotencyKeysAreCountedAndNotFoundAmongTheKeys() {
         apply(remember("x"), put("a", "1"), remember("y"));
-        assertThat(table.remembered()).isEqualTo(2);
-        apply(expire(Space.REMEMBERED, "x"), expire(Space.KEYS, "a"));
-        assertThat(table.remembered()).isEqualTo(1);
-        assertThat(table.lookup(Space.REMEMBERED, key("x"))).isEqualTo(ABSENT);
-        assertThat(table.lookup(Space.REMEMBERED, key("y"))).isEqualTo(found("y"));
+        assertThat(table.idempotencyRecords()).isEqualTo(2);
+        apply(expire(Space.IDEMPOTENCY, "x"), expire(Space.KEYS, "a"));
+        assertThat(table.idempotencyRecords()).isEqualTo(1);
+        assertThat(table.lookup(Space.IDEMPOTENCY, key("x"))).isEqualTo(ABSENT);
+        assertThat(table.lookup(Space.IDEMPOTENCY, key("y"))).isEqualTo(found("y"));
         assertThat(lookup("y")).isEqualTo(UNKNOWN);
         assertThat(lookup("a")).isEqualTo(ABSENT);
     }
@@ -168,13 +168,13 @@ final class KeyTableTest {
         FrozenTable frozen = table.freeze();
         table.flushed(frozen);
         assertThat(table.evictOldest()).isPositive();
-        assertThat(table.remembered()).isEqualTo(1);
-        assertThat(table.lookup(Space.REMEMBERED, key("x"))).isEqualTo(UNKNOWN);
+        assertThat(table.idempotencyRecords()).isEqualTo(1);
+        assertThat(table.lookup(Space.IDEMPOTENCY, key("x"))).isEqualTo(UNKNOWN);
     }
 
     @Test
     void aFrozenTableGoesToTheStoreSpaceBySpace() {
-        apply(remember("a"), put("z", "1"), expire(Space.REMEMBERED, "b"), put("c", "1"));
+        apply(remember("a"), put("z", "1"), expire(Space.IDEMPOTENCY, "b"), put("c", "1"));
         assertThat(table.freeze().sorted())
                 .extracting(change -> change.space() + " " + change.key())
                 .containsExactly("KEYS c", "KEYS z", "REMEMBERED a", "REMEMBERED b");

@@ -109,7 +109,7 @@ final class MemoryRangeTest {
     void aReplicaThatStartsOverDoesNotShowWhatAnotherLeft() {
         store.put(key("ghost"), Entries.record("1"));
         FrozenTable first = table.freeze();
-        table.startsOver(first);
+        table.ignoreStoreUntil(first);
         apply(put("a", "1"));
 
         assertThat(keys("", "")).containsExactly("a=1");
@@ -153,7 +153,7 @@ final class MemoryRangeTest {
 
     @Test
     void aPageEndsWhenItHasLookedAtALotOfWhatIsGone() {
-        for (int i = 0; i <= PageInProgress.MAX_LOOKED_AT; i++) {
+        for (int i = 0; i <= PageBuilder.MAX_EXAMINED; i++) {
             apply(delete("gone-%06d".formatted(i)));
         }
         apply(put("z", "1"));
@@ -161,7 +161,7 @@ final class MemoryRangeTest {
         ScannedPage page = page("", Bytes.EMPTY, 10, ScanDetail.VALUES);
 
         assertThat(page.count()).isZero();
-        assertThat(page.next()).contains(key("gone-%06d".formatted(PageInProgress.MAX_LOOKED_AT)));
+        assertThat(page.next()).contains(key("gone-%06d".formatted(PageBuilder.MAX_EXAMINED)));
         assertThat(page("", page.next().orElseThrow(), 10, ScanDetail.VALUES).count())
                 .isEqualTo(1);
     }

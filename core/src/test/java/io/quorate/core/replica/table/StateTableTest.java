@@ -18,7 +18,7 @@ class StateTableTest {
     void anEmptyOneKnowsNothing() {
         assertThat(table.get(Bytes.utf8("a"))).isNull();
         assertThat(table.size()).isZero();
-        assertThat(told()).isEmpty();
+        assertThat(contents()).isEmpty();
     }
 
     @Test
@@ -49,7 +49,7 @@ class StateTableTest {
         }
 
         assertThat(table.size()).isEqualTo(expected.size());
-        assertThat(told()).isEqualTo(expected);
+        assertThat(contents()).isEqualTo(expected);
         assertThat(expected)
                 .allSatisfy((key, state) -> assertThat(table.get(key))
                         .isNotNull()
@@ -58,7 +58,7 @@ class StateTableTest {
         assertThat(table.get(Bytes.utf8("key-"))).isNull();
     }
 
-    private Map<Bytes, Bytes> told() {
+    private Map<Bytes, Bytes> contents() {
         Map<Bytes, Bytes> told = new HashMap<>();
         table.forEach((key, state) -> assertThat(told.put(key, bytes(state))).isNull());
         return told;

@@ -8,9 +8,9 @@ import io.quorate.core.access.Passwords;
 import io.quorate.core.access.Security;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,7 @@ final class AccessHandler {
 
     void user(Exchange exchange) {
         String name = name(exchange, USER_PREFIX);
-        switch (exchange.at("/admin/users").method()) {
+        switch (exchange.route("/admin/users").method()) {
             case "PUT" -> AdminHandler.readJson(exchange, MAX_BYTES, body -> user(exchange, name, body));
             case "DELETE" -> change(exchange, rules -> rules.withoutUser(name));
             default -> Routes.methodNotAllowed(exchange, "PUT, DELETE");
@@ -54,7 +54,7 @@ final class AccessHandler {
 
     void role(Exchange exchange) {
         String name = name(exchange, ROLE_PREFIX);
-        switch (exchange.at("/admin/roles").method()) {
+        switch (exchange.route("/admin/roles").method()) {
             case "PUT" -> AdminHandler.readJson(exchange, MAX_BYTES, body -> role(exchange, name, body));
             case "DELETE" -> change(exchange, rules -> rules.withoutRole(name));
             default -> Routes.methodNotAllowed(exchange, "PUT, DELETE");
@@ -63,7 +63,7 @@ final class AccessHandler {
 
     void token(Exchange exchange) {
         String id = name(exchange, TOKEN_PREFIX);
-        if (exchange.at("/admin/tokens").method().equals("DELETE")) {
+        if (exchange.route("/admin/tokens").method().equals("DELETE")) {
             change(exchange, rules -> rules.withoutToken(id));
         } else {
             Routes.methodNotAllowed(exchange, "DELETE");
@@ -90,7 +90,7 @@ final class AccessHandler {
         if (!fits) {
             throw ProblemException.badRequest(USER_FORM);
         }
-        exchange.about(
+        exchange.auditDetail(
                 String.join(", ", members) + roles.map(names -> " " + names).orElse(""));
         if (password.isEmpty()) {
             change(exchange, rules -> with(rules, name, Optional.empty(), roles));
@@ -117,7 +117,7 @@ final class AccessHandler {
         if (body.size() != 1 || grants.size() != body.path("grants").size()) {
             throw ProblemException.badRequest(ROLE_FORM);
         }
-        exchange.about(body);
+        exchange.auditDetail(body);
         change(exchange, rules -> rules.withRole(name, grants));
     }
 
@@ -130,9 +130,9 @@ final class AccessHandler {
                 throw ProblemException.badRequest(TOKEN_FORM);
             }
             if (!service.access().users().containsKey(user)) {
-                throw ProblemException.badRequest("There is no user " + ProblemException.shown(user) + ".");
+                throw ProblemException.badRequest("There is no user " + ProblemException.abbreviate(user) + ".");
             }
-            exchange.about(user);
+            exchange.auditDetail(user);
             NewToken made = service.newToken();
             long nowMillis = System.currentTimeMillis();
             Token token = new Token(
@@ -168,7 +168,7 @@ final class AccessHandler {
             json.writeStringProperty("security", name(rules.security()));
             json.writeObjectPropertyStart("roles");
             rules.roles()
-                    .forEach((name, grants) -> AnswerJson.strings(
+                    .forEach((name, grants) -> ResponseJson.strings(
                             json, name, grants.stream().map(Grant::text).toList()));
             json.writeEndObject();
             json.writeObjectPropertyStart("users");
@@ -187,7 +187,7 @@ final class AccessHandler {
 
     private static void write(JsonGenerator json, String name, User user) {
         json.writeObjectPropertyStart(name);
-        AnswerJson.strings(json, "roles", user.roles());
+        ResponseJson.strings(json, "roles", user.roles());
         json.writeBooleanProperty("password", !user.password().isEmpty());
         json.writeEndObject();
     }
@@ -206,12 +206,13 @@ final class AccessHandler {
         Optional<String> name = Optional.of(exchange.caller().user()).filter(known -> !known.isEmpty());
         Optional<User> user = name.map(known -> rules.users().get(known));
         List<Grant> grants = name.isEmpty()
-                ? AccessRules.EVERYTHING
+                ? AccessRules.ALL_GRANTS
                 : user.map(rules::grants).orElse(List.of());
         exchange.json(200, json -> {
-            AnswerJson.orNull(json, "user", name);
-            AnswerJson.strings(json, "roles", user.map(User::roles).orElse(List.of()));
-            AnswerJson.strings(json, "grants", grants.stream().map(Grant::text).toList());
+            ResponseJson.orNull(json, "user", name);
+            ResponseJson.strings(json, "roles", user.map(User::roles).orElse(List.of()));
+            ResponseJson.strings(
+                    json, "grants", grants.stream().map(Grant::text).toList());
             json.writeStringProperty("security", name(rules.security()));
         });
     }
@@ -222,7 +223,7 @@ final class AccessHandler {
 
     private static Optional<List<String>> texts(JsonNode node) {
         boolean fits = node.isArray()
-                && node.size() <= AccessRules.MAX_PARTS
+                && node.size() <= AccessRules.MAX_LIST_LENGTH
                 && node.values().stream().allMatch(JsonNode::isString);
         return fits
                 ? Optional.of(node.values().stream().map(JsonNode::stringValue).toList())

@@ -7,9 +7,9 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.port.ControllerService.SettingsProgress;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import java.util.List;
 import java.util.Optional;
@@ -72,13 +72,13 @@ final class AdminHandler {
             json.writeStringProperty(
                     SECURITY, AccessHandler.name(service.access().security()));
             json.writeNumberProperty("mapVersion", map.version());
-            ClusterHandlers.progress(json, progress);
+            ClusterHandler.progress(json, progress);
         });
     }
 
     private void change(Exchange exchange, JsonNode document) {
         SettingChange change = changeIn(document);
-        exchange.about(document);
+        exchange.auditDetail(document);
         Consumer<Optional<String>> answer = exchange.guarded(reason -> {
             if (reason.isPresent()) {
                 throw ProblemException.badRequest(reason.get());
@@ -136,12 +136,12 @@ final class AdminHandler {
     void forget(Exchange exchange) {
         readJson(exchange, MAX_WORKERS_BYTES, body -> {
             List<String> workers = workersIn(body);
-            exchange.about(workers);
+            exchange.auditDetail(workers);
             service.forget(workers, exchange.guarded(reason -> {
                 if (reason.isPresent()) {
                     throw ProblemException.badRequest(reason.get() + ".");
                 }
-                exchange.json(200, json -> AnswerJson.strings(json, "forgotten", workers));
+                exchange.json(200, json -> ResponseJson.strings(json, "forgotten", workers));
             }));
         });
     }
@@ -151,13 +151,13 @@ final class AdminHandler {
         readJson(exchange, MAX_WORKERS_BYTES, body -> {
             List<String> workers = workersIn(body);
             boolean leave = body.path("leave").asBoolean(true);
-            exchange.about(body);
+            exchange.auditDetail(body);
             service.drain(workers, leave, exchange.guarded(reason -> {
                 if (reason.isPresent()) {
                     throw ProblemException.badRequest(reason.get() + ".");
                 }
                 exchange.json(200, json -> {
-                    AnswerJson.strings(json, "workers", workers);
+                    ResponseJson.strings(json, "workers", workers);
                     json.writeBooleanProperty("leave", leave);
                 });
             }));

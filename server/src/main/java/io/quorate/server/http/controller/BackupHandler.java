@@ -1,10 +1,10 @@
 package io.quorate.server.http.controller;
 
-import io.quorate.core.backup.Mark;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.port.BackupService;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import java.time.Instant;
 import java.util.Locale;
@@ -65,7 +65,9 @@ final class BackupHandler {
             } else if (body.path("page").isString() && mark.isInt() && mark.intValue() >= 0) {
                 String target = target(exchange, body, Set.of("target", "page", "mark"), RESTORE_FORM);
                 service.restore(
-                        target, new Mark.Place(body.path("page").stringValue(), mark.intValue()), answering(exchange));
+                        target,
+                        new RestorePoint.Location(body.path("page").stringValue(), mark.intValue()),
+                        answering(exchange));
             } else {
                 throw ProblemException.badRequest(RESTORE_FORM);
             }
@@ -78,7 +80,7 @@ final class BackupHandler {
         }
         String target = body.path("target").stringValue();
         // An address with credentials is refused, and must not get into the audit log on the way.
-        exchange.about(target.matches("(?s)[^/].*[@?].*") ? "" : body);
+        exchange.auditDetail(target.matches("(?s)[^/].*[@?].*") ? "" : body);
         return target;
     }
 
@@ -92,34 +94,34 @@ final class BackupHandler {
     }
 
     private void answer(Exchange exchange) {
-        BackupService.Standing standing = service.standing();
+        BackupService.Status status = service.status();
         exchange.json(200, json -> {
-            standing.state().plan().ifPresent(plan -> {
+            status.state().plan().ifPresent(plan -> {
                 json.writeObjectPropertyStart("backup");
                 json.writeStringProperty("target", plan.target());
                 json.writeNumberProperty("everySeconds", plan.everyMillis() / 1_000);
                 json.writeNumberProperty("bytesPerSecond", plan.bytesPerSecond());
                 json.writeStringProperty(
                         "started", Instant.ofEpochMilli(plan.startedMillis()).toString());
-                standing.newest()
+                status.newest()
                         .ifPresent(mark -> json.writeStringProperty(
                                 "newest",
                                 Instant.ofEpochMilli(mark.endedMillis()).toString()));
-                json.writeNumberProperty("lagMillis", standing.lagMillis());
-                json.writeNumberProperty("copiesDue", standing.copiesDue());
-                json.writeNumberProperty("spooledBytes", standing.spooledBytes());
+                json.writeNumberProperty("lagMillis", status.lagMillis());
+                json.writeNumberProperty("copiesDue", status.copiesDue());
+                json.writeNumberProperty("spooledBytes", status.spooledBytes());
                 json.writeEndObject();
             });
-            standing.state().restore().ifPresent(restore -> {
+            status.state().restore().ifPresent(restore -> {
                 json.writeObjectPropertyStart("restore");
                 json.writeStringProperty("target", restore.target());
                 json.writeNumberProperty("term", restore.position().term());
                 json.writeStringProperty("stage", restore.stage().name().toLowerCase(Locale.ROOT));
-                json.writeNumberProperty("replicasLeft", standing.replicasLeft());
-                json.writeStringProperty("refusal", restore.refusal());
+                json.writeNumberProperty("replicasLeft", status.replicasLeft());
+                json.writeStringProperty("refusal", restore.rejection());
                 json.writeEndObject();
             });
-            AnswerJson.strings(json, "problems", standing.problems());
+            ResponseJson.strings(json, "problems", status.problems());
         });
     }
 }

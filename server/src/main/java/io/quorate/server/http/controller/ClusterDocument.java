@@ -7,9 +7,9 @@ import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.WorkerView;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.http.HttpHeaders;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -30,14 +30,14 @@ import tools.jackson.core.JsonGenerator;
  * snapshotPercent]}; workers are positions in {@code workers}, -1 for none, and flags are 0 or 1.
  */
 final class ClusterDocument {
-    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long CACHE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long SKEW_STEP_MILLIS = 500;
     private static final int TAG_BYTES = 12;
 
     private final ControllerService service;
     private Bytes body = Bytes.EMPTY;
-    private String tag = "";
-    private long madeNanos;
+    private String etag = "";
+    private long builtNanos;
 
     ClusterDocument(ControllerService service) {
         this.service = service;
@@ -45,20 +45,20 @@ final class ClusterDocument {
 
     void handle(Exchange exchange) {
         long now = System.nanoTime();
-        if (tag.isEmpty() || now - madeNanos > FRESH_NANOS) {
-            body = AnswerJson.object(this::write);
-            tag = tagOf(body);
-            madeNanos = now;
+        if (etag.isEmpty() || now - builtNanos > CACHE_NANOS) {
+            body = ResponseJson.object(this::write);
+            etag = etagOf(body);
+            builtNanos = now;
         }
-        exchange.with(HttpHeaders.ETAG, tag).with(HttpHeaders.CACHE_CONTROL, "no-cache");
-        if (EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), tag)) {
+        exchange.with(HttpHeaders.ETAG, etag).with(HttpHeaders.CACHE_CONTROL, "no-cache");
+        if (EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), etag)) {
             exchange.empty(304);
         } else {
             exchange.json(200, body);
         }
     }
 
-    static String tagOf(Bytes content) {
+    static String etagOf(Bytes content) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(content.asBuffer());
@@ -74,16 +74,16 @@ final class ClusterDocument {
         ClusterView view = service.partitions();
         json.writeObjectPropertyStart("controller");
         json.writeStringProperty("id", status.controller());
-        AnswerJson.orNull(json, "cluster", status.cluster());
+        ResponseJson.orNull(json, "cluster", status.cluster());
         json.writeBooleanProperty("ready", status.ready());
         json.writeBooleanProperty("open", status.open());
         json.writeEndObject();
         json.writeObjectPropertyStart("summary");
         json.writeNumberProperty("workersUp", status.workersUp());
         json.writeNumberProperty("workersRegistered", status.workersRegistered());
-        ClusterHandlers.summary(json, view);
+        ClusterHandler.summary(json, view);
         json.writeEndObject();
-        AnswerJson.objects(json, "workers", workers, worker -> worker(json, worker));
+        ResponseJson.objects(json, "workers", workers, worker -> worker(json, worker));
         partitions(json, view.partitions(), positions(workers));
     }
 
@@ -99,7 +99,7 @@ final class ClusterDocument {
         json.writeStringProperty("id", worker.worker());
         json.writeStringProperty("address", worker.address().http());
         json.writeStringProperty("zone", worker.zone());
-        json.writeStringProperty("status", ClusterHandlers.statusName(worker));
+        json.writeStringProperty("status", ClusterHandler.statusName(worker));
         json.writeNumberProperty(
                 "heartbeatSecondsAgo", TimeUnit.MILLISECONDS.toSeconds(worker.lastHeartbeatMillisAgo()));
         json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis() / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS);

@@ -4,16 +4,16 @@ import io.netty.channel.ChannelPipeline;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.http.exchange.Exchange;
-import io.quorate.server.http.exchange.HttpFront;
+import io.quorate.server.http.exchange.HttpListener;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.MapHandler;
-import io.quorate.server.http.exchange.Need;
 import io.quorate.server.http.exchange.OpenApi;
+import io.quorate.server.http.exchange.Permission;
 import io.quorate.server.http.exchange.Probes;
 import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.exchange.Routes;
-import io.quorate.server.http.outgoing.Dialling;
-import io.quorate.server.http.outgoing.Upstream;
+import io.quorate.server.http.outgoing.Dialer;
+import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,29 +39,29 @@ public final class ControllerHttp {
                     + " /livez, /readyz, /rolloutz, /metrics, /openapi.json; keys are served by the workers under"
                     + " /kv/{key}";
     /** The longest answer taken from a worker or another controller: the longest value as JSON, or the largest map. */
-    private static final long MAX_UPSTREAM_ANSWER_BYTES = 64L << 20;
+    private static final long MAX_UPSTREAM_RESPONSE_BYTES = 64L << 20;
 
-    private final ClusterHandlers cluster;
+    private final ClusterHandler cluster;
     private final MapHandler map;
     private final HeartbeatHandler heartbeat;
     private final AdminHandler admin;
     private final GroupService controllers;
     private final GroupHandler group;
     private final BackupHandler backup;
-    private final UpkeepHandler upkeep;
+    private final MaintenanceHandler maintenance;
     private final AccessHandler access;
-    private final PageSignIn signIn;
+    private final UiLoginHandler signIn;
     private final ClusterDocument document;
-    private final UiApi uiApi;
-    private final UiKeys uiKeys;
-    private final UiWatch uiWatch;
+    private final UiKvHandler uiApi;
+    private final UiKeysHandler uiKeys;
+    private final UiWatchHandler uiWatch;
     private final StaticFiles files = new StaticFiles();
     private final Probes probes;
     private final OpenApi openApi = new OpenApi("controller");
-    private final Upstream upstream;
-    private final StreamRelay relay;
-    private final ActiveForward active;
-    private final HttpFront front;
+    private final NodeHttpClient upstream;
+    private final StreamProxy relay;
+    private final ActiveControllerProxy active;
+    private final HttpListener front;
 
     /**
      * @param context the controller's event loop
@@ -75,30 +75,31 @@ public final class ControllerHttp {
             ControllerService service,
             GroupService controllers,
             BackupService backups,
-            Dialling dialling,
+            Dialer dialling,
             BiPredicate<ChannelPipeline, String> mayReport,
             HttpSettings settings,
             Supplier<String> scrape,
             RequestMeter meter) {
-        this.cluster = new ClusterHandlers(service, controllers, settings.access());
+        this.cluster = new ClusterHandler(service, controllers, settings.access());
         this.controllers = controllers;
         this.group = new GroupHandler(controllers, settings.access());
         this.backup = new BackupHandler(backups);
-        this.upkeep = new UpkeepHandler(service);
+        this.maintenance = new MaintenanceHandler(service);
         this.map = new MapHandler(service::map, settings.access());
         this.heartbeat = new HeartbeatHandler(service, mayReport);
         this.admin = new AdminHandler(service);
         this.access = new AccessHandler(service);
-        this.signIn = new PageSignIn(settings.access(), service);
+        this.signIn = new UiLoginHandler(settings.access(), service);
         this.document = new ClusterDocument(service);
-        this.upstream = new Upstream(vertx, dialling, settings.requestTimeoutMillis(), MAX_UPSTREAM_ANSWER_BYTES);
-        this.uiApi = new UiApi(service, upstream, settings);
-        this.uiKeys = new UiKeys(service, upstream, settings);
-        this.active = new ActiveForward(service, controllers, upstream, settings);
-        this.relay = new StreamRelay(vertx, context, dialling, settings.requestTimeoutMillis());
-        this.uiWatch = new UiWatch(service, active, relay, settings);
+        this.upstream =
+                new NodeHttpClient(vertx, dialling, settings.requestTimeoutMillis(), MAX_UPSTREAM_RESPONSE_BYTES);
+        this.uiApi = new UiKvHandler(service, upstream, settings);
+        this.uiKeys = new UiKeysHandler(service, upstream, settings);
+        this.active = new ActiveControllerProxy(service, controllers, upstream, settings);
+        this.relay = new StreamProxy(vertx, context, dialling, settings.requestTimeoutMillis());
+        this.uiWatch = new UiWatchHandler(service, active, relay, settings);
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
-        this.front = new HttpFront(vertx, context, settings, this::need, this::route, meter);
+        this.front = new HttpListener(vertx, context, settings, this::need, this::route, meter);
     }
 
     /** Begins to listen. Gives the port, or fails with a message for the person who started the process. */
@@ -112,23 +113,24 @@ public final class ControllerHttp {
     }
 
     /** A path that is not named here is for those who run the cluster. */
-    private Need need(Exchange exchange) {
+    private Permission need(Exchange exchange) {
         String path = exchange.path();
-        if (path.startsWith(UiApi.KV_PREFIX)) {
-            return Need.SIGN_IN;
+        if (path.startsWith(UiKvHandler.KV_PREFIX)) {
+            return Permission.AUTHENTICATED;
         }
         return switch (path) {
-            case "/", "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Need.NOTHING;
-            case "/heartbeat" -> Need.PROCESS;
-            case "/ui/api/sign-in" -> Need.NOTHING;
+            case "/", "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Permission.NONE;
+            case "/heartbeat" -> Permission.NODE;
+            case "/ui/api/sign-in" -> Permission.NONE;
             case "/ui/api/kv", "/ui/api/watch", "/ui/api/keys", "/ui/api/whoami", "/ui/api/sign-out", "/admin/whoami" ->
-                Need.SIGN_IN;
+                Permission.AUTHENTICATED;
             case "/workers", "/partitions", "/metrics", "/admin/plan", "/ui/api/cluster", "/ui/api/events" ->
-                Need.MONITOR;
+                Permission.MONITOR;
             case "/admin/settings", "/admin/controllers", "/admin/salvage" ->
-                exchange.method().equals("POST") ? Need.ADMIN : Need.MONITOR;
-            case "/admin/backup" -> Set.of("GET", "HEAD").contains(exchange.method()) ? Need.MONITOR : Need.ADMIN;
-            default -> files.has(path) ? Need.NOTHING : Need.ADMIN;
+                exchange.method().equals("POST") ? Permission.ADMIN : Permission.MONITOR;
+            case "/admin/backup" ->
+                Set.of("GET", "HEAD").contains(exchange.method()) ? Permission.MONITOR : Permission.ADMIN;
+            default -> files.has(path) ? Permission.NONE : Permission.ADMIN;
         };
     }
 
@@ -140,13 +142,13 @@ public final class ControllerHttp {
             case "/map" -> Routes.get(exchange, get -> active.activeOnly(get, map::handle));
             case "/workers" -> Routes.get(exchange, get -> active.activeOnly(get, cluster::workers));
             case "/partitions" -> Routes.get(exchange, get -> active.activeOnly(get, cluster::partitions));
-            case "/admin/settings" -> active.activeOnly(exchange.at(path), admin::settings);
-            case "/admin/controllers" -> active.activeOnly(exchange.at(path), group::handle);
-            case "/admin/plan" -> Routes.get(exchange, get -> active.activeOnly(get, upkeep::plan));
-            case "/admin/salvage" -> active.activeOnly(exchange.at(path), upkeep::salvage);
+            case "/admin/settings" -> active.activeOnly(exchange.route(path), admin::settings);
+            case "/admin/controllers" -> active.activeOnly(exchange.route(path), group::handle);
+            case "/admin/plan" -> Routes.get(exchange, get -> active.activeOnly(get, maintenance::plan));
+            case "/admin/salvage" -> active.activeOnly(exchange.route(path), maintenance::salvage);
             case "/admin/drain" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::drain));
             case "/admin/forget" -> Routes.post(exchange, path, post -> active.activeOnly(post, admin::forget));
-            case "/admin/backup" -> active.activeOnly(exchange.at(path), backup::backup);
+            case "/admin/backup" -> active.activeOnly(exchange.route(path), backup::backup);
             case "/admin/restore" -> Routes.post(exchange, path, post -> active.activeOnly(post, backup::restore));
             case "/admin/access" -> Routes.get(exchange, get -> active.activeOnly(get, access::all));
             case "/admin/tokens" -> Routes.post(exchange, path, post -> active.activeOnly(post, access::newToken));
@@ -160,7 +162,7 @@ public final class ControllerHttp {
             case "/metrics" -> Routes.get(exchange, probes::metrics);
             case "/openapi.json" -> Routes.get(exchange, openApi::handle);
             case "/ui/api/cluster" -> Routes.get(exchange, get -> active.activeOnly(get, document::handle));
-            case "/ui/api/events" -> Routes.get(exchange, get -> active.activeOnly(get, upkeep::events));
+            case "/ui/api/events" -> Routes.get(exchange, get -> active.activeOnly(get, maintenance::events));
             case "/ui/api/kv" -> Routes.get(exchange, get -> active.activeOnly(get, uiApi::list));
             case "/ui/api/watch" -> uiWatch.handle(exchange);
             case "/ui/api/keys" -> Routes.get(exchange, get -> active.activeOnly(get, uiKeys::handle));
@@ -173,7 +175,7 @@ public final class ControllerHttp {
     }
 
     private void routeByPrefix(Exchange exchange, String path) {
-        if (path.startsWith(UiApi.KV_PREFIX)) {
+        if (path.startsWith(UiKvHandler.KV_PREFIX)) {
             active.activeOnly(exchange, uiApi::kv);
             return;
         }
@@ -191,7 +193,7 @@ public final class ControllerHttp {
         }
         String file = path.equals("/") ? "/ui/index.html" : path;
         if (files.has(file)) {
-            page(exchange.at("/ui"), file);
+            page(exchange.route("/ui"), file);
         } else {
             Routes.notFound(exchange, PATHS);
         }
@@ -199,7 +201,7 @@ public final class ControllerHttp {
 
     private void page(Exchange exchange, String file) {
         switch (exchange.method()) {
-            case "GET", "HEAD" -> files.answer(exchange, file);
+            case "GET", "HEAD" -> files.serve(exchange, file);
             default -> Routes.methodNotAllowed(exchange, "GET, HEAD");
         }
     }

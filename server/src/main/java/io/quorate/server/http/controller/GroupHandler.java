@@ -2,11 +2,11 @@ package io.quorate.server.http.controller;
 
 import io.quorate.api.Problem;
 import io.quorate.core.port.AccessService;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.ClientAddresses;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.outgoing.HttpAddress;
 import java.util.Optional;
@@ -37,33 +37,33 @@ final class GroupHandler {
     }
 
     private void change(Exchange exchange, JsonNode body) {
-        Consumer<Optional<GroupService.Obstacle>> whenDone = exchange.guarded(
-                obstacle -> obstacle.ifPresentOrElse(found -> refuse(exchange, found), () -> answer(exchange)));
+        Consumer<Optional<GroupService.Failure>> callback = exchange.guarded(
+                failure -> failure.ifPresentOrElse(found -> refuse(exchange, found), () -> answer(exchange)));
         String address = body.path("add").asString("");
         if (body.size() != 1
                 || !(body.path("remove").isString()
                         || HttpAddress.parse(address).isPresent())) {
             throw ProblemException.badRequest(FORM);
         }
-        exchange.about(body);
+        exchange.auditDetail(body);
         if (body.has("add")) {
-            group.add(address, whenDone);
+            group.add(address, callback);
         } else {
-            group.remove(body.path("remove").stringValue(), whenDone);
+            group.remove(body.path("remove").stringValue(), callback);
         }
     }
 
-    private static void refuse(Exchange exchange, GroupService.Obstacle obstacle) {
-        exchange.refuse(
-                ProblemException.of(obstacle.problem(), obstacle.line() + "."),
-                obstacle.problem() == Problem.DEADLINE ? Problems.UNKNOWN : Problems.NOT_APPLIED,
+    private static void refuse(Exchange exchange, GroupService.Failure failure) {
+        exchange.reject(
+                ProblemException.of(failure.problem(), failure.message() + "."),
+                failure.problem() == Problem.DEADLINE ? Problems.UNKNOWN : Problems.NOT_APPLIED,
                 _ -> {});
     }
 
     private void answer(Exchange exchange) {
         exchange.json(
                 200,
-                json -> AnswerJson.objects(json, "controllers", group.members(), member -> {
+                json -> ResponseJson.objects(json, "controllers", group.members(), member -> {
                     json.writeStringProperty("id", member.id());
                     json.writeStringProperty("address", addresses.of(exchange).apply(member.address()));
                     json.writeStringProperty("peer", member.peer());

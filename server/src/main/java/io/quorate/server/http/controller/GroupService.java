@@ -19,10 +19,10 @@ public interface GroupService {
     }
 
     /** Adds the controller that waits at an HTTP address, unless it is a member. The answer is empty once it is one. */
-    void add(String address, Consumer<Optional<Obstacle>> whenDone);
+    void add(String address, Consumer<Optional<Failure>> callback);
 
     /** Removes a controller if it is a member. The answer is empty once it is none. */
-    void remove(String id, Consumer<Optional<Obstacle>> whenDone);
+    void remove(String id, Consumer<Optional<Failure>> callback);
 
     /**
      * Where a controller is.
@@ -33,5 +33,5 @@ public interface GroupService {
     record Controller(String id, String address, String peer) {}
 
     /** Why a change was not made; with {@link Problem#DEADLINE} it may still take effect. */
-    record Obstacle(Problem problem, String line) {}
+    record Failure(Problem problem, String message) {}
 }

@@ -6,7 +6,7 @@ import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
@@ -41,29 +41,29 @@ final class HeartbeatHandler {
                 MAX_HEARTBEAT_BYTES,
                 () -> ProblemException.of(
                         Problem.VALUE_TOO_LARGE, "The longest heartbeat has " + MAX_HEARTBEAT_BYTES + " bytes."),
-                body -> take(exchange, read(body)));
+                body -> accept(exchange, read(body)));
     }
 
-    private void take(Exchange exchange, Heartbeat heartbeat) {
+    private void accept(Exchange exchange, Heartbeat heartbeat) {
         if (!mayReport.test(exchange.pipeline(), heartbeat.worker())) {
-            exchange.about(heartbeat.worker());
-            exchange.noteForbidden();
+            exchange.auditDetail(heartbeat.worker());
+            exchange.auditForbidden();
             throw ProblemException.of(
                     Problem.FORBIDDEN,
                     "Only worker " + heartbeat.worker()
                             + " itself may send its heartbeats, by TLS and with its certificate.");
         }
-        service.heartbeat(heartbeat, exchange.guarded(answer -> answer(exchange, answer)));
+        service.heartbeat(heartbeat, exchange.guarded(answer -> respond(exchange, answer)));
     }
 
     private static Heartbeat read(Bytes body) {
         return HeartbeatJson.readHeartbeat(body)
-                .filter(HeartbeatHandler::isSound)
+                .filter(HeartbeatHandler::isValid)
                 .orElseThrow(() -> ProblemException.badRequest("This is not a heartbeat of version "
                         + HeartbeatJson.VERSION + ". Nothing was taken from it."));
     }
 
-    private static boolean isSound(Heartbeat heartbeat) {
+    private static boolean isValid(Heartbeat heartbeat) {
         return WORKER_ID.matcher(heartbeat.worker()).matches()
                 && heartbeat.incarnation() >= 1
                 && heartbeat.sequence() >= 1
@@ -86,18 +86,22 @@ final class HeartbeatHandler {
         return partition >= 0 && partition < Limits.MAX_PARTITIONS;
     }
 
-    private static void answer(Exchange exchange, HeartbeatAnswer answer) {
+    private static void respond(Exchange exchange, HeartbeatResponse answer) {
         switch (answer) {
-            case HeartbeatAnswer.Heard heard -> exchange.json(200, HeartbeatJson.write(heard));
-            case HeartbeatAnswer.NotActive notActive ->
-                refuse(exchange, Problem.MISDIRECTED, ActiveForward.notActive(notActive.activeController()), answer);
-            case HeartbeatAnswer.NotYet(String reason) -> refuse(exchange, Problem.NOT_READY, reason, answer);
-            case HeartbeatAnswer.Refused(HeartbeatAnswer.Refused.Kind kind, String detail) ->
-                refuse(exchange, problem(kind), detail, answer);
+            case HeartbeatResponse.Accepted heard -> exchange.json(200, HeartbeatJson.write(heard));
+            case HeartbeatResponse.NotActive notActive ->
+                reject(
+                        exchange,
+                        Problem.MISDIRECTED,
+                        ActiveControllerProxy.notActive(notActive.activeController()),
+                        answer);
+            case HeartbeatResponse.NotReady(String reason) -> reject(exchange, Problem.NOT_READY, reason, answer);
+            case HeartbeatResponse.Rejected(HeartbeatResponse.Rejected.Kind kind, String detail) ->
+                reject(exchange, problem(kind), detail, answer);
         }
     }
 
-    private static Problem problem(HeartbeatAnswer.Refused.Kind kind) {
+    private static Problem problem(HeartbeatResponse.Rejected.Kind kind) {
         return switch (kind) {
             case DUPLICATE_ID -> Problem.DUPLICATE_WORKER;
             case OTHER_CLUSTER, OLD_COPY, OTHER_SETTINGS -> Problem.BAD_REQUEST;
@@ -105,8 +109,8 @@ final class HeartbeatHandler {
     }
 
     /** Refuses a heartbeat with a body that is a problem for people and an answer for the worker. */
-    private static void refuse(Exchange exchange, Problem problem, String text, HeartbeatAnswer answer) {
-        exchange.refuse(
+    private static void reject(Exchange exchange, Problem problem, String text, HeartbeatResponse answer) {
+        exchange.reject(
                 ProblemException.of(problem, text),
                 Problems.NOT_APPLIED,
                 json -> HeartbeatJson.writeMembers(answer, json, List.of("detail")));

@@ -18,7 +18,7 @@ final class StaticFiles {
     static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private static final String FOLDER = "/ui/";
+    private static final String DIRECTORY = "/ui/";
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
@@ -33,7 +33,7 @@ final class StaticFiles {
     /** Reads the files that the list {@code /ui/files.txt} names. */
     StaticFiles() {
         String list = new String(read("files.txt").toArray(), java.nio.charset.StandardCharsets.UTF_8);
-        list.lines().filter(name -> !name.isBlank()).forEach(name -> files.put(FOLDER + name, file(name)));
+        list.lines().filter(name -> !name.isBlank()).forEach(name -> files.put(DIRECTORY + name, file(name)));
     }
 
     private static StaticFile file(String name) {
@@ -42,13 +42,13 @@ final class StaticFiles {
             throw new IllegalStateException("no media type for " + name);
         }
         Bytes content = read(name);
-        return new StaticFile(type, content, ClusterDocument.tagOf(content));
+        return new StaticFile(type, content, ClusterDocument.etagOf(content));
     }
 
     private static Bytes read(String name) {
-        try (@Nullable InputStream stream = StaticFiles.class.getResourceAsStream(FOLDER + name)) {
+        try (@Nullable InputStream stream = StaticFiles.class.getResourceAsStream(DIRECTORY + name)) {
             if (stream == null) {
-                throw new IllegalStateException("the build has no file " + FOLDER + name);
+                throw new IllegalStateException("the build has no file " + DIRECTORY + name);
             }
             return Bytes.wrap(stream.readAllBytes());
         } catch (IOException broken) {
@@ -61,7 +61,7 @@ final class StaticFiles {
     }
 
     /** Answers the file under a path that has one. */
-    void answer(Exchange exchange, String path) {
+    void serve(Exchange exchange, String path) {
         StaticFile file = Objects.requireNonNull(files.get(path), path);
         exchange.with(HttpHeaders.ETAG, file.tag())
                 .with(HttpHeaders.CACHE_CONTROL, "no-cache")

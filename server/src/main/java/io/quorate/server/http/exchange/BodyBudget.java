@@ -10,7 +10,7 @@ final class BodyBudget {
     }
 
     /** Reserves so many bytes; false when that would be too many. */
-    boolean take(int more) {
+    boolean reserve(int more) {
         if (bytes + more > maxBytes) {
             return false;
         }

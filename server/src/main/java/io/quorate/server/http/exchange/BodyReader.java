@@ -12,64 +12,64 @@ final class BodyReader {
     private final Exchange exchange;
     private final int limitBytes;
     private final Supplier<ProblemException> tooLarge;
-    private final Consumer<Bytes> whenRead;
+    private final Consumer<Bytes> callback;
 
     private @Nullable Buffer received;
-    private int takenBytes;
-    private boolean over;
+    private int reservedBytes;
+    private boolean aborted;
 
-    BodyReader(Exchange exchange, int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> whenRead) {
+    BodyReader(Exchange exchange, int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> callback) {
         this.exchange = exchange;
         this.limitBytes = limitBytes;
         this.tooLarge = tooLarge;
-        this.whenRead = whenRead;
+        this.callback = callback;
     }
 
     void start() {
         if (exchange.declaredBodyBytes() > limitBytes) {
-            exchange.refuse(tooLarge.get());
+            exchange.reject(tooLarge.get());
             return;
         }
-        exchange.receive(this::add, this::end, this::abandon);
+        exchange.receive(this::add, this::end, this::abort);
     }
 
     private void add(Buffer chunk) {
-        if (over) {
+        if (aborted) {
             return;
         }
-        if (takenBytes + chunk.length() > limitBytes) {
-            refuse(tooLarge.get());
-        } else if (!exchange.budget().take(chunk.length())) {
-            refuse(ProblemException.of(
+        if (reservedBytes + chunk.length() > limitBytes) {
+            reject(tooLarge.get());
+        } else if (!exchange.budget().reserve(chunk.length())) {
+            reject(ProblemException.of(
                     Problem.OVERLOADED, "Too many bodies are being received at once. Nothing was done: try again."));
         } else {
-            takenBytes += chunk.length();
+            reservedBytes += chunk.length();
             received = received == null ? chunk : received.appendBuffer(chunk);
         }
     }
 
     private void end() {
-        if (over) {
+        if (aborted) {
             return;
         }
         release();
-        whenRead.accept(received == null ? Bytes.EMPTY : Bytes.wrap(received.getBytes()));
+        callback.accept(received == null ? Bytes.EMPTY : Bytes.wrap(received.getBytes()));
     }
 
-    private void abandon() {
+    private void abort() {
         release();
-        over = true;
+        aborted = true;
     }
 
-    private void refuse(ProblemException refusal) {
-        abandon();
-        exchange.refuse(refusal);
+    private void reject(ProblemException refusal) {
+        abort();
+        exchange.reject(refusal);
     }
 
     private void release() {
-        exchange.budget().release(takenBytes);
-        takenBytes = 0;
-        if (over) {
+        exchange.budget().release(reservedBytes);
+        reservedBytes = 0;
+        if (aborted) {
             received = null;
         }
     }

@@ -14,12 +14,12 @@ public interface Certificates {
         }
 
         @Override
-        public boolean showsController(ChannelPipeline pipeline) {
+        public boolean isController(ChannelPipeline pipeline) {
             return false;
         }
 
         @Override
-        public boolean isProcess(ChannelPipeline pipeline) {
+        public boolean isNode(ChannelPipeline pipeline) {
             return true;
         }
     };
@@ -28,13 +28,13 @@ public interface Certificates {
     Optional<String> userAt(ChannelPipeline pipeline);
 
     /** Whether the certificate is a controller's. Only controllers forward requests on behalf of users. */
-    boolean showsController(ChannelPipeline pipeline);
+    boolean isController(ChannelPipeline pipeline);
 
     /** Whether it is a process of the cluster, or may say so without a certificate. */
-    boolean isProcess(ChannelPipeline pipeline);
+    boolean isNode(ChannelPipeline pipeline);
 
     /** When this process's own certificate ends, if that is soon. */
-    default Optional<Instant> endsSoon() {
+    default Optional<Instant> imminentExpiry() {
         return Optional.empty();
     }
 }

@@ -17,7 +17,7 @@ public final class ClientAddresses {
 
     /** Turns a registered address into one for the client of the exchange. */
     public UnaryOperator<String> of(Exchange exchange) {
-        boolean tlsOnly = exchange.isEncrypted() && !access.of(Caller.NOBODY).any();
+        boolean tlsOnly = exchange.isEncrypted() && !access.of(Caller.ANONYMOUS).allowsAnything();
         return address -> tlsOnly ? address.replaceFirst("^http:", "https:") : address;
     }
 }

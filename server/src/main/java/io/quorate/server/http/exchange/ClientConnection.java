@@ -20,84 +20,84 @@ final class ClientConnection {
 
     private static final int ESTIMATED_HEADER_BYTES = 512;
 
-    private final Runnable cut;
+    private final Runnable abort;
     private final HttpSettings.Limit limits;
     private final Queue<Runnable> waiting = new ArrayDeque<>(1);
-    private Optional<Credentials> shown = Optional.empty();
-    private final Caller nobody;
+    private Optional<Credentials> cachedCredentials = Optional.empty();
+    private final Caller anonymous;
     private @Nullable Caller certified;
     private Caller caller;
-    private boolean watched;
-    private long turn;
+    private boolean hasDeadline;
+    private long phase;
     private long deadlineNanos;
-    private long unacceptedBytes;
+    private long unsentBytes;
 
     /**
-     * @param cut closes the connection without waiting for what is on its way
+     * @param abort closes the connection without waiting for what is on its way
      * @param source the address of the client
      */
-    ClientConnection(Runnable cut, HttpSettings.Limit limits, String source) {
-        this.cut = cut;
-        this.nobody = Caller.nobody(source);
-        this.caller = nobody;
+    ClientConnection(Runnable abort, HttpSettings.Limit limits, String source) {
+        this.abort = abort;
+        this.anonymous = Caller.anonymous(source);
+        this.caller = anonymous;
         this.limits = limits;
         awaitRequest();
     }
 
     /** Who its client is without credentials. */
-    Caller nobody() {
-        return nobody;
+    Caller anonymous() {
+        return anonymous;
     }
 
     /** Who its client is by the certificate that was shown when it was opened. */
     Caller certified(Supplier<Optional<Caller>> user) {
         if (certified == null) {
-            certified = user.get().orElse(nobody);
+            certified = user.get().orElse(anonymous);
         }
         return certified;
     }
 
     /** Whose credentials these are, if they were right before on this connection. */
-    Optional<Caller> known(Credentials credentials) {
-        return shown.filter(credentials::isSame).map(_ -> caller);
+    Optional<Caller> cachedCaller(Credentials credentials) {
+        return cachedCredentials.filter(credentials::constantTimeEquals).map(_ -> caller);
     }
 
-    void remember(Credentials credentials, Caller whose) {
-        shown = Optional.of(credentials);
-        caller = whose;
+    void cacheCaller(Credentials credentials, Caller authenticated) {
+        cachedCredentials = Optional.of(credentials);
+        caller = authenticated;
     }
 
     /** From now on the client is to send the rest of a body. */
     void awaitBody() {
-        within(limits.bodyMillis());
+        startDeadline(limits.bodyMillis());
     }
 
     /** From now on it is the server's turn, which bounds itself. */
     void awaitServer() {
-        turn++;
-        watched = false;
+        phase++;
+        hasDeadline = false;
     }
 
     /**
      * From now on the client is to accept an answer, and then to send a request. What is written while it has yet to accept
      * something gives it no more time: only what it accepts does.
      */
-    void awaitAcceptance(Future<Void> written, int bodyBytes) {
+    void awaitDrain(Future<Void> written, int bodyBytes) {
         if (written.isComplete()) {
             awaitRequest();
             return;
         }
-        if (unacceptedBytes == 0 || !watched) {
-            within(limits.writeMillis());
+        if (unsentBytes == 0 || !hasDeadline) {
+            startDeadline(limits.writeMillis());
         }
         long bytes = (long) bodyBytes + ESTIMATED_HEADER_BYTES;
-        unacceptedBytes += bytes;
-        long answered = turn;
+        unsentBytes += bytes;
+        long writePhase = phase;
         written.onComplete(done -> {
-            unacceptedBytes -= bytes;
-            if (answered == turn && unacceptedBytes > 0) {
+            unsentBytes -= bytes;
+            if (writePhase == phase && unsentBytes > 0) {
                 deadlineNanos = after(limits.writeMillis());
-            } else if (answered == turn) {
+            } else if (writePhase == phase) {
                 awaitRequest();
             }
             if (!isCongested() && !waiting.isEmpty()) {
@@ -108,28 +108,28 @@ final class ClientConnection {
 
     /** Whether the client is so far behind in accepting answers that it is not to be given more. */
     boolean isCongested() {
-        return unacceptedBytes > CONGESTED_BYTES;
+        return unsentBytes > CONGESTED_BYTES;
     }
 
     /** Runs the step when the client has accepted more. The server hands out one request at a time, so one waits. */
-    void whenAccepted(Runnable step) {
+    void onDrain(Runnable step) {
         waiting.add(step);
     }
 
     /** Cuts the connection if its client was too slow. */
-    void cutIfOverdue(long nowNanos) {
-        if (watched && nowNanos - deadlineNanos > 0) {
-            cut.run();
+    void abortIfTimedOut(long nowNanos) {
+        if (hasDeadline && nowNanos - deadlineNanos > 0) {
+            abort.run();
         }
     }
 
     private void awaitRequest() {
-        within(limits.idleMillis());
+        startDeadline(limits.idleMillis());
     }
 
-    private void within(long millis) {
-        turn++;
-        watched = true;
+    private void startDeadline(long millis) {
+        phase++;
+        hasDeadline = true;
         deadlineNanos = after(millis);
     }
 

@@ -41,7 +41,7 @@ public final class EntityTags {
         List<String> tags = tags(header);
         return tags.contains(ANY)
                 ? new Condition.Exists()
-                : new Condition.AnyOf(revisions(few(tags, "If-Match").stream()));
+                : new Condition.AnyOf(revisions(validated(tags, "If-Match").stream()));
     }
 
     /** The condition of If-None-Match on a write. */
@@ -49,11 +49,11 @@ public final class EntityTags {
         List<String> tags = tags(header);
         return tags.contains(ANY)
                 ? new Condition.Absent()
-                : new Condition.NoneOf(revisions(few(tags, "If-None-Match").stream()
+                : new Condition.NoneOf(revisions(validated(tags, "If-None-Match").stream()
                         .map(tag -> tag.startsWith(WEAK) ? tag.substring(WEAK.length()) : tag)));
     }
 
-    private static List<String> few(List<String> tags, String header) {
+    private static List<String> validated(List<String> tags, String header) {
         if (tags.isEmpty() || !tags.stream().allMatch(tag -> tag.matches("(W/)?\"[^\"]*\""))) {
             throw ProblemException.badRequest(header + " is * or a list of tags in double quotes, as ETag gave them.");
         }

@@ -7,7 +7,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Caller;
-import io.quorate.core.access.Rights;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.port.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -36,7 +36,7 @@ public final class Exchange {
     public static final String SESSION_COOKIE = "quorate-session";
 
     private static final String CHALLENGE = "Basic realm=\"quorate\", charset=\"UTF-8\"";
-    private static final String CHALLENGE_OF_THE_PAGE = "Bearer realm=\"quorate\"";
+    private static final String WEB_PAGE_CHALLENGE = "Bearer realm=\"quorate\"";
     private static final CharSequence RETRY_AFTER = HttpHeaders.createOptimized("Retry-After");
     private static final CharSequence ONE_SECOND = HttpHeaders.createOptimized("1");
     private static final CharSequence NOSNIFF_NAME = HttpHeaders.createOptimized("X-Content-Type-Options");
@@ -54,10 +54,10 @@ public final class Exchange {
     private final RequestMeter meter;
     private final long startedNanos = System.nanoTime();
     private String route = "other";
-    private Caller caller = Caller.NOBODY;
-    private Optional<Sender> passedOnFor = Optional.empty();
-    private String about = "";
-    private IntConsumer answered = _ -> {};
+    private Caller caller = Caller.ANONYMOUS;
+    private Optional<Sender> forwardedFor = Optional.empty();
+    private String auditDetail = "";
+    private IntConsumer statusListener = _ -> {};
     private Runnable bodyArrived = () -> {};
     private @Nullable AccessService access;
 
@@ -89,15 +89,15 @@ public final class Exchange {
     }
 
     /** Another process passes the request on. */
-    void passedOnFor(Sender sender) {
-        passedOnFor = Optional.of(sender);
+    void forwardedFor(Sender sender) {
+        forwardedFor = Optional.of(sender);
     }
 
     /** The headers by which another process finds out for whom this one asks. */
-    public Map<String, String> onBehalf() {
-        Map<String, String> shown = headers(CREDENTIALS);
-        shown.put(Sender.HEADER, new Sender(caller, isEncrypted()).text());
-        return shown;
+    public Map<String, String> forwardingHeaders() {
+        Map<String, String> forwarded = headers(CREDENTIALS);
+        forwarded.put(Sender.HEADER, new Sender(caller, isEncrypted()).text());
+        return forwarded;
     }
 
     /** Who sent the request. */
@@ -106,18 +106,18 @@ public final class Exchange {
     }
 
     /** What the sender may do at this moment. */
-    public Rights rights() {
-        return access == null ? Rights.NONE : access.of(caller);
+    public Permissions rights() {
+        return access == null ? Permissions.NONE : access.of(caller);
     }
 
     /** Notes in the audit log that the endpoint refuses the request for lack of a right. */
-    public void noteForbidden() {
-        Objects.requireNonNull(access).note("refused", caller, inWords(), Problem.FORBIDDEN.type());
+    public void auditForbidden() {
+        Objects.requireNonNull(access).audit("refused", caller, description(), Problem.FORBIDDEN.type());
     }
 
     /** Whether it came from the client by TLS. */
     public boolean isEncrypted() {
-        return passedOnFor.map(Sender::encrypted).orElseGet(() -> pipeline().get(SslHandler.class) != null);
+        return forwardedFor.map(Sender::encrypted).orElseGet(() -> pipeline().get(SslHandler.class) != null);
     }
 
     /** The path as sent, neither decoded nor normalised. */
@@ -134,7 +134,8 @@ public final class Exchange {
         return Query.parse(target.query(), known);
     }
 
-    @Nullable public String header(CharSequence name) {
+    @Nullable
+    public String header(CharSequence name) {
         return request.getHeader(name);
     }
 
@@ -168,7 +169,7 @@ public final class Exchange {
     }
 
     /** Names the endpoint for the metrics. */
-    public Exchange at(String endpoint) {
+    public Exchange route(String endpoint) {
         route = endpoint;
         return this;
     }
@@ -180,30 +181,30 @@ public final class Exchange {
     }
 
     /** Reads the whole body and hands it on, or refuses the request when the body is longer than the limit. */
-    public void readBody(int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> whenRead) {
+    public void readBody(int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> callback) {
         new BodyReader(this, limitBytes, tooLarge, body -> {
                     bodyArrived.run();
-                    whenRead.accept(body);
+                    callback.accept(body);
                 })
                 .start();
     }
 
     /** Reads the whole body in the same way; the refusal names the limit. */
-    public void readBody(int limitBytes, Consumer<Bytes> whenRead) {
+    public void readBody(int limitBytes, Consumer<Bytes> callback) {
         readBody(
                 limitBytes,
                 () -> ProblemException.of(
                         Problem.VALUE_TOO_LARGE, "The longest body here has " + limitBytes + " bytes."),
-                whenRead);
+                callback);
     }
 
-    void receive(Consumer<Buffer> chunks, Runnable whenEnded, Runnable whenBroken) {
+    void receive(Consumer<Buffer> chunks, Runnable onEnd, Runnable onFailure) {
         connection.awaitBody();
-        request.exceptionHandler(broken -> whenBroken.run());
+        request.exceptionHandler(broken -> onFailure.run());
         request.handler(chunks::accept);
-        request.endHandler(end -> attempt(() -> {
+        request.endHandler(end -> runGuarded(() -> {
             connection.awaitServer();
-            whenEnded.run();
+            onEnd.run();
         }));
         String expected = request.getHeader(HttpHeaders.EXPECT);
         if (expected != null && expected.equalsIgnoreCase("100-continue")) {
@@ -213,14 +214,14 @@ public final class Exchange {
 
     /** Wraps a consumer so that the client gets an answer when it throws: its problem, or that this server failed. */
     public <T> Consumer<T> guarded(Consumer<T> consumer) {
-        return value -> attempt(() -> consumer.accept(value));
+        return value -> runGuarded(() -> consumer.accept(value));
     }
 
-    void attempt(Runnable step) {
+    void runGuarded(Runnable step) {
         try {
             step.run();
         } catch (ProblemException refused) {
-            refuse(refused);
+            reject(refused);
         } catch (RuntimeException failure) {
             failed(failure);
         }
@@ -233,7 +234,7 @@ public final class Exchange {
             request.connection().close();
             return;
         }
-        refuse(
+        reject(
                 ProblemException.of(
                         Problem.INTERNAL, "Something that should not happen did; the log of this process has more."),
                 Problems.UNKNOWN,
@@ -247,7 +248,7 @@ public final class Exchange {
 
     /** Answers with an object that has the members which are written to the generator. */
     public void json(int status, Consumer<JsonGenerator> members) {
-        json(status, AnswerJson.object(members));
+        json(status, ResponseJson.object(members));
     }
 
     public void json(int status, Bytes body) {
@@ -260,18 +261,18 @@ public final class Exchange {
 
     /** Answers without a body. */
     public void empty(int status) {
-        if (decide(status)) {
+        if (reportStatus(status)) {
             response.setStatusCode(status);
             finish(response.end(), 0);
         }
     }
 
-    public void refuse(ProblemException refusal) {
-        refuse(refusal, Problems.NOT_APPLIED, json -> {});
+    public void reject(ProblemException refusal) {
+        reject(refusal, Problems.NOT_APPLIED, json -> {});
     }
 
-    public void refuse(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
-        if (!decide(refusal.status())) {
+    public void reject(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
+        if (!reportStatus(refusal.status())) {
             return;
         }
         if (refusal.status() == Problem.OVERLOADED.httpStatus()) {
@@ -279,13 +280,13 @@ public final class Exchange {
         }
         if (refusal.status() == Problem.UNAUTHENTICATED.httpStatus()) {
             // A browser that is offered Basic asks by itself, in front of the page.
-            response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? CHALLENGE_OF_THE_PAGE : CHALLENGE);
+            response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? WEB_PAGE_CHALLENGE : CHALLENGE);
         }
         end(refusal.status(), Problems.MEDIA_TYPE, Problems.body(refusal, outcome, more));
     }
 
     public void end(int status, CharSequence contentType, Bytes body) {
-        if (!decide(status)) {
+        if (!reportStatus(status)) {
             return;
         }
         response.setStatusCode(status)
@@ -306,45 +307,45 @@ public final class Exchange {
                 .putHeader(HttpHeaders.CONTENT_TYPE, contentType)
                 .putHeader(NOSNIFF_NAME, NOSNIFF)
                 .putHeader(BUFFERING, "no");
-        meter.answered(route, meteredMethod(), response.getStatusCode(), System.nanoTime() - startedNanos);
+        meter.record(route, meteredMethod(), response.getStatusCode(), System.nanoTime() - startedNanos);
         return new ResponseStream(request, connection);
     }
 
     /** Whether the client still waits for an answer. */
-    public boolean open() {
+    public boolean isOpen() {
         return !response.ended() && !response.closed();
     }
 
     /** Tells the audit log what is changed, without secrets. */
-    public void about(Object change) {
-        about = " " + change;
+    public void auditDetail(Object change) {
+        auditDetail = " " + change;
     }
 
     /** The request in words, for the audit log. */
-    String inWords() {
-        return method() + " " + path() + about;
+    String description() {
+        return method() + " " + path() + auditDetail;
     }
 
     /** Runs a check between the arrival of the body and its use. */
-    void whenBodyArrives(Runnable check) {
+    void onBody(Runnable check) {
         bodyArrived = check;
     }
 
     /** Reports the status of the answer once, even if the client has disconnected. */
-    void whenAnswered(IntConsumer listener) {
-        answered = listener;
+    void onResponse(IntConsumer listener) {
+        statusListener = listener;
     }
 
     /** Reports the status to the listener, and returns whether the answer can still be sent. */
-    private boolean decide(int status) {
-        answered.accept(status);
-        answered = _ -> {};
-        return open();
+    private boolean reportStatus(int status) {
+        statusListener.accept(status);
+        statusListener = _ -> {};
+        return isOpen();
     }
 
     private void finish(Future<Void> written, int bodyBytes) {
-        meter.answered(route, meteredMethod(), response.getStatusCode(), System.nanoTime() - startedNanos);
-        connection.awaitAcceptance(written, bodyBytes);
+        meter.record(route, meteredMethod(), response.getStatusCode(), System.nanoTime() - startedNanos);
+        connection.awaitDrain(written, bodyBytes);
     }
 
     private String meteredMethod() {

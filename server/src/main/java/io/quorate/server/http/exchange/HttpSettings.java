@@ -60,14 +60,14 @@ public record HttpSettings(
                 host, port, names, requestTimeoutMillis, maxValueBytes, limits, opened, access, certificates);
     }
 
-    public HttpSettings whenOpened(Consumer<ChannelPipeline> other) {
+    public HttpSettings withConnectionHook(Consumer<ChannelPipeline> other) {
         return new HttpSettings(
                 host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, limits, other, access, certificates);
     }
 
-    public HttpSettings withAccess(AccessService other, Certificates shown) {
+    public HttpSettings withAccess(AccessService other, Certificates peerCertificates) {
         return new HttpSettings(
-                host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, limits, opened, other, shown);
+                host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, limits, opened, other, peerCertificates);
     }
 
     public HttpSettings withRequestTimeoutMillis(long millis) {

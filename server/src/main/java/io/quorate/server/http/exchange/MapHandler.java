@@ -88,11 +88,11 @@ public final class MapHandler {
                 .map(Member::worker)
                 .filter(worker -> !leader.equals(Optional.of(worker)))
                 .toList();
-        AnswerJson.bytes(json, "key", key);
+        ResponseJson.bytes(json, "key", key);
         json.writeNumberProperty("partition", route.partition());
-        AnswerJson.orNull(
+        ResponseJson.orNull(
                 json, "primary", leader.flatMap(worker -> address(map, worker)).map(usable));
-        AnswerJson.strings(
+        ResponseJson.strings(
                 json,
                 "replicas",
                 others.stream()
@@ -100,9 +100,9 @@ public final class MapHandler {
                         .map(usable)
                         .toList());
         json.writeNumberProperty("term", route.term());
-        AnswerJson.orNull(json, "primaryId", leader);
-        AnswerJson.strings(json, "replicaIds", others);
-        AnswerJson.strings(
+        ResponseJson.orNull(json, "primaryId", leader);
+        ResponseJson.strings(json, "replicaIds", others);
+        ResponseJson.strings(
                 json,
                 "learnerIds",
                 route.learners().stream().map(Member::worker).toList());

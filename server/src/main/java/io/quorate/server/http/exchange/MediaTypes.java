@@ -18,7 +18,7 @@ public final class MediaTypes {
     }
 
     /** Whether a type names an encoding of text other than UTF-8. */
-    public static boolean hasForeignCharset(String contentType) {
+    public static boolean hasUnsupportedCharset(String contentType) {
         String lower = contentType.toLowerCase(Locale.ROOT).replace("\"", "").replace(" ", "");
         int at = lower.indexOf(";charset=");
         return at >= 0
@@ -37,7 +37,7 @@ public final class MediaTypes {
     }
 
     /** Which form of a value a client wants. */
-    public enum Wanted {
+    public enum Preference {
         /** The form in which the value was stored. */
         STORED,
         /** A JSON object with the value as a member. */
@@ -47,9 +47,9 @@ public final class MediaTypes {
     }
 
     /** What an Accept header asks for: of JSON and bytes the one that it names with the greater weight. */
-    public static Wanted wanted(@Nullable String accept) {
+    public static Preference preference(@Nullable String accept) {
         if (accept == null || accept.equals("*/*")) {
-            return Wanted.STORED;
+            return Preference.STORED;
         }
         double json = 0;
         double bytes = 0;
@@ -61,9 +61,9 @@ public final class MediaTypes {
             }
         }
         if (json == 0 && bytes == 0) {
-            return Wanted.STORED;
+            return Preference.STORED;
         }
-        return json >= bytes ? Wanted.JSON : Wanted.BYTES;
+        return json >= bytes ? Preference.JSON : Preference.BYTES;
     }
 
     private static double weight(String range) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>It is the file of the role in the build, together with the components that all roles have.
  */
 public final class OpenApi {
-    private static final String FOLDER = "/openapi/";
+    private static final String DIRECTORY = "/openapi/";
     private static final String COMPONENTS = "components";
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -37,7 +37,7 @@ public final class OpenApi {
     }
 
     private static ObjectNode read(String name) {
-        String file = FOLDER + name + ".json";
+        String file = DIRECTORY + name + ".json";
         try (@Nullable InputStream stream = OpenApi.class.getResourceAsStream(file)) {
             if (stream == null) {
                 throw new IllegalStateException("the build has no file " + file);

@@ -20,13 +20,13 @@ final class OriginRules {
     private static final Pattern AUTHORITY =
             Pattern.compile("(\\[[0-9a-f:.]{2,45}]|[^\\[\\]:/@\\s]{1,253})(:\\d{0,5})?");
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
-    private static final int MAX_REMEMBERED = 64;
+    private static final int MAX_KNOWN_HOSTS = 64;
 
     /** The header in which a browser says whose page sends a request, even if a proxy replaced Host; no page can set it. */
     private static final String SITE = "Sec-Fetch-Site";
 
     private final Set<String> allowedNames;
-    private final Set<String> remembered = new HashSet<>();
+    private final Set<String> knownHosts = new HashSet<>();
 
     OriginRules(Set<String> allowedNames) {
         this.allowedNames = allowedNames;
@@ -61,18 +61,19 @@ final class OriginRules {
         String origin = origins.getFirst().toLowerCase(Locale.ROOT);
         String own = host == null ? "" : host.toLowerCase(Locale.ROOT);
         if (origins.size() > 1 || !(origin.equals("http://" + own) || origin.equals("https://" + own))) {
-            throw ProblemException.badRequest("The request comes from a page of another site ('"
-                    + ProblemException.shown(origin) + "'), which may not change anything here. Nothing was done.");
+            throw ProblemException.badRequest(
+                    "The request comes from a page of another site ('" + ProblemException.abbreviate(origin)
+                            + "'), which may not change anything here. Nothing was done.");
         }
     }
 
     private boolean isOwn(String authority) {
-        if (remembered.contains(authority)) {
+        if (knownHosts.contains(authority)) {
             return true;
         }
         boolean own = isOwnName(authority.toLowerCase(Locale.ROOT));
-        if (own && remembered.size() < MAX_REMEMBERED) {
-            remembered.add(authority);
+        if (own && knownHosts.size() < MAX_KNOWN_HOSTS) {
+            knownHosts.add(authority);
         }
         return own;
     }
@@ -95,7 +96,7 @@ final class OriginRules {
         return ProblemException.badRequest(
                 host == null
                         ? "The request has no Host header."
-                        : "The host '" + ProblemException.shown(host)
+                        : "The host '" + ProblemException.abbreviate(host)
                                 + "' is not a name of this server. Use its address or"
                                 + " localhost, or add the name to its allowed hosts.");
     }

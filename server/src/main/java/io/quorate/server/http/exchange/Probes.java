@@ -50,7 +50,7 @@ public final class Probes {
                 write(json, results, verbose);
             });
         } else {
-            exchange.refuse(
+            exchange.reject(
                     ProblemException.of(Problem.NOT_READY, "Not ready. These checks failed: " + failed + "."),
                     Problems.NOT_APPLIED,
                     json -> write(json, results, verbose));
@@ -61,7 +61,9 @@ public final class Probes {
         if (verbose) {
             json.writeObjectPropertyStart("checks");
             results.forEach(json::writeBooleanProperty);
-            certificates.endsSoon().ifPresent(end -> json.writeBooleanProperty("certificate lasts until " + end, true));
+            certificates
+                    .imminentExpiry()
+                    .ifPresent(end -> json.writeBooleanProperty("certificate lasts until " + end, true));
             json.writeEndObject();
         }
     }

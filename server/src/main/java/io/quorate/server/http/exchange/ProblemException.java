@@ -1,8 +1,8 @@
 package io.quorate.server.http.exchange;
 
 import io.quorate.api.Problem;
-import io.quorate.core.access.Refusal;
-import io.quorate.core.port.AccessService.SignIn;
+import io.quorate.core.access.Denial;
+import io.quorate.core.port.AccessService.AuthResult;
 
 /**
  * Why a request is not carried out. Thrown where the request is read; {@link Exchange#guarded} answers it with the problem
@@ -10,7 +10,7 @@ import io.quorate.core.port.AccessService.SignIn;
  */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1;
-    private static final int SHOWN_CHARS = 80;
+    private static final int MAX_QUOTED_CHARS = 80;
 
     private final Problem problem;
     private final int status;
@@ -42,27 +42,27 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Refuses what the caller has no right to. */
-    public static ProblemException of(Refusal refusal) {
+    public static ProblemException of(Denial refusal) {
         return of(refusal.problem(), refusal.detail());
     }
 
     /** Refuses who did not show who they are. */
-    public static ProblemException of(SignIn result) {
+    public static ProblemException of(AuthResult result) {
         return switch (result) {
-            case SignIn.Known _, SignIn.Wrong _ ->
+            case AuthResult.Authenticated _, AuthResult.InvalidCredentials _ ->
                 of(Problem.UNAUTHENTICATED, "The name, the password or the token is not right.");
-            case SignIn.Busy _ -> of(Problem.OVERLOADED, "Too many sign in at the same time: try again.");
-            case SignIn.NotReady _ -> of(Refusal.NO_RULES);
+            case AuthResult.Busy _ -> of(Problem.OVERLOADED, "Too many sign in at the same time: try again.");
+            case AuthResult.NotReady _ -> of(Denial.NO_RULES);
         };
     }
 
     /** What a client sent, cut to a length that fits a sentence. */
-    public static String shown(String sent) {
-        return sent.length() <= SHOWN_CHARS ? sent : sent.substring(0, SHOWN_CHARS) + "…";
+    public static String abbreviate(String sent) {
+        return sent.length() <= MAX_QUOTED_CHARS ? sent : sent.substring(0, MAX_QUOTED_CHARS) + "…";
     }
 
     /** The same problem with another sentence. */
-    public ProblemException saying(String otherDetail) {
+    public ProblemException withDetail(String otherDetail) {
         return new ProblemException(problem, status, otherDetail);
     }
 

@@ -24,14 +24,14 @@ public final class Problems {
 
     /** The body of an answer that is a problem. */
     static Bytes body(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
-        return AnswerJson.object(json -> {
+        return ResponseJson.object(json -> {
             write(json, refusal, outcome);
             more.accept(json);
         });
     }
 
     /** A whole answer in HTTP/1.1, after which the connection ends, for who is refused before a request is read. */
-    public static Bytes lastAnswer(ProblemException refusal) {
+    public static Bytes rawResponse(ProblemException refusal) {
         Bytes body = body(refusal, NOT_APPLIED, json -> {});
         return Bytes.utf8("HTTP/1.1 " + refusal.status() + " " + title(refusal.problem()) + "\r\nDate: "
                 + HttpDate.at(System.currentTimeMillis()) + "\r\nContent-Type: "

@@ -52,7 +52,7 @@ public final class Query {
     }
 
     private static String unknown(String name, List<String> known) {
-        String shown = ProblemException.shown(name);
+        String shown = ProblemException.abbreviate(name);
         return known.isEmpty()
                 ? "There is no parameter '" + shown + "' here: this path takes none."
                 : "There is no parameter '" + shown + "' here in this version: known are " + String.join(", ", known)
@@ -79,19 +79,19 @@ public final class Query {
     }
 
     /** The parameter as a whole number in a range; {@code otherwise} when it is not given. */
-    public int number(String name, int least, int most, int otherwise) {
+    public int number(String name, int min, int max, int defaultValue) {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
-            return otherwise;
+            return defaultValue;
         }
         if (text.get().matches("\\d{1,9}")) {
             int value = Integer.parseInt(text.get());
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         }
-        throw ProblemException.badRequest("The parameter " + name + " is a whole number from " + least + " to " + most
-                + ", not '" + ProblemException.shown(text.get()) + "'.");
+        throw ProblemException.badRequest("The parameter " + name + " is a whole number from " + min + " to " + max
+                + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
     }
 
     private static String text(Bytes bytes) {

@@ -14,5 +14,5 @@ public interface RequestMeter {
      * @param status the HTTP status
      * @param nanos from the request's headers to the answer
      */
-    void answered(String route, String method, int status, long nanos);
+    void record(String route, String method, int status, long nanos);
 }

@@ -11,13 +11,13 @@ import io.vertx.core.internal.buffer.BufferInternal;
 /** An answer that goes on for as long as its client listens; used on the event loop alone. */
 public final class ResponseStream {
     /** When more bytes than this wait for the client to accept them, no more are to be written. */
-    static final int MAX_ON_THE_WAY_BYTES = 256 << 10;
+    static final int MAX_UNSENT_BYTES = 256 << 10;
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final ClientConnection connection;
-    private Runnable whenAccepted = () -> {};
-    private long onTheWayBytes;
+    private Runnable onDrain = () -> {};
+    private long unsentBytes;
 
     /** @param request whose answer's head is written with the first bytes */
     ResponseStream(HttpServerRequest request, ClientConnection connection) {
@@ -32,33 +32,33 @@ public final class ResponseStream {
             return;
         }
         Future<Void> written = response.write(BufferInternal.buffer(Unpooled.wrappedBuffer(bytes.asBuffer())));
-        connection.awaitAcceptance(written, bytes.length());
+        connection.awaitDrain(written, bytes.length());
         if (!written.isComplete()) {
-            onTheWayBytes += bytes.length();
-            written.onComplete(_ -> accepted(bytes.length()));
+            unsentBytes += bytes.length();
+            written.onComplete(_ -> drained(bytes.length()));
         }
     }
 
-    private void accepted(int bytes) {
+    private void drained(int bytes) {
         boolean wasFull = isFull();
-        onTheWayBytes -= bytes;
+        unsentBytes -= bytes;
         if (wasFull && !isFull() && isOpen()) {
-            whenAccepted.run();
+            onDrain.run();
         }
     }
 
-    /** Whether the client is behind, so that nothing is to be written until {@link #whenAccepted}. */
+    /** Whether the client is behind, so that nothing is to be written until {@link #onDrain}. */
     public boolean isFull() {
-        return onTheWayBytes > MAX_ON_THE_WAY_BYTES;
+        return unsentBytes > MAX_UNSENT_BYTES;
     }
 
     /** Runs the step whenever the client, who was behind, has accepted enough. */
-    public void whenAccepted(Runnable step) {
-        whenAccepted = step;
+    public void onDrain(Runnable step) {
+        onDrain = step;
     }
 
     /** Runs the step when the client is gone. */
-    public void whenClosed(Runnable step) {
+    public void onClose(Runnable step) {
         response.closeHandler(_ -> step.run());
         response.exceptionHandler(_ -> step.run());
     }
@@ -68,7 +68,7 @@ public final class ResponseStream {
     }
 
     /** Ends the connection in the middle of the answer, so that the client sees that something is missing. */
-    public void cut() {
+    public void abort() {
         if (isOpen()) {
             request.connection().close();
         }
@@ -80,7 +80,7 @@ public final class ResponseStream {
             return;
         }
         Future<Void> ended = response.end();
-        connection.awaitAcceptance(ended, 0);
+        connection.awaitDrain(ended, 0);
         if (request.version() == HttpVersion.HTTP_1_0) {
             ended.onComplete(_ -> request.connection().close());
         }

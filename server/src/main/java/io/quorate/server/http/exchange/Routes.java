@@ -10,7 +10,7 @@ public final class Routes {
 
     /** Lets GET and HEAD through to the endpoint. */
     public static void get(Exchange exchange, Consumer<Exchange> endpoint) {
-        exchange.at(exchange.path());
+        exchange.route(exchange.path());
         switch (exchange.method()) {
             case "GET", "HEAD" -> endpoint.accept(exchange);
             default -> methodNotAllowed(exchange, "GET, HEAD");
@@ -19,7 +19,7 @@ public final class Routes {
 
     /** Lets POST through to the endpoint. */
     public static void post(Exchange exchange, String route, Consumer<Exchange> endpoint) {
-        exchange.at(route);
+        exchange.route(route);
         if (exchange.method().equals("POST")) {
             endpoint.accept(exchange);
         } else {
@@ -29,16 +29,17 @@ public final class Routes {
 
     public static void methodNotAllowed(Exchange exchange, String allowed) {
         exchange.with(HttpHeaders.ALLOW, allowed);
-        exchange.refuse(ProblemException.of(
+        exchange.reject(ProblemException.of(
                 Problem.METHOD_NOT_ALLOWED,
-                "The method " + ProblemException.shown(exchange.method()) + " does not fit this path: it takes "
+                "The method " + ProblemException.abbreviate(exchange.method()) + " does not fit this path: it takes "
                         + allowed + "."));
     }
 
     public static void notFound(Exchange exchange, String paths) {
-        exchange.refuse(ProblemException.of(
+        exchange.reject(ProblemException.of(
                 Problem.NO_SUCH_PATH,
-                "There is no path '" + ProblemException.shown(exchange.path()) + "' here. There are " + paths + "."));
+                "There is no path '" + ProblemException.abbreviate(exchange.path()) + "' here. There are " + paths
+                        + "."));
     }
 
     /** Refuses a request that does not say that its body is JSON. */

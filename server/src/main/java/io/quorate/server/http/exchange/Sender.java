@@ -16,7 +16,7 @@ record Sender(Caller caller, boolean encrypted) {
 
     /** The header's value. */
     String text() {
-        String user = caller.proof().isEmpty() ? caller.user() : "";
+        String user = caller.credentialHash().isEmpty() ? caller.user() : "";
         return (encrypted ? TLS : "plain") + ' ' + caller.source() + ' ' + user;
     }
 
@@ -25,7 +25,7 @@ record Sender(Caller caller, boolean encrypted) {
         String[] parts = text.split(" ", PARTS);
         String user = parts.length == PARTS ? parts[2] : "";
         return parts.length >= PARTS - 1
-                ? Optional.of(new Sender(Caller.vouchedFor(user, parts[1]), parts[0].equals(TLS)))
+                ? Optional.of(new Sender(Caller.delegated(user, parts[1]), parts[0].equals(TLS)))
                 : Optional.empty();
     }
 }

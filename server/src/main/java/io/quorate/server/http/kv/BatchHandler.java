@@ -11,9 +11,9 @@ import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** {@code POST /batch}: several writes and reads in one request, each for itself, or all of them or none. */
 public final class BatchHandler {
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
-    private static final String FORM =
+    private static final String USAGE =
             "The body is {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}, with"
                     + " \"atomic\":true if all are to be done or none.";
 
@@ -37,17 +37,17 @@ public final class BatchHandler {
 
     public void handle(Exchange exchange) {
         Routes.jsonOnly(exchange);
-        WriteTerms terms = WriteTerms.of(exchange, exchange.query(List.of(WriteTerms.W)), false);
-        if (!terms.condition().equals(Condition.ALWAYS)) {
+        WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
+        if (!parameters.condition().equals(Condition.ALWAYS)) {
             throw ProblemException.badRequest("Conditions of a batch stand in its items: ifMatch, ifNoneMatch.");
         }
         exchange.readBody(settings.maxJsonBodyBytes(), () -> ValueForms.tooLarge(settings.maxValueBytes()), body -> {
             JsonNode document = document(body);
             List<BatchOperation> items = items(document.path("items"));
             if (document.path("atomic").booleanValue(false)) {
-                together(exchange, items, terms);
+                executeAtomically(exchange, items, parameters);
             } else {
-                oneByOne(exchange, items, terms);
+                executeIndependently(exchange, items, parameters);
             }
         });
     }
@@ -55,12 +55,12 @@ public final class BatchHandler {
     private static JsonNode document(Bytes body) {
         JsonNode document;
         try {
-            document = WrittenJson.only(WrittenText.of(body));
+            document = JsonDocuments.only(TextDecoding.decode(body));
         } catch (MalformedJsonException malformed) {
             throw ProblemException.badRequest("The JSON body is malformed: "
-                    + ProblemException.shown(String.valueOf(malformed.getMessage())) + ". " + FORM);
+                    + ProblemException.abbreviate(String.valueOf(malformed.getMessage())) + ". " + USAGE);
         } catch (IOException noText) {
-            throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + FORM);
+            throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + USAGE);
         }
         JsonNode atomic = document.path("atomic");
         boolean known = document.isObject()
@@ -68,7 +68,7 @@ public final class BatchHandler {
                 && document.path("items").isArray()
                 && (atomic.isMissingNode() || atomic.isBoolean());
         if (!known) {
-            throw ProblemException.badRequest(FORM);
+            throw ProblemException.badRequest(USAGE);
         }
         return document;
     }
@@ -83,39 +83,39 @@ public final class BatchHandler {
             try {
                 items.add(BatchOperation.of(item, settings.maxValueBytes()));
             } catch (ProblemException refused) {
-                throw refused.saying("Item " + items.size() + ": " + refused.detail() + " Nothing was written.");
+                throw refused.withDetail("Item " + items.size() + ": " + refused.detail() + " Nothing was written.");
             }
         }
         return items;
     }
 
-    private void oneByOne(Exchange exchange, List<BatchOperation> items, WriteTerms terms) {
-        checkOneByOne(items, terms.naming());
-        BatchAnswers answers = new BatchAnswers(exchange, items);
-        BatchReads reads = new BatchReads(service, exchange, items, answers, settings.requestTimeoutMillis());
+    private void executeIndependently(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
+        validateIndependent(items, parameters.idempotency());
+        BatchResponse response = new BatchResponse(exchange, items);
+        BatchReads reads = new BatchReads(service, exchange, items, response, settings.requestTimeoutMillis());
         for (int number = 0; number < items.size(); number++) {
             int item = number;
             switch (items.get(number)) {
                 case BatchOperation.Get _ -> reads.add(item);
                 case BatchOperation.Write(Command command) -> {
-                    WriteRequest request = request(command, item, terms);
+                    WriteRequest request = request(command, item, parameters);
                     service.as(exchange.caller())
                             .write(
                                     request,
                                     settings.requestTimeoutMillis(),
-                                    exchange.guarded(outcome -> answers.written(item, request, outcome)));
+                                    exchange.guarded(outcome -> response.written(item, request, outcome)));
                 }
             }
         }
         reads.start();
     }
 
-    private static void checkOneByOne(List<BatchOperation> items, WriteNaming naming) {
-        if (naming instanceof WriteNaming.Numbered) {
+    private static void validateIndependent(List<BatchOperation> items, Idempotency idempotency) {
+        if (idempotency instanceof Idempotency.Sequenced) {
             throw ProblemException.badRequest("A Quorate-Session names one write: make the batch atomic, or send its"
                     + " items one by one, each with a number of its own. Nothing was written.");
         }
-        if (naming instanceof WriteNaming.Keyed(String text) && text.length() > IdempotencyKey.MAX_CHARS - 4) {
+        if (idempotency instanceof Idempotency.Keyed(String text) && text.length() > IdempotencyKey.MAX_CHARS - 4) {
             throw ProblemException.badRequest("The Idempotency-Key of a batch has at most "
                     + (IdempotencyKey.MAX_CHARS - 4) + " characters, as the number of each item is added to it.");
         }
@@ -129,25 +129,25 @@ public final class BatchHandler {
         return item instanceof BatchOperation.Get get && !get.condition().equals(Condition.ALWAYS);
     }
 
-    private static WriteRequest request(Command command, int item, WriteTerms terms) {
-        WriteNaming naming = terms.naming() instanceof WriteNaming.Keyed(String text)
-                ? new WriteNaming.Keyed(text + "#" + item)
-                : terms.naming();
-        return new WriteRequest(command, naming.of(List.of(command))).withAcks(terms.acks());
+    private static WriteRequest request(Command command, int item, WriteParameters parameters) {
+        Idempotency idempotency = parameters.idempotency() instanceof Idempotency.Keyed(String text)
+                ? new Idempotency.Keyed(text + "#" + item)
+                : parameters.idempotency();
+        return new WriteRequest(command, idempotency.of(List.of(command))).withAcks(parameters.acks());
     }
 
-    private void together(Exchange exchange, List<BatchOperation> items, WriteTerms terms) {
+    private void executeAtomically(Exchange exchange, List<BatchOperation> items, WriteParameters parameters) {
         List<Command> commands = items.stream().map(BatchHandler::command).toList();
         checkPartition(commands);
-        WriteRequest request = terms.request(commands);
+        WriteRequest request = parameters.request(commands);
         service.as(exchange.caller())
                 .write(
                         request,
                         settings.requestTimeoutMillis(),
                         exchange.guarded(TooFewAcks.checked(
                                 request,
-                                few -> few.answerTogether(exchange),
-                                outcome -> BatchAnswers.together(exchange, request, outcome))));
+                                few -> few.respondAtomic(exchange),
+                                outcome -> BatchResponse.respondAtomic(exchange, request, outcome))));
     }
 
     private static Command command(BatchOperation item) {

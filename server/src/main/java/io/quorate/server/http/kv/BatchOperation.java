@@ -72,7 +72,7 @@ sealed interface BatchOperation {
         for (String name : object.propertyNames()) {
             if (!members.contains(name) && !ALWAYS.contains(name)) {
                 throw ProblemException.badRequest(
-                        "There is no member '" + ProblemException.shown(name) + "' in " + op + ".");
+                        "There is no member '" + ProblemException.abbreviate(name) + "' in " + op + ".");
             }
         }
         return ValueMembers.key(object);
@@ -110,7 +110,7 @@ sealed interface BatchOperation {
         }
         return ttl.isMissingNode()
                 ? Optional.empty()
-                : Optional.of(WriteTerms.lifetime(ttl.isString() ? ttl.stringValue() : ttl.toString()));
+                : Optional.of(WriteParameters.lifetime(ttl.isString() ? ttl.stringValue() : ttl.toString()));
     }
 
     private static long amount(JsonNode object) {

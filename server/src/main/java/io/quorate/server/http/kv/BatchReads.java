@@ -15,55 +15,55 @@ import java.util.concurrent.TimeUnit;
  * of them within the time that one would have.
  */
 final class BatchReads {
-    private static final int MAX_AT_ONCE = 4;
+    private static final int MAX_IN_FLIGHT = 4;
 
-    private static final ReadOutcome TOO_LATE =
+    private static final ReadOutcome TIMED_OUT =
             new ReadOutcome.NotServed(Problem.DEADLINE, "the reads before it in the batch took all the time");
 
     private final WorkerService service;
     private final Exchange exchange;
     private final List<BatchOperation> items;
-    private final BatchAnswers answers;
-    private final Deque<Integer> left = new ArrayDeque<>();
+    private final BatchResponse response;
+    private final Deque<Integer> remaining = new ArrayDeque<>();
     private final long deadlineNanos;
 
     BatchReads(
             WorkerService service,
             Exchange exchange,
             List<BatchOperation> items,
-            BatchAnswers answers,
+            BatchResponse response,
             long timeoutMillis) {
         this.service = service;
         this.exchange = exchange;
         this.items = items;
-        this.answers = answers;
+        this.response = response;
         this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     }
 
     void add(int item) {
-        left.addLast(item);
+        remaining.addLast(item);
     }
 
     void start() {
-        for (int i = 0; i < MAX_AT_ONCE; i++) {
+        for (int i = 0; i < MAX_IN_FLIGHT; i++) {
             next();
         }
     }
 
     /** Begins the next read, unless the client is gone. */
     private void next() {
-        while (!left.isEmpty() && exchange.open()) {
-            int item = left.removeFirst();
+        while (!remaining.isEmpty() && exchange.isOpen()) {
+            int item = remaining.removeFirst();
             long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (millis > 0) {
                 service.as(exchange.caller())
                         .read(ReadRequest.linearizable(items.get(item).key()), millis, exchange.guarded(outcome -> {
-                            answers.read(item, outcome);
+                            response.read(item, outcome);
                             next();
                         }));
                 return;
             }
-            answers.read(item, TOO_LATE);
+            response.read(item, TIMED_OUT);
         }
     }
 }

@@ -44,12 +44,12 @@ final class Cursors {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toArray());
     }
 
-    private static Optional<Bytes> read(Query query, Predicate<Bytes> isSound) {
+    private static Optional<Bytes> read(Query query, Predicate<Bytes> isValid) {
         Optional<String> text = query.text("cursor");
         try {
             Optional<Bytes> cursor =
                     text.map(given -> Bytes.wrap(Base64.getUrlDecoder().decode(given)));
-            if (cursor.stream().allMatch(isSound)) {
+            if (cursor.stream().allMatch(isValid)) {
                 return cursor;
             }
         } catch (IllegalArgumentException malformed) {

@@ -3,7 +3,7 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Explanation;
 import io.quorate.api.Explanation.ReplicaTimes;
 import io.quorate.api.Outcome;
-import io.quorate.server.http.exchange.AnswerJson;
+import io.quorate.server.http.exchange.ResponseJson;
 import java.util.OptionalLong;
 import tools.jackson.core.JsonGenerator;
 
@@ -15,34 +15,34 @@ final class ExplanationJson {
 
     /** Writes the explanation, if the client asked for one. */
     static void write(JsonGenerator json, Outcome.Applied applied) {
-        applied.explanation().ifPresent(how -> write(json, how));
+        applied.explanation().ifPresent(explanation -> write(json, explanation));
     }
 
-    private static void write(JsonGenerator json, Explanation how) {
+    private static void write(JsonGenerator json, Explanation explanation) {
         json.writeObjectPropertyStart(MEMBER);
-        json.writeStringProperty("takenBy", how.takenBy());
-        json.writeStringProperty("leader", how.leader());
-        json.writeNumberProperty("partition", how.partition());
-        json.writeNumberProperty("term", how.revision().term());
-        json.writeNumberProperty("index", how.revision().index());
-        json.writeNumberProperty("quorum", how.quorum());
-        json.writeNumberProperty("arrivedMicros", how.arrivedMicros());
-        json.writeNumberProperty("appendedMicros", how.appendedMicros());
-        json.writeNumberProperty("committedMicros", how.committedMicros());
-        json.writeNumberProperty("answeredMicros", how.answeredMicros());
-        json.writeNumberProperty("explainedMicros", how.explainedMicros());
-        AnswerJson.objects(json, "replicas", how.replicas(), replica -> write(json, how, replica));
+        json.writeStringProperty("takenBy", explanation.takenBy());
+        json.writeStringProperty("leader", explanation.leader());
+        json.writeNumberProperty("partition", explanation.partition());
+        json.writeNumberProperty("term", explanation.revision().term());
+        json.writeNumberProperty("index", explanation.revision().index());
+        json.writeNumberProperty("quorum", explanation.quorum());
+        json.writeNumberProperty("arrivedMicros", explanation.arrivedMicros());
+        json.writeNumberProperty("appendedMicros", explanation.appendedMicros());
+        json.writeNumberProperty("committedMicros", explanation.committedMicros());
+        json.writeNumberProperty("answeredMicros", explanation.answeredMicros());
+        json.writeNumberProperty("explainedMicros", explanation.explainedMicros());
+        ResponseJson.objects(json, "replicas", explanation.replicas(), replica -> write(json, explanation, replica));
         json.writeEndObject();
     }
 
-    private static void write(JsonGenerator json, Explanation how, ReplicaTimes replica) {
+    private static void write(JsonGenerator json, Explanation explanation, ReplicaTimes replica) {
         json.writeStringProperty("worker", replica.worker());
-        json.writeStringProperty("role", replica.worker().equals(how.leader()) ? "leader" : "follower");
+        json.writeStringProperty("role", replica.worker().equals(explanation.leader()) ? "leader" : "follower");
         time(json, "receivedMicros", replica.receivedMicros());
         time(json, "onDiskMicros", replica.onDiskMicros());
         time(json, "acknowledgedMicros", replica.acknowledgedMicros());
         time(json, "appliedMicros", replica.appliedMicros());
-        time(json, "committedWithoutItMicros", how.committedWithout(replica.worker()));
+        time(json, "committedWithoutItMicros", explanation.committedWithout(replica.worker()));
     }
 
     /** Writes a time, or null when it is not known or would never have come. */

@@ -32,7 +32,7 @@ final class JsonValue {
             return read(parser, text);
         } catch (JacksonException malformed) {
             throw ProblemException.badRequest("The JSON body is malformed: "
-                    + ProblemException.shown(MalformedJsonException.reason(malformed)) + ". " + NOT_AN_ENVELOPE);
+                    + ProblemException.abbreviate(MalformedJsonException.reason(malformed)) + ". " + NOT_AN_ENVELOPE);
         }
     }
 

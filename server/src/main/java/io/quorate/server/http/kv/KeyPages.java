@@ -3,10 +3,10 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.RequestKeys;
+import io.quorate.server.http.exchange.ResponseJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,21 +33,21 @@ public final class KeyPages {
      *
      * @param more further members
      */
-    public static void answer(Exchange exchange, KeyPage page, Consumer<JsonGenerator> more) {
-        KeyPage fitting = fitting(page);
+    public static void respond(Exchange exchange, KeyPage page, Consumer<JsonGenerator> more) {
+        KeyPage truncated = truncated(page);
         exchange.json(200, json -> {
             json.writeArrayPropertyStart("keys");
-            fitting.keys().forEach(key -> write(json, key));
+            truncated.keys().forEach(key -> write(json, key));
             json.writeEndArray();
-            json.writeNumberProperty("count", fitting.keys().size());
-            if (fitting.more()) {
-                json.writeStringProperty("cursor", cursorOf(fitting.keys().getLast()));
+            json.writeNumberProperty("count", truncated.keys().size());
+            if (truncated.more()) {
+                json.writeStringProperty("cursor", cursorOf(truncated.keys().getLast()));
             }
             more.accept(json);
         });
     }
 
-    private static KeyPage fitting(KeyPage page) {
+    private static KeyPage truncated(KeyPage page) {
         long bytes = 0;
         for (int i = 0; i < page.keys().size(); i++) {
             bytes += page.keys().get(i).length();
@@ -69,7 +69,7 @@ public final class KeyPages {
             json.writeString(text.get());
         } else {
             json.writeStartObject();
-            AnswerJson.bytes(json, "key", key);
+            ResponseJson.bytes(json, "key", key);
             json.writeEndObject();
         }
     }

@@ -10,13 +10,13 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.CountScan;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.PartitionScans;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.Query;
 import io.quorate.server.http.exchange.RequestKeys;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class KvCollection {
 
     private final WorkerService service;
     private final HttpSettings settings;
-    private int underWay;
+    private int inFlight;
 
     public KvCollection(WorkerService service, HttpSettings settings) {
         this.service = service;
@@ -42,7 +42,7 @@ public final class KvCollection {
     }
 
     public void handle(Exchange exchange) {
-        exchange.at("/kv");
+        exchange.route("/kv");
         switch (exchange.method()) {
             case "GET", "HEAD" -> list(exchange);
             case "DELETE" -> delete(exchange);
@@ -57,7 +57,7 @@ public final class KvCollection {
             count(exchange, query);
         } else {
             MergedScan scan = scan(query, withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
-            run(exchange, scan, () -> answer(exchange, withValues, scan));
+            run(exchange, scan, () -> respond(exchange, withValues, scan));
         }
     }
 
@@ -67,9 +67,9 @@ public final class KvCollection {
                     "count=true counts every key with the prefix: it takes no limit and no cursor.");
         }
         Bytes prefix = RequestKeys.prefix(query);
-        CountScan scan = new CountScan(admitted(), prefix);
+        CountScan scan = new CountScan(admitScan(), prefix);
         run(exchange, scan, () -> {
-            refuse(scan.failure());
+            throwIfFailed(scan.failure());
             exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE)
                     .json(200, json -> json.writeNumberProperty("count", scan.count()));
         });
@@ -80,15 +80,15 @@ public final class KvCollection {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(query);
-        return new MergedScan(admitted(), prefix, from, limit, detail);
+        return new MergedScan(admitScan(), prefix, from, limit, detail);
     }
 
-    private static void answer(Exchange exchange, boolean withValues, MergedScan scan) {
+    private static void respond(Exchange exchange, boolean withValues, MergedScan scan) {
         if (scan.records().isEmpty()) {
-            refuse(scan.failure());
+            throwIfFailed(scan.failure());
         }
         exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE).json(200, json -> {
-            AnswerJson.objects(json, "items", scan.records(), each -> write(json, each, withValues));
+            ResponseJson.objects(json, "items", scan.records(), each -> write(json, each, withValues));
             json.writeNumberProperty("count", scan.records().size());
             scan.next().ifPresent(next -> json.writeStringProperty("cursor", Cursors.ofNext(next)));
         });
@@ -96,9 +96,9 @@ public final class KvCollection {
 
     private static void write(JsonGenerator json, KeyedRecord each, boolean withValue) {
         if (withValue) {
-            ValueForms.writeWhole(json, each.key(), each.record());
+            ValueForms.writeRecord(json, each.key(), each.record());
         } else {
-            AnswerJson.bytes(json, "key", each.key());
+            ResponseJson.bytes(json, "key", each.key());
             ValueForms.writeVersion(json, each.record());
         }
     }
@@ -115,14 +115,14 @@ public final class KvCollection {
     }
 
     private void deleteAll(Exchange exchange, Bytes from, MergedScan scan) {
-        if (!exchange.open()) {
+        if (!exchange.isOpen()) {
             return;
         }
         if (scan.records().isEmpty() && scan.failure().isPresent()) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-            refuse(scan.failure());
+            throwIfFailed(scan.failure());
         }
-        underWay++;
+        inFlight++;
         new PrefixDeletion(
                         service,
                         settings.requestTimeoutMillis(),
@@ -130,26 +130,26 @@ public final class KvCollection {
                         from,
                         scan.records(),
                         scan.next(),
-                        () -> underWay--)
-                .goOn();
+                        () -> inFlight--)
+                .advance();
     }
 
-    private void run(Exchange exchange, PartitionScans scans, Runnable whenEnded) {
-        underWay++;
-        new ScanRun(service, settings.requestTimeoutMillis(), exchange, scans, () -> {
-                    underWay--;
-                    whenEnded.run();
+    private void run(Exchange exchange, PartitionScans scans, Runnable onEnd) {
+        inFlight++;
+        new ScanDriver(service, settings.requestTimeoutMillis(), exchange, scans, () -> {
+                    inFlight--;
+                    onEnd.run();
                 })
-                .goOn();
+                .advance();
     }
 
     /** The number of partitions. Refuses the request when it is not known, or too many scans are under way. */
-    private int admitted() {
+    private int admitScan() {
         int partitions = service.map().partitions();
         if (partitions == 0) {
             throw ProblemException.withoutMap();
         }
-        if (underWay >= MAX_SCANS) {
+        if (inFlight >= MAX_SCANS) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
                     "This worker goes through all keys " + MAX_SCANS + " times at once: try again.");
@@ -157,7 +157,7 @@ public final class KvCollection {
         return partitions;
     }
 
-    private static void refuse(Optional<ScanOutcome.NotServed> failure) {
+    private static void throwIfFailed(Optional<ScanOutcome.NotServed> failure) {
         if (failure.isPresent()) {
             throw ProblemException.of(failure.get().problem(), failure.get().detail());
         }

@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 /** {@code /kv/{key}}: one key written, read, added to, given another lifetime, or deleted. */
 public final class KvHandler {
     public static final String PREFIX = "/kv/";
-    private static final List<String> PUT_PARAMETERS = List.of("raw", WriteTerms.TTL, WriteTerms.W, WriteTerms.EXPLAIN);
+    private static final List<String> PUT_PARAMETERS =
+            List.of("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
 
     private final WorkerService service;
     private final HttpSettings settings;
@@ -33,13 +34,13 @@ public final class KvHandler {
     }
 
     public void handle(Exchange exchange) {
-        exchange.at("/kv");
+        exchange.route("/kv");
         switch (exchange.method()) {
             case "GET", "HEAD" -> reads.handle(exchange);
             case "PUT" -> put(exchange);
             case "DELETE" -> delete(exchange);
             case "POST" -> add(exchange);
-            case "PATCH" -> retime(exchange);
+            case "PATCH" -> expire(exchange);
             default -> Routes.methodNotAllowed(exchange, "GET, HEAD, PUT, POST, PATCH, DELETE");
         }
     }
@@ -51,38 +52,38 @@ public final class KvHandler {
     private void put(Exchange exchange) {
         Bytes key = key(exchange);
         Query query = exchange.query(PUT_PARAMETERS);
-        WriteTerms terms = WriteTerms.of(exchange, query, true);
+        WriteParameters parameters = WriteParameters.of(exchange, query, true);
         ValueForms.Plan plan = ValueForms.plan(exchange, query.flag("raw"));
         int limit = plan.form() == ValueForm.JSON ? settings.maxJsonBodyBytes() : settings.maxValueBytes();
         exchange.readBody(limit, () -> ValueForms.tooLarge(settings.maxValueBytes()), body -> {
             Value value = ValueForms.value(plan, body, settings.maxValueBytes());
-            Lifetime lifetime = terms.lifetime().orElse(Lifetime.FOREVER);
+            Lifetime lifetime = parameters.lifetime().orElse(Lifetime.FOREVER);
             write(
                     exchange,
-                    terms.request(new Command.Put(key, value, terms.condition(), lifetime)),
-                    outcome -> OutcomeAnswers.put(exchange, key, outcome));
+                    parameters.request(new Command.Put(key, value, parameters.condition(), lifetime)),
+                    outcome -> WriteResponses.put(exchange, key, outcome));
         });
     }
 
     private void delete(Exchange exchange) {
         Bytes key = key(exchange);
-        Query query = exchange.query(List.of(WriteTerms.W, WriteTerms.EXPLAIN));
-        WriteTerms terms = WriteTerms.of(exchange, query, false);
+        Query query = exchange.query(List.of(WriteParameters.W, WriteParameters.EXPLAIN));
+        WriteParameters parameters = WriteParameters.of(exchange, query, false);
         write(
                 exchange,
-                terms.request(new Command.Delete(key, terms.condition())),
-                outcome -> OutcomeAnswers.delete(exchange, key, outcome));
+                parameters.request(new Command.Delete(key, parameters.condition())),
+                outcome -> WriteResponses.delete(exchange, key, outcome));
     }
 
     private void add(Exchange exchange) {
         Bytes key = key(exchange);
-        Query query = exchange.query(List.of("add", WriteTerms.W, WriteTerms.EXPLAIN));
+        Query query = exchange.query(List.of("add", WriteParameters.W, WriteParameters.EXPLAIN));
         long amount = amount(query);
-        WriteTerms terms = WriteTerms.of(exchange, query, false);
+        WriteParameters parameters = WriteParameters.of(exchange, query, false);
         write(
                 exchange,
-                terms.request(new Command.Add(key, amount, terms.condition())),
-                outcome -> OutcomeAnswers.put(exchange, key, outcome));
+                parameters.request(new Command.Add(key, amount, parameters.condition())),
+                outcome -> WriteResponses.put(exchange, key, outcome));
     }
 
     private static long amount(Query query) {
@@ -91,26 +92,27 @@ public final class KvHandler {
             return Long.parseLong(text);
         } catch (NumberFormatException malformed) {
             throw ProblemException.badRequest("POST to a key adds to its number: ?add=n, a whole number of 64 bits"
-                    + (text.isEmpty() ? "." : ", not '" + ProblemException.shown(text) + "'."));
+                    + (text.isEmpty() ? "." : ", not '" + ProblemException.abbreviate(text) + "'."));
         }
     }
 
-    private void retime(Exchange exchange) {
+    private void expire(Exchange exchange) {
         Bytes key = key(exchange);
-        Query query = exchange.query(List.of(WriteTerms.TTL, WriteTerms.W, WriteTerms.EXPLAIN));
-        WriteTerms terms = WriteTerms.of(exchange, query, true);
-        Lifetime lifetime = terms.lifetime()
+        Query query = exchange.query(List.of(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN));
+        WriteParameters parameters = WriteParameters.of(exchange, query, true);
+        Lifetime lifetime = parameters
+                .lifetime()
                 .orElseThrow(() -> ProblemException.badRequest(
                         "PATCH changes how long a key lives: ?ttl=30s, or ttl=none" + " so that it does not expire."));
-        WriteRequest request = terms.request(new Command.Retime(key, lifetime, terms.condition()));
-        write(exchange, request, outcome -> OutcomeAnswers.retime(exchange, request, outcome));
+        WriteRequest request = parameters.request(new Command.Retime(key, lifetime, parameters.condition()));
+        write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome));
     }
 
-    private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> answer) {
+    private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> respond) {
         service.as(exchange.caller())
                 .write(
                         request,
                         settings.requestTimeoutMillis(),
-                        exchange.guarded(TooFewAcks.checked(request, few -> few.answer(exchange), answer)));
+                        exchange.guarded(TooFewAcks.checked(request, few -> few.respond(exchange), respond)));
     }
 }

@@ -12,7 +12,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.port.WorkerService;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
@@ -39,14 +39,14 @@ final class KvReads {
      * @param condition under which the value is answered
      * @param explain writes how it went, if that was asked for
      */
-    private record Read(Exchange exchange, ReadRequest request, Condition condition, Optional<Explaining> explain) {
+    private record Read(Exchange exchange, ReadRequest request, Condition condition, Optional<ReadTrace> explain) {
         Consumer<JsonGenerator> explanation(Served served) {
             return json -> explain.ifPresent(how -> how.write(json, served));
         }
     }
 
     /** How a read went: who took it and who answered it, and how long that took. */
-    private record Explaining(String takenBy, int partition, long sinceNanos) {
+    private record ReadTrace(String takenBy, int partition, long sinceNanos) {
         void write(JsonGenerator json, Served served) {
             json.writeObjectPropertyStart(ExplanationJson.MEMBER);
             json.writeStringProperty("takenBy", takenBy);
@@ -55,7 +55,7 @@ final class KvReads {
             json.writeNumberProperty("partition", partition);
             json.writeNumberProperty("term", served.applied().term());
             json.writeStringProperty("applied", served.applied().toString());
-            json.writeStringProperty("consistency", written(served));
+            json.writeStringProperty("consistency", consistencyName(served));
             served.stalenessMillis().ifPresent(millis -> json.writeNumberProperty("stalenessMillis", millis));
             json.writeNumberProperty("tookMicros", (System.nanoTime() - sinceNanos) / NANOS_PER_MICRO);
             json.writeEndObject();
@@ -71,26 +71,26 @@ final class KvReads {
         Bytes key = KvHandler.key(exchange);
         Query query = exchange.query(ReadParameters.PARAMETERS);
         ReadRequest request = ReadParameters.of(key, query);
-        boolean explain = query.flag(WriteTerms.EXPLAIN);
+        boolean explain = query.flag(WriteParameters.EXPLAIN);
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
-        Read read = new Read(exchange, request, condition, explaining(key, explain));
+        Read read = new Read(exchange, request, condition, trace(key, explain));
         service.as(exchange.caller())
-                .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> answer(read, outcome)));
+                .read(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> respond(read, outcome)));
     }
 
-    private Optional<Explaining> explaining(Bytes key, boolean wanted) {
+    private Optional<ReadTrace> trace(Bytes key, boolean wanted) {
         int partitions = service.map().partitions();
         return wanted && partitions > 0
-                ? Optional.of(new Explaining(
+                ? Optional.of(new ReadTrace(
                         service.status().worker(), new Partitioning(partitions).of(key), System.nanoTime()))
                 : Optional.empty();
     }
 
-    private static void answer(Read read, ReadOutcome outcome) {
+    private static void respond(Read read, ReadOutcome outcome) {
         Exchange exchange = read.exchange();
         if (outcome instanceof ReadOutcome.Found(Record record, Served _)
                 && !read.condition().holds(Optional.of(record))) {
-            OutcomeAnswers.refused(exchange, new Outcome.ConditionFailed(record.revision()));
+            WriteResponses.reject(exchange, new Outcome.ConditionFailed(record.revision()));
             return;
         }
         exchange.with(HttpHeaders.VARY, HttpHeaders.ACCEPT);
@@ -101,7 +101,7 @@ final class KvReads {
             }
             case ReadOutcome.Missing(Served served) -> {
                 served(exchange, served);
-                exchange.refuse(
+                exchange.reject(
                         ProblemException.of(
                                 Problem.KEY_NOT_FOUND,
                                 "There is no key " + read.request().key() + "."),
@@ -109,23 +109,23 @@ final class KvReads {
                         read.explanation(served));
             }
             case ReadOutcome.NotServed(Problem problem, String detail) ->
-                exchange.refuse(ProblemException.of(problem, detail));
+                exchange.reject(ProblemException.of(problem, detail));
         }
     }
 
     /** An answer that explains the read is a JSON object, whatever form the value has, and it is never 304. */
     private static void found(Read read, Record record, Served served) {
         Exchange exchange = read.exchange();
-        MediaTypes.Wanted wanted = read.explain().isPresent()
-                ? MediaTypes.Wanted.JSON
-                : MediaTypes.wanted(exchange.header(HttpHeaders.ACCEPT));
-        ValueForm form = ValueForms.answered(record.value(), wanted);
+        MediaTypes.Preference wanted = read.explain().isPresent()
+                ? MediaTypes.Preference.JSON
+                : MediaTypes.preference(exchange.header(HttpHeaders.ACCEPT));
+        ValueForm form = ValueForms.responseForm(record.value(), wanted);
         String tag = EntityTags.of(record, form);
         version(exchange.with(HttpHeaders.ETAG, tag), record);
         if (read.explain().isEmpty() && EntityTags.match(exchange.list(HttpHeaders.IF_NONE_MATCH), tag)) {
             exchange.empty(304);
         } else if (form == ValueForm.RAW) {
-            ValueForms.answerBytes(exchange, record.value(), wanted);
+            ValueForms.respondWithBytes(exchange, record.value(), wanted);
         } else {
             exchange.json(200, json -> {
                 ValueForms.write(json, read.request().key(), record);
@@ -137,7 +137,7 @@ final class KvReads {
     private static void version(Exchange exchange, Record record) {
         exchange.with(KvHeaders.REVISION, record.revision().toString());
         if (record.expiresMillis() != Record.NEVER) {
-            exchange.with(KvHeaders.TTL, left(record.expiresMillis()));
+            exchange.with(KvHeaders.TTL, remainingTtl(record.expiresMillis()));
         }
         if (record.value().form() == ValueForm.RAW) {
             exchange.with(
@@ -149,19 +149,19 @@ final class KvReads {
     }
 
     /** How long a key still lives, at least {@code 1ms}, as what is answered has not expired. */
-    private static String left(long expiresMillis) {
-        return Math.max(1, expiresMillis - Staged.wallMillis()) + "ms";
+    private static String remainingTtl(long expiresMillis) {
+        return Math.max(1, expiresMillis - InjectedFaults.wallMillis()) + "ms";
     }
 
     private static void served(Exchange exchange, Served served) {
         exchange.with(KvHeaders.SERVED_BY, served.worker())
                 .with(KvHeaders.ROLE, served.role())
-                .with(KvHeaders.CONSISTENCY, written(served))
+                .with(KvHeaders.CONSISTENCY, consistencyName(served))
                 .with(KvHeaders.APPLIED, served.applied().toString());
         served.stalenessMillis().ifPresent(millis -> exchange.with(KvHeaders.STALENESS, millis + "ms"));
     }
 
-    private static String written(Served served) {
+    private static String consistencyName(Served served) {
         return served.consistency().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -21,16 +21,16 @@ import java.util.Optional;
  * <p>After the first key that was not deleted no further one is begun.
  */
 final class PrefixDeletion {
-    private static final int MAX_UNDER_WAY = 64;
+    private static final int MAX_IN_FLIGHT = 64;
 
     private final WorkerService service;
     private final long timeoutMillis;
     private final Exchange exchange;
-    private final Runnable whenEnded;
-    private final Deque<KeyedRecord> left;
+    private final Runnable onEnd;
+    private final Deque<KeyedRecord> remaining;
     private final Bytes from;
     private final Optional<Bytes> next;
-    private int underWay;
+    private int inFlight;
     private boolean ended;
     private int deleted;
     private int unknown;
@@ -48,30 +48,30 @@ final class PrefixDeletion {
             Bytes from,
             List<KeyedRecord> keys,
             Optional<Bytes> next,
-            Runnable whenEnded) {
+            Runnable onEnd) {
         this.service = service;
         this.timeoutMillis = timeoutMillis;
         this.exchange = exchange;
         this.from = from;
-        this.left = new ArrayDeque<>(keys);
+        this.remaining = new ArrayDeque<>(keys);
         this.next = next;
-        this.whenEnded = whenEnded;
+        this.onEnd = onEnd;
     }
 
-    void goOn() {
-        while (failure.isEmpty() && underWay < MAX_UNDER_WAY && !left.isEmpty()) {
-            underWay++;
-            Command delete = new Command.Delete(left.removeFirst().key());
+    void advance() {
+        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && !remaining.isEmpty()) {
+            inFlight++;
+            Command delete = new Command.Delete(remaining.removeFirst().key());
             service.as(exchange.caller()).write(WriteRequest.of(delete), timeoutMillis, exchange.guarded(outcome -> {
-                underWay--;
+                inFlight--;
                 count(outcome);
-                goOn();
+                advance();
             }));
         }
-        if (!ended && underWay == 0) {
+        if (!ended && inFlight == 0) {
             ended = true;
-            whenEnded.run();
-            answer();
+            onEnd.run();
+            respond();
         }
     }
 
@@ -88,17 +88,17 @@ final class PrefixDeletion {
         }
     }
 
-    private void answer() {
+    private void respond() {
         if (failure.isPresent() && deleted == 0) {
             String outcome = unknown > 0 ? Problems.UNKNOWN : Problems.NOT_APPLIED;
-            exchange.with(KvHeaders.OUTCOME, outcome).refuse(failure.get(), outcome, _ -> {});
+            exchange.with(KvHeaders.OUTCOME, outcome).reject(failure.get(), outcome, _ -> {});
             return;
         }
-        Optional<Bytes> goOnAt = failure.isPresent() ? Optional.of(from) : next;
+        Optional<Bytes> resumeAt = failure.isPresent() ? Optional.of(from) : next;
         exchange.json(200, json -> {
             json.writeNumberProperty("deleted", deleted);
             json.writeNumberProperty("unknown", unknown);
-            goOnAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));
+            resumeAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));
             failure.ifPresent(refusal -> json.writeStringProperty("detail", refusal.detail()));
         });
     }

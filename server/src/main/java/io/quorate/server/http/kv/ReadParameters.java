@@ -17,7 +17,7 @@ final class ReadParameters {
     private static final String MAX_STALENESS = "maxStaleness";
     private static final String MIN_REVISION = "minRevision";
 
-    static final List<String> PARAMETERS = List.of(CONSISTENCY, MAX_STALENESS, MIN_REVISION, WriteTerms.EXPLAIN);
+    static final List<String> PARAMETERS = List.of(CONSISTENCY, MAX_STALENESS, MIN_REVISION, WriteParameters.EXPLAIN);
 
     private ReadParameters() {}
 
@@ -34,7 +34,7 @@ final class ReadParameters {
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
             default ->
-                throw ProblemException.badRequest("There is no consistency '" + ProblemException.shown(wanted)
+                throw ProblemException.badRequest("There is no consistency '" + ProblemException.abbreviate(wanted)
                         + "' in this version: known are linearizable, bounded, local.");
         };
     }
@@ -55,7 +55,7 @@ final class ReadParameters {
             return millis;
         }
         throw ProblemException.badRequest("maxStaleness is a whole number with ms, s, m or h, from 1ms to 1h, not '"
-                + ProblemException.shown(text.get()) + "'. A bare number is in seconds.");
+                + ProblemException.abbreviate(text.get()) + "'. A bare number is in seconds.");
     }
 
     private static Revision minRevision(Query query) {
@@ -66,6 +66,6 @@ final class ReadParameters {
         return Revision.parse(text.get())
                 .orElseThrow(() ->
                         ProblemException.badRequest("minRevision is a revision as answers give it, such as 7-41, not '"
-                                + ProblemException.shown(text.get()) + "'."));
+                                + ProblemException.abbreviate(text.get()) + "'."));
     }
 }

@@ -10,9 +10,9 @@ import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.RequestKeys;
 import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ public final class ReplicateHandler {
     private static final Set<String> MEMBERS =
             Set.of("value", "valueBase64", "contentType", "originTimeMillis", "origin");
     private static final int MAX_ORIGIN_CHARS = 256;
-    private static final String FORM = "The body is {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"};"
+    private static final String USAGE = "The body is {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"};"
             + " bytes that are no text go under valueBase64, with their contentType.";
     private final WorkerService service;
     private final HttpSettings settings;
@@ -45,18 +45,18 @@ public final class ReplicateHandler {
                         .write(
                                 WriteRequest.of(command(key, body)),
                                 settings.requestTimeoutMillis(),
-                                exchange.guarded(outcome -> OutcomeAnswers.replicate(exchange, key, outcome))));
+                                exchange.guarded(outcome -> WriteResponses.replicate(exchange, key, outcome))));
     }
 
     private Command command(Bytes key, Bytes body) {
         JsonNode document;
         try {
-            document = WrittenJson.only(WrittenText.of(body));
+            document = JsonDocuments.only(TextDecoding.decode(body));
         } catch (IOException | MalformedJsonException malformed) {
-            throw ProblemException.badRequest("The JSON body is malformed. " + FORM);
+            throw ProblemException.badRequest("The JSON body is malformed. " + USAGE);
         }
         if (!document.isObject() || !MEMBERS.containsAll(document.propertyNames())) {
-            throw ProblemException.badRequest(FORM);
+            throw ProblemException.badRequest(USAGE);
         }
         Value value = ValueMembers.value(document, settings.maxValueBytes());
         String origin = origin(document.path("origin"));

@@ -42,10 +42,10 @@ public final class SessionHandler {
                 .write(
                         WriteRequest.of(new Command.OpenSession(key)),
                         settings.requestTimeoutMillis(),
-                        exchange.guarded(outcome -> answer(exchange, partition, outcome)));
+                        exchange.guarded(outcome -> respond(exchange, partition, outcome)));
     }
 
-    private static void answer(Exchange exchange, int partition, Outcome outcome) {
+    private static void respond(Exchange exchange, int partition, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
             exchange.with(KvHeaders.OUTCOME, Problems.APPLIED).json(201, json -> {
                 json.writeStringProperty("session", new Session(partition, applied.revision()).toString());
@@ -53,7 +53,7 @@ public final class SessionHandler {
                 json.writeNumberProperty("idleMillis", Session.IDLE_MILLIS);
             });
         } else {
-            OutcomeAnswers.refused(exchange, outcome);
+            WriteResponses.reject(exchange, outcome);
         }
     }
 }

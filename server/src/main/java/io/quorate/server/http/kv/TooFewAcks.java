@@ -3,10 +3,10 @@ package io.quorate.server.http.kv;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
@@ -14,10 +14,10 @@ import tools.jackson.core.JsonGenerator;
 /** A write that is applied, and that fewer replicas are known to have on disk than it asked for with {@code w}. */
 record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
     /** Takes the outcome of a write; only one that asked for {@code w} is looked at before it is answered. */
-    static Consumer<Outcome> checked(WriteRequest request, Consumer<TooFewAcks> whenFew, Consumer<Outcome> answer) {
+    static Consumer<Outcome> checked(WriteRequest request, Consumer<TooFewAcks> onTooFew, Consumer<Outcome> respond) {
         return request.acks() == WriteRequest.AS_THE_CLUSTER
-                ? answer
-                : outcome -> of(request, outcome).ifPresentOrElse(whenFew, () -> answer.accept(outcome));
+                ? respond
+                : outcome -> of(request, outcome).ifPresentOrElse(onTooFew, () -> respond.accept(outcome));
     }
 
     /** The outcome of a write, if it is such a one. */
@@ -29,7 +29,7 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
         return applied.acks() < wanted ? Optional.of(new TooFewAcks(request, applied, wanted)) : Optional.empty();
     }
 
-    ProblemException refusal() {
+    ProblemException problem() {
         return ProblemException.of(
                 Problem.TOO_FEW_ACKS,
                 "The write is applied and %d replicas have it on disk; that %d have it was not confirmed in time. Do not send it again."
@@ -40,26 +40,26 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
     void write(JsonGenerator json) {
         writeShared(json);
         json.writeBooleanProperty("existed", applied.existed());
-        applied.result().ifPresent(number -> AnswerJson.bytes(json, "value", number));
+        applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
         ExplanationJson.write(json, applied);
     }
 
     private void writeShared(JsonGenerator json) {
         json.writeStringProperty("revision", applied.revision().toString());
-        OutcomeAnswers.acknowledged(json, applied);
+        WriteResponses.writeAcks(json, applied);
     }
 
-    void answer(Exchange exchange) {
-        OutcomeAnswers.tagged(exchange, applied);
-        exchange.refuse(refusal(), Problems.APPLIED, this::write);
+    void respond(Exchange exchange) {
+        WriteResponses.withOutcomeHeaders(exchange, applied);
+        exchange.reject(problem(), Problems.APPLIED, this::write);
     }
 
     /** Answers an atomic batch, with what its commands came to. */
-    void answerTogether(Exchange exchange) {
-        OutcomeAnswers.tagged(exchange, applied);
-        exchange.refuse(refusal(), Problems.APPLIED, json -> {
+    void respondAtomic(Exchange exchange) {
+        WriteResponses.withOutcomeHeaders(exchange, applied);
+        exchange.reject(problem(), Problems.APPLIED, json -> {
             writeShared(json);
-            BatchAnswers.items(json, request, applied);
+            BatchResponse.items(json, request, applied);
         });
     }
 }

@@ -6,10 +6,10 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.http.HttpHeaders;
 import tools.jackson.core.JsonGenerator;
 
@@ -33,11 +33,11 @@ public final class ValueForms {
                     "Content-Range is not supported: a value is written as a whole. Nothing was written.");
         }
         if (contentEncoding != null && !contentEncoding.equalsIgnoreCase("identity")) {
-            throw ProblemException.badRequest("Content-Encoding " + ProblemException.shown(contentEncoding)
+            throw ProblemException.badRequest("Content-Encoding " + ProblemException.abbreviate(contentEncoding)
                     + " is not supported: send the body as it is to be stored.");
         }
         if (!raw && contentType != null && MediaTypes.isJson(contentType)) {
-            if (MediaTypes.hasForeignCharset(contentType)) {
+            if (MediaTypes.hasUnsupportedCharset(contentType)) {
                 throw ProblemException.badRequest("JSON is UTF-8; another charset is not supported.");
             }
             return new Plan(ValueForm.JSON, "");
@@ -70,7 +70,7 @@ public final class ValueForms {
     }
 
     /** The form in which a client gets the value. */
-    static ValueForm answered(Value value, MediaTypes.Wanted wanted) {
+    static ValueForm responseForm(Value value, MediaTypes.Preference wanted) {
         return switch (wanted) {
             case JSON -> ValueForm.JSON;
             case BYTES -> ValueForm.RAW;
@@ -79,27 +79,27 @@ public final class ValueForms {
     }
 
     /** Answers with the bytes of the value. */
-    static void answerBytes(Exchange exchange, Value value, MediaTypes.Wanted wanted) {
+    static void respondWithBytes(Exchange exchange, Value value, MediaTypes.Preference wanted) {
         // Whatever a client stored is not to run as a page of this server.
         exchange.with("Content-Security-Policy", "default-src 'none'; sandbox")
                 .end(200, rawType(value, wanted), value.bytes());
     }
 
-    private static String rawType(Value value, MediaTypes.Wanted wanted) {
-        boolean known = wanted == MediaTypes.Wanted.STORED
+    private static String rawType(Value value, MediaTypes.Preference wanted) {
+        boolean known = wanted == MediaTypes.Preference.STORED
                 && !value.contentType().isBlank()
                 && Value.isStorableType(value.contentType());
         return known ? value.contentType() : MediaTypes.OCTET_STREAM;
     }
 
     static void write(JsonGenerator json, Bytes key, Record record) {
-        AnswerJson.bytes(json, "key", key);
-        AnswerJson.bytes(json, "value", record.value().bytes());
+        ResponseJson.bytes(json, "key", key);
+        ResponseJson.bytes(json, "value", record.value().bytes());
         writeVersion(json, record);
     }
 
     /** Writes all of a record that a client needs to store the same one again. */
-    static void writeWhole(JsonGenerator json, Bytes key, Record record) {
+    static void writeRecord(JsonGenerator json, Bytes key, Record record) {
         write(json, key, record);
         writeContentType(json, record.value());
     }

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 final class ValueMembers {
     private ValueMembers() {}
 
-    /** The value of an object that {@link io.quorate.server.text.WrittenJson} read, so that it is a text. */
+    /** The value of an object that {@link io.quorate.server.text.JsonDocuments} read, so that it is a text. */
     static Value value(JsonNode object, int maxValueBytes) {
         JsonNode text = object.path("value");
         JsonNode base64 = object.path("valueBase64");

@@ -2,9 +2,9 @@
  * Keys read, written, listed and deleted: {@code /kv}, {@code /batch}, {@code /sessions}, {@code /replicate} and
  * {@code /keys}.
  *
- * <p>{@code KvHandler} reads a {@code PUT}: {@code WriteTerms.of} takes the terms off headers and parameters,
+ * <p>{@code KvHandler} reads a {@code PUT}: {@code WriteParameters.of} takes the terms off headers and parameters,
  * {@code ValueForms.value} the value off the body. The command goes to {@code WorkerService.write}, and
- * {@code OutcomeAnswers} tells the client what became of it.
+ * {@code WriteResponses} tells the client what became of it.
  *
  * <p>Uses {@code exchange}.
  */

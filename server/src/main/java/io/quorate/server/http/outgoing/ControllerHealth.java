@@ -1,7 +1,7 @@
 package io.quorate.server.http.outgoing;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,14 +16,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the other controllers who they are and which release they run; used on one event loop. */
 public final class ControllerHealth {
-    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private final Upstream upstream;
+    private final NodeHttpClient upstream;
     private final long timeoutMillis;
 
-    public ControllerHealth(Vertx vertx, Dialling dialling, long timeoutMillis) {
-        this.upstream = new Upstream(vertx, dialling, timeoutMillis, MAX_ANSWER_BYTES);
+    public ControllerHealth(Vertx vertx, Dialer dialer, long timeoutMillis) {
+        this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -32,27 +32,29 @@ public final class ControllerHealth {
      *
      * @param others their HTTP addresses by id
      */
-    public void ask(Map<String, String> others, Consumer<SortedMap<String, Software>> whenDone) {
-        SortedMap<String, Software> heard = new TreeMap<>();
+    public void query(Map<String, String> others, Consumer<SortedMap<String, Software>> callback) {
+        SortedMap<String, Software> versions = new TreeMap<>();
         if (others.isEmpty()) {
-            whenDone.accept(heard);
+            callback.accept(versions);
         }
-        others.forEach((id, address) -> ask(address, said -> {
-            heard.put(
+        others.forEach((id, address) -> query(address, identity -> {
+            versions.put(
                     id,
-                    said.filter(one -> one.id().equals(id)).map(Said::software).orElse(Software.UNKNOWN));
-            if (heard.size() == others.size()) {
-                whenDone.accept(heard);
+                    identity.filter(one -> one.id().equals(id))
+                            .map(Identity::software)
+                            .orElse(Software.UNKNOWN));
+            if (versions.size() == others.size()) {
+                callback.accept(versions);
             }
         }));
     }
 
     /** Asks whoever is at an HTTP address; the answer is empty unless that is a controller. */
-    public void ask(String address, Consumer<Optional<Said>> whenDone) {
-        upstream.ask(
-                new Upstream.Request(
-                        "GET", address, "/health", Map.of(Upstream.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
-                answer -> whenDone.accept(read(answer)));
+    public void query(String address, Consumer<Optional<Identity>> callback) {
+        upstream.send(
+                new NodeHttpClient.Request(
+                        "GET", address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), Bytes.EMPTY, timeoutMillis),
+                answer -> callback.accept(read(answer)));
     }
 
     /**
@@ -62,17 +64,17 @@ public final class ControllerHealth {
      * @param peer host and port for the other controllers
      * @param member whether it is in any group
      */
-    public record Said(String id, Software software, String address, String peer, boolean member, String cluster) {}
+    public record Identity(String id, Software software, String address, String peer, boolean member, String cluster) {}
 
     /** Reads the answer to {@code GET /health}; empty unless a controller gave it. */
-    public static Optional<Said> read(Upstream.Answer answer) {
-        if (!(answer instanceof Upstream.Answer.Answered answered)) {
+    public static Optional<Identity> read(NodeHttpClient.Result answer) {
+        if (!(answer instanceof NodeHttpClient.Result.Response answered)) {
             return Optional.empty();
         }
         try {
             return Optional.of(MAPPER.readTree(answered.body().toArray()))
                     .filter(health -> health.has("workers_count"))
-                    .map(health -> new Said(
+                    .map(health -> new Identity(
                             health.path("id").asString(""),
                             software(health),
                             health.path("address").asString(""),
@@ -89,7 +91,7 @@ public final class ControllerHealth {
         return health.has("level")
                 ? new Software(
                         health.path("version").asString(""),
-                        health.path("level").asInt(Level.FIRST),
+                        health.path("level").asInt(FeatureLevel.FIRST),
                         health.path("certified").asBoolean(false))
                 : Software.FIRST_RELEASE;
     }

@@ -1,7 +1,7 @@
 package io.quorate.server.http.outgoing;
 
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.server.http.exchange.MediaTypes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,28 +20,28 @@ import java.util.stream.Stream;
  * that is not active points to.
  */
 public final class HeartbeatClient {
-    private static final long MAX_ANSWER_BYTES = 64L << 20;
+    private static final long MAX_RESPONSE_BYTES = 64L << 20;
 
     /** How many reports give a heartbeat a millisecond more, as thousands of them take longer. */
     private static final int REPORTS_PER_MILLI = 8;
 
-    private final Upstream upstream;
-    private final List<String> firstContacts;
+    private final NodeHttpClient upstream;
+    private final List<String> seeds;
     private final long timeoutMillis;
     private List<String> controllers;
     private String current;
-    private boolean underWay;
+    private boolean inFlight;
 
     /**
-     * @param firstContacts HTTP addresses of controllers, at least one
+     * @param seeds HTTP addresses of controllers, at least one
      * @param timeoutMillis how long one heartbeat of few reports may take, all controllers that are tried included
      */
-    public HeartbeatClient(Vertx vertx, Dialling dialling, List<String> firstContacts, long timeoutMillis) {
-        this.firstContacts = List.copyOf(firstContacts);
-        this.controllers = this.firstContacts;
+    public HeartbeatClient(Vertx vertx, Dialer dialer, List<String> seeds, long timeoutMillis) {
+        this.seeds = List.copyOf(seeds);
+        this.controllers = this.seeds;
         this.current = this.controllers.getFirst();
         this.timeoutMillis = timeoutMillis;
-        this.upstream = new Upstream(vertx, dialling, timeoutMillis, MAX_ANSWER_BYTES);
+        this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
     }
 
     /** What came of a heartbeat. */
@@ -51,7 +51,7 @@ public final class HeartbeatClient {
          *
          * @param controller its address
          */
-        record Answered(String controller, HeartbeatAnswer answer) implements Reply {}
+        record Answered(String controller, HeartbeatResponse answer) implements Reply {}
 
         /**
          * No controller answered.
@@ -66,12 +66,12 @@ public final class HeartbeatClient {
      *
      * @return whether it is sent and {@code whenDone} will be called
      */
-    public boolean send(Heartbeat heartbeat, Consumer<Reply> whenDone) {
-        if (underWay) {
+    public boolean send(Heartbeat heartbeat, Consumer<Reply> callback) {
+        if (inFlight) {
             return false;
         }
-        underWay = true;
-        new Round(heartbeat, whenDone).tryNext(current);
+        inFlight = true;
+        new Round(heartbeat, callback).tryNext(current);
         return true;
     }
 
@@ -79,11 +79,11 @@ public final class HeartbeatClient {
      * Remembers where the controllers are, the active one first. The first contacts are asked when none of them answers.
      * If those must not be asked in plain, neither must the others.
      */
-    public void moved(List<String> addresses) {
-        boolean tls = firstContacts.stream().allMatch(HttpAddress::isTls);
+    public void updateControllers(List<String> addresses) {
+        boolean tls = seeds.stream().allMatch(HttpAddress::isTls);
         controllers = Stream.concat(
                         addresses.stream().map(address -> tls ? address.replaceFirst("^http:", "https:") : address),
-                        firstContacts.stream())
+                        seeds.stream())
                 .distinct()
                 .toList();
         current = controllers.getFirst();
@@ -97,58 +97,58 @@ public final class HeartbeatClient {
     /** One heartbeat, offered to one controller after the other until one takes it. */
     private final class Round {
         private final io.quorate.api.Bytes body;
-        private final Consumer<Reply> whenDone;
+        private final Consumer<Reply> callback;
         private final long deadlineNanos;
         private final List<String> tried = new ArrayList<>();
         private final List<String> failures = new ArrayList<>();
         private Optional<Reply> notActive = Optional.empty();
 
-        Round(Heartbeat heartbeat, Consumer<Reply> whenDone) {
+        Round(Heartbeat heartbeat, Consumer<Reply> callback) {
             long millis = timeoutMillis + heartbeat.reports().size() / REPORTS_PER_MILLI;
             this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
             this.body = HeartbeatJson.write(heartbeat);
-            this.whenDone = whenDone;
+            this.callback = callback;
         }
 
         /** Asks a controller. The first is asked however little time is left, so that there is always a result. */
         void tryNext(String controller) {
             long remainingMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (remainingMillis <= 0 && !tried.isEmpty()) {
-                giveUp();
+                fail();
                 return;
             }
             tried.add(controller);
             int left = Math.max(1, untried().size() + 1);
-            upstream.ask(
-                    new Upstream.Request(
+            upstream.send(
+                    new NodeHttpClient.Request(
                             "POST",
                             controller,
                             "/heartbeat",
                             Map.of("Content-Type", MediaTypes.JSON),
                             body,
                             Math.max(1, remainingMillis / left)),
-                    answer -> take(controller, answer));
+                    answer -> handleResponse(controller, answer));
         }
 
-        private void take(String controller, Upstream.Answer answer) {
+        private void handleResponse(String controller, NodeHttpClient.Result answer) {
             switch (answer) {
-                case Upstream.Answer.Unreached(String detail) -> next(controller + ": " + detail);
-                case Upstream.Answer.Lost(String detail) -> next(controller + ": " + detail);
-                case Upstream.Answer.Answered answered ->
+                case NodeHttpClient.Result.NotSent(String detail) -> next(controller + ": " + detail);
+                case NodeHttpClient.Result.Lost(String detail) -> next(controller + ": " + detail);
+                case NodeHttpClient.Result.Response answered ->
                     HeartbeatJson.readAnswer(answered.body())
                             .ifPresentOrElse(
-                                    read -> decide(controller, read),
+                                    read -> handleReply(controller, read),
                                     () -> next(controller + ": status " + answered.status() + answered.detail()));
             }
         }
 
-        private void decide(String controller, HeartbeatAnswer answer) {
-            if (answer instanceof HeartbeatAnswer.NotActive(Optional<String> active)) {
+        private void handleReply(String controller, HeartbeatResponse answer) {
+            if (answer instanceof HeartbeatResponse.NotActive(Optional<String> active)) {
                 notActive = Optional.of(new Reply.Answered(controller, answer));
                 failures.add(controller + ": not active");
                 active.filter(hint -> !tried.contains(hint))
                         .or(this::untriedOne)
-                        .ifPresentOrElse(this::tryNext, this::giveUp);
+                        .ifPresentOrElse(this::tryNext, this::fail);
             } else {
                 current = controller;
                 finish(new Reply.Answered(controller, answer));
@@ -157,7 +157,7 @@ public final class HeartbeatClient {
 
         private void next(String failure) {
             failures.add(failure);
-            untriedOne().ifPresentOrElse(this::tryNext, this::giveUp);
+            untriedOne().ifPresentOrElse(this::tryNext, this::fail);
         }
 
         private List<String> untried() {
@@ -169,15 +169,15 @@ public final class HeartbeatClient {
         }
 
         /** Ends the round. The next heartbeat begins with another controller than this one did. */
-        private void giveUp() {
+        private void fail() {
             int at = controllers.indexOf(tried.isEmpty() ? current : tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());
             finish(notActive.orElseGet(() -> new Reply.Unanswered(String.join("; ", failures))));
         }
 
         private void finish(Reply reply) {
-            underWay = false;
-            whenDone.accept(reply);
+            inFlight = false;
+            callback.accept(reply);
         }
     }
 }

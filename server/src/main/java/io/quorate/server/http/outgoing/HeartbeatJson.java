@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -28,7 +28,7 @@ public final class HeartbeatJson {
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .addMixIn(HeartbeatAnswer.class, AnswerKinds.class)
+            .addMixIn(HeartbeatResponse.class, AnswerKinds.class)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -38,7 +38,7 @@ public final class HeartbeatJson {
             .build();
 
     /** What members mean that the first release does not send. */
-    private static final ObjectNode LATER_MEMBERS = MAPPER.createObjectNode()
+    private static final ObjectNode DEFAULTS = MAPPER.createObjectNode()
             .put("stopped", 0)
             .put("diskLow", false)
             .put("accessVersion", 0)
@@ -57,10 +57,10 @@ public final class HeartbeatJson {
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "answer")
     @JsonSubTypes({
-        @JsonSubTypes.Type(value = HeartbeatAnswer.Heard.class, name = "heard"),
-        @JsonSubTypes.Type(value = HeartbeatAnswer.NotActive.class, name = "notActive"),
-        @JsonSubTypes.Type(value = HeartbeatAnswer.NotYet.class, name = "notYet"),
-        @JsonSubTypes.Type(value = HeartbeatAnswer.Refused.class, name = "refused")
+        @JsonSubTypes.Type(value = HeartbeatResponse.Accepted.class, name = "heard"),
+        @JsonSubTypes.Type(value = HeartbeatResponse.NotActive.class, name = "notActive"),
+        @JsonSubTypes.Type(value = HeartbeatResponse.NotReady.class, name = "notYet"),
+        @JsonSubTypes.Type(value = HeartbeatResponse.Rejected.class, name = "refused")
     })
     private interface AnswerKinds {}
 
@@ -75,13 +75,13 @@ public final class HeartbeatJson {
     }
 
     /** An answer as the body of its response. */
-    public static Bytes write(HeartbeatAnswer answer) {
+    public static Bytes write(HeartbeatResponse answer) {
         return versioned(tree(answer));
     }
 
     /** The answer in a body, whatever else is in it, or empty when there is none of this version. */
-    public static Optional<HeartbeatAnswer> readAnswer(Bytes body) {
-        return read(body, HeartbeatAnswer.class);
+    public static Optional<HeartbeatResponse> readAnswer(Bytes body) {
+        return read(body, HeartbeatResponse.class);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class HeartbeatJson {
      *
      * @param present members that the object has already
      */
-    public static void writeMembers(HeartbeatAnswer answer, JsonGenerator json, List<String> present) {
+    public static void writeMembers(HeartbeatResponse answer, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);
         tree(answer).properties().stream()
                 .filter(member -> !present.contains(member.getKey()))
@@ -99,7 +99,7 @@ public final class HeartbeatJson {
                 });
     }
 
-    private static ObjectNode tree(HeartbeatAnswer answer) {
+    private static ObjectNode tree(HeartbeatResponse answer) {
         return MAPPER.valueToTree(answer);
     }
 
@@ -109,7 +109,7 @@ public final class HeartbeatJson {
         return Bytes.wrap(MAPPER.writeValueAsBytes(object));
     }
 
-    private static ObjectNode completed(ObjectNode received) {
+    private static ObjectNode withDefaults(ObjectNode received) {
         for (JsonNode report : received.path("reports")) {
             if (report instanceof ObjectNode members && !members.has(DAMAGED)) {
                 members.put(DAMAGED, false);
@@ -121,7 +121,7 @@ public final class HeartbeatJson {
         if (received.path("map") instanceof ObjectNode map) {
             map.withObjectProperty("regions");
         }
-        return LATER_MEMBERS.deepCopy().setAll(received);
+        return DEFAULTS.deepCopy().setAll(received);
     }
 
     private static <T> Optional<T> read(Bytes body, Class<T> type) {
@@ -130,7 +130,7 @@ public final class HeartbeatJson {
             boolean known = tree.isObject()
                     && tree.path("version").isInt()
                     && tree.path("version").intValue() == VERSION;
-            return known ? Optional.of(MAPPER.treeToValue(completed((ObjectNode) tree), type)) : Optional.empty();
+            return known ? Optional.of(MAPPER.treeToValue(withDefaults((ObjectNode) tree), type)) : Optional.empty();
         } catch (JacksonException | IllegalArgumentException malformed) {
             return Optional.empty();
         }

@@ -14,70 +14,70 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Asks other workers for where a SCAN of a Redis client goes on; used on one event loop. */
 public final class ScanPositionClient {
-    private static final long MAX_ANSWER_BYTES = 16 << 10;
+    private static final long MAX_RESPONSE_BYTES = 16 << 10;
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private final Vertx vertx;
-    private final Dialling dialling;
+    private final Dialer dialer;
     private final long timeoutMillis;
-    private @Nullable Upstream upstream;
+    private @Nullable NodeHttpClient upstream;
 
     /** What came of a question. */
-    public sealed interface Answer {
+    public sealed interface Result {
         /** The position as that worker wrote it; empty when it does not keep it. */
-        record Known(Optional<Bytes> position) implements Answer {}
+        record Known(Optional<Bytes> position) implements Result {}
 
         /** It gave no answer that can be read. */
-        record NotReached() implements Answer {}
+        record NotReached() implements Result {}
     }
 
     /** @param timeoutMillis how long one question may take */
-    public ScanPositionClient(Vertx vertx, Dialling dialling, long timeoutMillis) {
+    public ScanPositionClient(Vertx vertx, Dialer dialer, long timeoutMillis) {
         this.vertx = vertx;
-        this.dialling = dialling;
+        this.dialer = dialer;
         this.timeoutMillis = timeoutMillis;
     }
 
     /** Asks the worker at that HTTP address, and calls back exactly once. */
-    public void ask(String address, long cursor, Consumer<Answer> whenAnswered) {
-        Upstream client = upstream;
+    public void fetch(String address, long cursor, Consumer<Result> callback) {
+        NodeHttpClient client = upstream;
         if (client == null) {
-            client = new Upstream(vertx, dialling, timeoutMillis, MAX_ANSWER_BYTES);
+            client = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
             upstream = client;
         }
-        client.ask(
-                new Upstream.Request(
+        client.send(
+                new NodeHttpClient.Request(
                         "GET", address, "/scan-position?cursor=" + cursor, Map.of(), Bytes.EMPTY, timeoutMillis),
-                answer -> whenAnswered.accept(read(answer)));
+                answer -> callback.accept(read(answer)));
     }
 
-    private static Answer read(Upstream.Answer answer) {
+    private static Result read(NodeHttpClient.Result answer) {
         return switch (answer) {
-            case Upstream.Answer.Unreached _, Upstream.Answer.Lost _ -> new Answer.NotReached();
-            case Upstream.Answer.Answered answered -> {
+            case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ -> new Result.NotReached();
+            case NodeHttpClient.Result.Response answered -> {
                 if (answered.status() == Problem.POSITION_GONE.httpStatus()) {
-                    yield new Answer.Known(Optional.empty());
+                    yield new Result.Known(Optional.empty());
                 }
-                yield answered.status() == 200 ? read(answered.body()) : new Answer.NotReached();
+                yield answered.status() == 200 ? read(answered.body()) : new Result.NotReached();
             }
         };
     }
 
-    private static Answer read(Bytes body) {
+    private static Result read(Bytes body) {
         try {
             String text = MAPPER.readTree(body.toArray()).path("position").asString("");
             Bytes position = Bytes.wrap(Base64.getUrlDecoder().decode(text));
             return position.length() < Integer.BYTES
-                    ? new Answer.NotReached()
-                    : new Answer.Known(Optional.of(position));
+                    ? new Result.NotReached()
+                    : new Result.Known(Optional.of(position));
         } catch (JacksonException | IllegalArgumentException malformed) {
-            return new Answer.NotReached();
+            return new Result.NotReached();
         }
     }
 
     /** Closes the connections. */
     public Future<Void> close() {
-        Upstream client = upstream;
+        NodeHttpClient client = upstream;
         return client == null ? Future.succeededFuture() : client.close();
     }
 }

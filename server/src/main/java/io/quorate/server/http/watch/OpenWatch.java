@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenWatch {
     /** About how many bytes of changes go to a client in one write. */
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private static final int HEARTBEAT_TICKS = 20;
 
@@ -32,14 +32,14 @@ final class OpenWatch {
      * @param durationMillis after which the watch ends
      * @param allowed whether its client may still read the keys
      */
-    record Terms(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
+    record Options(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
 
     private final WorkerService service;
     private final Exchange exchange;
     private final ClusterWatch watch;
-    private final Terms terms;
+    private final Options options;
     private final long timeoutMillis;
-    private final WatchTurns all;
+    private final WatchScheduler scheduler;
     private final long startedNanos = System.nanoTime();
     private @Nullable ResponseStream stream;
     private int quietTicks;
@@ -50,62 +50,62 @@ final class OpenWatch {
             WorkerService service,
             Exchange exchange,
             ClusterWatch watch,
-            Terms terms,
+            Options options,
             long timeoutMillis,
-            WatchTurns all) {
+            WatchScheduler scheduler) {
         this.service = service;
         this.exchange = exchange;
         this.watch = watch;
-        this.terms = terms;
+        this.options = options;
         this.timeoutMillis = timeoutMillis;
-        this.all = all;
+        this.scheduler = scheduler;
     }
 
     /** Asks the partitions that have no request under way. */
-    void goOn() {
+    void advance() {
         if (ended) {
             return;
         }
-        if (!exchange.open()) {
+        if (!exchange.isOpen()) {
             end();
             return;
         }
-        for (WatchRequest request : watch.ask()) {
-            all.asked(1);
+        for (WatchRequest request : watch.nextRequests()) {
+            scheduler.requestsInFlight(1);
             service.as(exchange.caller())
                     .watch(
                             request,
                             timeoutMillis + request.waitMillis(),
-                            exchange.guarded(outcome -> answered(request.partition(), outcome)));
+                            exchange.guarded(outcome -> handleOutcome(request.partition(), outcome)));
         }
     }
 
-    private void answered(int partition, WatchOutcome outcome) {
-        all.asked(-1);
+    private void handleOutcome(int partition, WatchOutcome outcome) {
+        scheduler.requestsInFlight(-1);
         if (ended) {
             return;
         }
-        long keptBefore = watch.keptBytes();
-        watch.answered(partition, outcome, all.mayKeep());
-        all.kept(watch.keptBytes() - keptBefore);
+        long bufferedBefore = watch.bufferedBytes();
+        watch.onReply(partition, outcome, scheduler.canBuffer());
+        scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
         if (stream == null && watch.failure().isPresent()) {
             endWith(watch.failure().get());
             return;
         }
-        if (stream == null && watch.hasBegun()) {
-            begin();
+        if (stream == null && watch.hasStarted()) {
+            startStream();
         }
-        all.hasNews(this);
-        goOn();
+        scheduler.scheduleWrite(this);
+        advance();
     }
 
-    private void begin() {
+    private void startStream() {
         exchange.with(HttpHeaders.VARY, HttpHeaders.ACCEPT);
-        ResponseStream begun = exchange.stream(terms.format().mediaType());
-        begun.whenClosed(this::end);
-        begun.whenAccepted(() -> all.hasNews(this));
-        stream = begun;
-        heartbeat(begun);
+        ResponseStream started = exchange.stream(options.format().mediaType());
+        started.onClose(this::end);
+        started.onDrain(() -> scheduler.scheduleWrite(this));
+        stream = started;
+        heartbeat(started);
     }
 
     /** Writes some of the changes that wait. Returns how many bytes that was: 0 when none wait, or the client is behind. */
@@ -114,32 +114,32 @@ final class OpenWatch {
         if (to == null || ended || to.isFull()) {
             return 0;
         }
-        ByteArrayOutputStream piece = new ByteArrayOutputStream();
-        long keptBefore = watch.keptBytes();
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        long bufferedBefore = watch.bufferedBytes();
         int changes = 0;
-        Optional<ClusterWatch.Given> next = watch.next();
+        Optional<ClusterWatch.Delivery> next = watch.next();
         while (next.isPresent()) {
-            piece.writeBytes(
-                    terms.format().change(next.get(), terms.withValues()).toArray());
+            chunk.writeBytes(
+                    options.format().change(next.get(), options.withValues()).toArray());
             changes++;
-            next = piece.size() < PIECE_BYTES ? watch.next() : Optional.empty();
+            next = chunk.size() < CHUNK_BYTES ? watch.next() : Optional.empty();
         }
-        all.kept(watch.keptBytes() - keptBefore);
+        scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
         if (changes == 0) {
             watch.failure().ifPresent(failure -> endWith(to, failure));
             return 0;
         }
         quietTicks = 0;
-        all.written(changes);
-        to.write(Bytes.wrap(piece.toByteArray()));
-        goOn();
-        return piece.size();
+        scheduler.written(changes);
+        to.write(Bytes.wrap(chunk.toByteArray()));
+        advance();
+        return chunk.size();
     }
 
     private void endWith(WatchOutcome.NotServed failure) {
         ResponseStream to = stream;
         if (to == null) {
-            exchange.refuse(refusal(failure));
+            exchange.reject(problem(failure));
             end();
         } else {
             endWith(to, failure);
@@ -147,12 +147,12 @@ final class OpenWatch {
     }
 
     private void endWith(ResponseStream to, WatchOutcome.NotServed failure) {
-        to.write(terms.format().problem(refusal(failure)));
+        to.write(options.format().problem(problem(failure)));
         to.end();
         end();
     }
 
-    private static ProblemException refusal(WatchOutcome.NotServed failure) {
+    private static ProblemException problem(WatchOutcome.NotServed failure) {
         String what = failure.problem() == Problem.POSITION_GONE
                 ? "Changes after this position are not kept any more: read the keys anew, and watch from there ("
                         + failure.detail() + ")."
@@ -165,25 +165,25 @@ final class OpenWatch {
      * that fails ends, and no other with it.
      */
     void tick() {
-        exchange.guarded(OpenWatch::goOnOrBeat).accept(this);
+        exchange.guarded(OpenWatch::pollOrHeartbeat).accept(this);
     }
 
-    private void goOnOrBeat() {
-        if (!terms.allowed().getAsBoolean()) {
+    private void pollOrHeartbeat() {
+        if (!options.allowed().getAsBoolean()) {
             endWith(new WatchOutcome.NotServed(Problem.FORBIDDEN, "The right to read these keys has ended."));
             return;
         }
         watch.retry();
-        goOn();
+        advance();
         ResponseStream to = stream;
         if (ended || to == null || to.isFull()) {
             return;
         }
-        boolean isOver = (System.nanoTime() - startedNanos) / Now.NANOS_PER_MILLI >= terms.durationMillis();
-        if (isOver || ++quietTicks >= HEARTBEAT_TICKS) {
+        boolean hasExpired = (System.nanoTime() - startedNanos) / Now.NANOS_PER_MILLI >= options.durationMillis();
+        if (hasExpired || ++quietTicks >= HEARTBEAT_TICKS) {
             heartbeat(to);
         }
-        if (isOver) {
+        if (hasExpired) {
             to.end();
             end();
         }
@@ -191,7 +191,7 @@ final class OpenWatch {
 
     private void heartbeat(ResponseStream to) {
         quietTicks = 0;
-        to.write(terms.format().heartbeat(watch.position().text(), watch.notServed()));
+        to.write(options.format().heartbeat(watch.position().text(), watch.notServed()));
     }
 
     int partitions() {
@@ -207,9 +207,9 @@ final class OpenWatch {
     private void end() {
         if (!ended) {
             ended = true;
-            all.kept(-watch.keptBytes());
-            watch.end();
-            all.ended(this);
+            scheduler.addBufferedBytes(-watch.bufferedBytes());
+            watch.close();
+            scheduler.remove(this);
         }
     }
 }

@@ -3,9 +3,9 @@ package io.quorate.server.http.watch;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
 import io.quorate.core.watch.ClusterWatch;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.kv.ValueForms;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -28,7 +28,7 @@ enum WatchFormat {
     }
 
     /** The format that an Accept header asks for. */
-    static WatchFormat wanted(@Nullable String accept) {
+    static WatchFormat negotiate(@Nullable String accept) {
         return accept != null && accept.toLowerCase(Locale.ROOT).contains(LINES.mediaType) ? LINES : EVENTS;
     }
 
@@ -37,21 +37,21 @@ enum WatchFormat {
     }
 
     /** A change as an event. */
-    Bytes change(ClusterWatch.Given given, boolean withValue) {
+    Bytes change(ClusterWatch.Delivery given, boolean withValue) {
         String type = switch (given.change()) {
             case KeyChange.Put _ -> "put";
             case KeyChange.Deleted _ -> "delete";
             case KeyChange.Expired _ -> "expire";
         };
-        return written(type, Optional.of(given.position().text()), json -> write(json, given, withValue));
+        return encode(type, Optional.of(given.position().text()), json -> write(json, given, withValue));
     }
 
-    private static void write(JsonGenerator json, ClusterWatch.Given given, boolean withValue) {
+    private static void write(JsonGenerator json, ClusterWatch.Delivery given, boolean withValue) {
         KeyChange change = given.change();
-        AnswerJson.bytes(json, "key", change.key());
+        ResponseJson.bytes(json, "key", change.key());
         if (change instanceof KeyChange.Put put) {
             if (withValue) {
-                AnswerJson.bytes(json, "value", put.record().value().bytes());
+                ResponseJson.bytes(json, "value", put.record().value().bytes());
                 ValueForms.writeContentType(json, put.record().value());
             }
             ValueForms.writeVersion(json, put.record());
@@ -69,9 +69,9 @@ enum WatchFormat {
      */
     Bytes heartbeat(String position, int notServed) {
         return switch (this) {
-            case EVENTS -> Bytes.utf8(": heartbeat" + words(notServed) + "\nid: " + position + "\n\n");
+            case EVENTS -> Bytes.utf8(": heartbeat" + unavailableSuffix(notServed) + "\nid: " + position + "\n\n");
             case LINES ->
-                written("heartbeat", Optional.of(position), json -> {
+                encode("heartbeat", Optional.of(position), json -> {
                     if (notServed > 0) {
                         json.writeNumberProperty("partitionsNotServed", notServed);
                     }
@@ -79,24 +79,24 @@ enum WatchFormat {
         };
     }
 
-    private static String words(int notServed) {
+    private static String unavailableSuffix(int notServed) {
         return notServed == 0 ? "" : ", " + notServed + " partitions cannot be watched at the moment";
     }
 
     /** Why the watch ends, as its last event. */
     Bytes problem(ProblemException refusal) {
-        return written("problem", Optional.empty(), json -> Problems.write(json, refusal, Problems.NOT_APPLIED));
+        return encode("problem", Optional.empty(), json -> Problems.write(json, refusal, Problems.NOT_APPLIED));
     }
 
-    private Bytes written(String type, Optional<String> position, Consumer<JsonGenerator> members) {
+    private Bytes encode(String type, Optional<String> position, Consumer<JsonGenerator> members) {
         return switch (this) {
             case EVENTS -> {
                 String id = position.map(text -> "id: " + text + "\n").orElse("");
-                String data = new String(AnswerJson.object(members).toArray(), StandardCharsets.UTF_8);
+                String data = new String(ResponseJson.object(members).toArray(), StandardCharsets.UTF_8);
                 yield Bytes.utf8(id + "event: " + type + "\ndata: " + data + "\n\n");
             }
             case LINES -> {
-                Bytes object = AnswerJson.object(json -> {
+                Bytes object = ResponseJson.object(json -> {
                     json.writeStringProperty("event", type);
                     members.accept(json);
                     position.ifPresent(text -> json.writeStringProperty("position", text));

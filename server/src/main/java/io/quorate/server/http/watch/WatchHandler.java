@@ -34,16 +34,16 @@ public final class WatchHandler {
 
     private final WorkerService service;
     private final HttpSettings settings;
-    private final WatchTurns all;
+    private final WatchScheduler scheduler;
 
-    public WatchHandler(WorkerService service, HttpSettings settings, WatchTurns all) {
+    public WatchHandler(WorkerService service, HttpSettings settings, WatchScheduler scheduler) {
         this.service = service;
         this.settings = settings;
-        this.all = all;
+        this.scheduler = scheduler;
     }
 
     public void handle(Exchange exchange) {
-        exchange.at("/watch");
+        exchange.route("/watch");
         if (!exchange.method().equals("GET")) {
             Routes.methodNotAllowed(exchange, "GET");
             return;
@@ -54,16 +54,16 @@ public final class WatchHandler {
         long durationMillis = durationMillis(query);
         WatchScope scope = scope(prefix);
         ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
-        WatchFormat format = WatchFormat.wanted(exchange.header(HttpHeaders.ACCEPT));
-        OpenWatch.Terms terms =
-                new OpenWatch.Terms(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
-        all.begin(new OpenWatch(service, exchange, watch, terms, settings.requestTimeoutMillis(), all));
+        WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
+        OpenWatch.Options options =
+                new OpenWatch.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
+        scheduler.add(new OpenWatch(service, exchange, watch, options, settings.requestTimeoutMillis(), scheduler));
     }
 
     private static boolean mayContinue(Exchange exchange, Bytes prefix) {
-        boolean allowed = exchange.rights().read(prefix);
+        boolean allowed = exchange.rights().canRead(prefix);
         if (!allowed) {
-            exchange.noteForbidden();
+            exchange.auditForbidden();
         }
         return allowed;
     }
@@ -78,7 +78,7 @@ public final class WatchHandler {
             return millis;
         }
         throw ProblemException.badRequest("The duration is a whole number with ms, s, m, h or d, not '"
-                + ProblemException.shown(text.get()) + "'. A bare number is in seconds.");
+                + ProblemException.abbreviate(text.get()) + "'. A bare number is in seconds.");
     }
 
     /** The partitions to watch. Refuses the request when there is no room for a watch of so many. */
@@ -94,10 +94,11 @@ public final class WatchHandler {
                     + MAX_PARTITIONS + " can be watched at once: watch keys that share a tag, with a prefix such as"
                     + " {tag}.");
         }
-        if (!all.hasRoomFor(scope.count())) {
+        if (!scheduler.hasCapacityFor(scope.count())) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
-                    "This worker has " + all.size() + " watches, which is as many as it can: ask another worker.");
+                    "This worker has " + scheduler.size()
+                            + " watches, which is as many as it can: ask another worker.");
         }
         return scope;
     }

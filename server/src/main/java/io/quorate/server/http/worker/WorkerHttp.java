@@ -8,16 +8,16 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.port.WorkerService.PullReport;
 import io.quorate.core.port.WorkerService.WorkerStatus;
-import io.quorate.server.http.exchange.AnswerJson;
 import io.quorate.server.http.exchange.Exchange;
-import io.quorate.server.http.exchange.HttpFront;
+import io.quorate.server.http.exchange.HttpListener;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.MapHandler;
-import io.quorate.server.http.exchange.Need;
 import io.quorate.server.http.exchange.OpenApi;
+import io.quorate.server.http.exchange.Permission;
 import io.quorate.server.http.exchange.Probes;
 import io.quorate.server.http.exchange.ProblemException;
 import io.quorate.server.http.exchange.RequestMeter;
+import io.quorate.server.http.exchange.ResponseJson;
 import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.kv.BatchHandler;
 import io.quorate.server.http.kv.KeyPages;
@@ -25,9 +25,9 @@ import io.quorate.server.http.kv.KvCollection;
 import io.quorate.server.http.kv.KvHandler;
 import io.quorate.server.http.kv.ReplicateHandler;
 import io.quorate.server.http.kv.SessionHandler;
-import io.quorate.server.http.watch.WatchFigures;
 import io.quorate.server.http.watch.WatchHandler;
-import io.quorate.server.http.watch.WatchTurns;
+import io.quorate.server.http.watch.WatchMetrics;
+import io.quorate.server.http.watch.WatchScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,14 +54,14 @@ public final class WorkerHttp {
     private final KvCollection collection;
     private final BatchHandler batch;
     private final SessionHandler session;
-    private final WatchFigures watchFigures = new WatchFigures();
+    private final WatchMetrics watchMetrics = new WatchMetrics();
     private final WatchHandler watch;
     private final ReplicateHandler replicate;
     private final LongFunction<Optional<Bytes>> scanPositions;
     private final MapHandler map;
     private final Probes probes;
     private final OpenApi openApi = new OpenApi("worker");
-    private final HttpFront front;
+    private final HttpListener listener;
 
     /**
      * @param context the worker's event loop
@@ -82,41 +82,41 @@ public final class WorkerHttp {
         this.collection = new KvCollection(service, settings);
         this.batch = new BatchHandler(service, settings);
         this.session = new SessionHandler(service, settings);
-        this.watch = new WatchHandler(service, settings, new WatchTurns(vertx, context, watchFigures));
+        this.watch = new WatchHandler(service, settings, new WatchScheduler(vertx, context, watchMetrics));
         this.replicate = new ReplicateHandler(service, settings);
         this.scanPositions = scanPositions;
         this.map = new MapHandler(service::map, settings.access());
         this.probes = new Probes(() -> service.status().checks(), settings.certificates(), scrape);
-        this.front = new HttpFront(vertx, context, settings, WorkerHttp::need, this::route, meter);
+        this.listener = new HttpListener(vertx, context, settings, WorkerHttp::permission, this::route, meter);
     }
 
     /** Begins to listen. Gives the port, or fails with a message for the person who started the process. */
     public Future<Integer> start() {
-        return front.start();
+        return listener.start();
     }
 
     /** Takes no further requests, waits for those under way as long as the grace lasts, and closes. */
     public Future<Void> close(Duration grace) {
-        return front.close(grace);
+        return listener.close(grace);
     }
 
     /** The figures of the watches; may be called from any thread. */
-    public WatchFigures watches() {
-        return watchFigures;
+    public WatchMetrics watches() {
+        return watchMetrics;
     }
 
     /** A path that is not named here is for those who run the cluster. */
-    static Need need(Exchange exchange) {
+    static Permission permission(Exchange exchange) {
         String path = exchange.path();
         if (path.startsWith(KvHandler.PREFIX) || path.startsWith(ReplicateHandler.PREFIX)) {
-            return Need.SIGN_IN;
+            return Permission.AUTHENTICATED;
         }
         return switch (path) {
-            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Need.NOTHING;
-            case "/scan-position" -> Need.PROCESS;
-            case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Need.SIGN_IN;
-            case "/metrics" -> Need.MONITOR;
-            default -> Need.ADMIN;
+            case "/map", "/health", "/livez", "/readyz", "/rolloutz", "/openapi.json" -> Permission.NONE;
+            case "/scan-position" -> Permission.NODE;
+            case "/kv", "/batch", "/sessions", "/watch", "/keys" -> Permission.AUTHENTICATED;
+            case "/metrics" -> Permission.MONITOR;
+            default -> Permission.ADMIN;
         };
     }
 
@@ -154,28 +154,28 @@ public final class WorkerHttp {
         exchange.json(200, json -> {
             json.writeStringProperty("status", "worker up");
             json.writeStringProperty("id", status.worker());
-            AnswerJson.orNull(json, "cluster", status.cluster());
+            ResponseJson.orNull(json, "cluster", status.cluster());
             json.writeNumberProperty("incarnation", Incarnation.starts(status.incarnation()));
             json.writeNumberProperty("partitionsHeld", status.partitionsHeld());
             json.writeNumberProperty("partitionsLed", status.partitionsLed());
             json.writeBooleanProperty("draining", status.draining());
             json.writeBooleanProperty("ready", status.ready());
             json.writeNumberProperty("mapVersion", service.map().version());
-            AnswerJson.software(json, status.software());
+            ResponseJson.software(json, status.software());
         });
     }
 
     /** The keys that this worker holds, page by page. */
     private void keys(Exchange exchange) {
         KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
-        if (!exchange.rights().read(query.prefix())) {
-            throw ProblemException.of(access.refuse(exchange.caller(), exchange.method() + " " + exchange.path()));
+        if (!exchange.rights().canRead(query.prefix())) {
+            throw ProblemException.of(access.deny(exchange.caller(), exchange.method() + " " + exchange.path()));
         }
-        if (access.notesEverything()) {
+        if (access.auditsAllRequests()) {
             String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
-            access.note("asked", exchange.caller(), "list " + prefix, "served");
+            access.audit("asked", exchange.caller(), "list " + prefix, "served");
         }
-        service.keys(query, exchange.guarded(page -> KeyPages.answer(exchange, page, _ -> {})));
+        service.keys(query, exchange.guarded(page -> KeyPages.respond(exchange, page, _ -> {})));
     }
 
     /** Tells another worker where the SCAN of a Redis client goes on that began at this worker. */

@@ -70,12 +70,12 @@ public final class BlockBuffer {
     }
 
     /** The finished block from its first byte to its last. The buffer holds it until it is reset. */
-    public ByteBuffer seal(long use, long identity, long number, long durableNumber) {
+    public ByteBuffer seal(long segmentId, long logId, long number, long durableNumber) {
         int payloadBytes = payloadBytes();
         int checksum = BlockPrefix.checksum(bytes, BlockFormatV1.HEADER_BYTES, payloadBytes);
         BlockFormatV1.writeHeader(
                 new BlockHeader(
-                        use, identity, number, durableNumber, firstSequence, recordCount, payloadBytes, checksum),
+                        segmentId, logId, number, durableNumber, firstSequence, recordCount, payloadBytes, checksum),
                 bytes);
         ByteBuffer block = bytes.duplicate();
         block.limit(blockBytes());

@@ -22,7 +22,7 @@ public final class BlockFormatV1 {
     public static final int MAX_RECORD_BYTES = 4 << 20;
     static final int MAX_PAYLOAD_BYTES = SegmentFile.aligned(MAX_RECORD_BYTES + SegmentFile.ALIGNMENT_BYTES);
 
-    private static final int IDENTITY = 20;
+    private static final int LOG_ID = 20;
     private static final int NUMBER = 28;
     private static final int DURABLE_NUMBER = 36;
     private static final int FIRST_SEQUENCE = 44;
@@ -40,8 +40,8 @@ public final class BlockFormatV1 {
 
     /** Writes the header at the start of a block. */
     static void writeHeader(BlockHeader header, ByteBuffer block) {
-        new BlockPrefix(VERSION, header.use()).write(block, 0);
-        block.putLong(IDENTITY, header.identity());
+        new BlockPrefix(VERSION, header.segmentId()).write(block, 0);
+        block.putLong(LOG_ID, header.logId());
         block.putLong(NUMBER, header.number());
         block.putLong(DURABLE_NUMBER, header.durableNumber());
         block.putLong(FIRST_SEQUENCE, header.firstSequence());
@@ -60,8 +60,8 @@ public final class BlockFormatV1 {
             return null;
         }
         BlockHeader header = new BlockHeader(
-                prefix.use(),
-                source.getLong(offset + IDENTITY),
+                prefix.segmentId(),
+                source.getLong(offset + LOG_ID),
                 source.getLong(offset + NUMBER),
                 source.getLong(offset + DURABLE_NUMBER),
                 source.getLong(offset + FIRST_SEQUENCE),

@@ -5,8 +5,8 @@ import io.quorate.server.log.disk.SegmentFile;
 /**
  * What a block says about itself.
  *
- * @param use the use of the segment in which it was written
- * @param identity the random number of the log that it belongs to
+ * @param segmentId the use of the segment in which it was written
+ * @param logId the random number of the log that it belongs to
  * @param number its place in the log, from 1 without a gap over all segments
  * @param durableNumber the block up to which everything was known durable when this one was written
  * @param firstSequence the sequence number of its first record, or of the next one when it has none
@@ -15,8 +15,8 @@ import io.quorate.server.log.disk.SegmentFile;
  * @param payloadChecksum the CRC32C of these bytes
  */
 public record BlockHeader(
-        long use,
-        long identity,
+        long segmentId,
+        long logId,
         long number,
         long durableNumber,
         long firstSequence,

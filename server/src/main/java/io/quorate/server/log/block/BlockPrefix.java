@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * (8), CRC32C of these (4), big-endian. They tell a block of another version from damage.
  *
  * @param version the version of the format of the whole block
- * @param use the use of the segment in which it was written
+ * @param segmentId the use of the segment in which it was written
  */
-public record BlockPrefix(int version, long use) {
+public record BlockPrefix(int version, long segmentId) {
     static final int BYTES = 20;
 
     private static final int MAGIC = 0x514C_4F47; // QLOG
@@ -20,7 +20,7 @@ public record BlockPrefix(int version, long use) {
     public void write(ByteBuffer target, int offset) {
         target.putInt(offset, MAGIC);
         target.putInt(offset + 4, version << 24);
-        target.putLong(offset + 8, use);
+        target.putLong(offset + 8, segmentId);
         target.putInt(offset + CHECKED_BYTES, checksum(target, offset, CHECKED_BYTES));
     }
 

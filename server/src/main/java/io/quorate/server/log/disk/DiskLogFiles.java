@@ -1,6 +1,6 @@
 package io.quorate.server.log.disk;
 
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,32 +19,32 @@ import java.util.stream.Stream;
 
 /** A log's folder on a real disk. */
 public final class DiskLogFiles implements LogFiles {
-    private final Path folder;
+    private final Path directory;
     private final FileStore store;
     private final Optional<OpenOption> direct;
     private final boolean synchronousWrites;
 
-    private DiskLogFiles(Path folder, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) {
-        this.folder = folder;
+    private DiskLogFiles(Path directory, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) {
+        this.directory = directory;
         this.store = store;
         this.direct = direct;
         this.synchronousWrites = synchronousWrites;
     }
 
     /** Makes the folder if it is not there and finds out how it can be written to. */
-    public static DiskLogFiles in(Path folder, DirectWrites writes) throws IOException {
-        return in(folder, writes, System.getProperty("os.name"));
+    public static DiskLogFiles in(Path directory, DirectWrites writes) throws IOException {
+        return in(directory, writes, System.getProperty("os.name"));
     }
 
     /**
      * Only on Linux does a write with {@code O_DSYNC} flush the drive's cache. macOS does that for {@code F_FULLFSYNC}
      * alone, which the JDK issues in {@link FileChannel#force}, so every other system gets that call.
      */
-    static DiskLogFiles in(Path folder, DirectWrites writes, String operatingSystem) throws IOException {
-        Path absolute = Folders.create(folder.toAbsolutePath());
+    static DiskLogFiles in(Path directory, DirectWrites writes, String operatingSystem) throws IOException {
+        Path absolute = Directories.create(directory.toAbsolutePath());
         Optional<OpenOption> direct = switch (writes) {
             case NEVER -> Optional.empty();
-            case WHEN_POSSIBLE -> DirectProbe.workingIn(absolute);
+            case WHEN_POSSIBLE -> DirectIoProbe.workingIn(absolute);
         };
         return new DiskLogFiles(
                 absolute, Files.getFileStore(absolute), direct, direct.isPresent() && operatingSystem.equals("Linux"));
@@ -56,7 +56,7 @@ public final class DiskLogFiles implements LogFiles {
 
     @Override
     public List<String> names() throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
         }
     }
@@ -73,31 +73,31 @@ public final class DiskLogFiles implements LogFiles {
     /** Filled through the page cache or around it like the blocks later on, but synced once instead of at each write. */
     @Override
     public SegmentFile create(String name) throws IOException {
-        Files.deleteIfExists(folder.resolve(name));
+        Files.deleteIfExists(directory.resolve(name));
         return new DiskSegmentFile(
                 channel(name, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)), false);
     }
 
     @Override
     public void rename(String name, String newName) throws IOException {
-        Files.move(folder.resolve(name), folder.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(folder.resolve(name));
+        Files.deleteIfExists(directory.resolve(name));
     }
 
     @Override
     public void sync() throws IOException {
-        Folders.sync(folder);
+        Directories.sync(directory);
     }
 
     @Override
     public long freeBytes() {
         try {
             return store.getUsableSpace();
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             return -1;
         }
     }
@@ -105,7 +105,7 @@ public final class DiskLogFiles implements LogFiles {
     private FileChannel channel(String name, Set<OpenOption> options) throws IOException {
         Set<OpenOption> all = new HashSet<>(options);
         direct.ifPresent(all::add);
-        return FileChannel.open(folder.resolve(name), all);
+        return FileChannel.open(directory.resolve(name), all);
     }
 
     /** A log file on a real disk. */

@@ -13,7 +13,7 @@ public record Frame(Kind kind, Bytes payload) {
         /** The acceptor's answer when they will talk. */
         WELCOME(2),
         /** The acceptor's answer when they will not. */
-        REFUSAL(3),
+        REJECTION(3),
         /** A sign of life, without a payload. */
         PING(4),
         /** A message from the one who dialled. */

@@ -30,7 +30,7 @@ public final class FrameDecoder {
     private int payloadFilled;
     private Optional<Decoded> bad = Optional.empty();
 
-    private Buffer piece = Buffer.buffer();
+    private Buffer chunk = Buffer.buffer();
     private int position;
 
     private int version = FrameCodec.HANDSHAKE_VERSION;
@@ -49,10 +49,10 @@ public final class FrameDecoder {
 
     /** Adds what arrived; the piece before it has been used up. */
     public void add(Buffer next) {
-        if (position < piece.length() && bad.isEmpty()) {
+        if (position < chunk.length() && bad.isEmpty()) {
             throw new IllegalStateException("The piece before still has bytes that nobody took");
         }
-        piece = next;
+        chunk = next;
         position = 0;
     }
 
@@ -62,7 +62,7 @@ public final class FrameDecoder {
             return bad.get();
         }
         if (headerFilled < header.length) {
-            headerFilled += take(header, headerFilled);
+            headerFilled += copyInto(header, headerFilled);
             if (headerFilled < header.length) {
                 return NEEDS_MORE;
             }
@@ -73,14 +73,14 @@ public final class FrameDecoder {
             payload = new byte[length()];
             payloadFilled = 0;
         }
-        payloadFilled += take(payload, payloadFilled);
+        payloadFilled += copyInto(payload, payloadFilled);
         return payloadFilled < payload.length ? NEEDS_MORE : finish();
     }
 
-    private int take(byte[] target, int filled) {
-        int count = Math.min(target.length - filled, piece.length() - position);
+    private int copyInto(byte[] target, int filled) {
+        int count = Math.min(target.length - filled, chunk.length() - position);
         if (count > 0) {
-            piece.getBytes(position, position + count, target, filled);
+            chunk.getBytes(position, position + count, target, filled);
             position += count;
         }
         return count;

@@ -5,7 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.WriteRequest;
-import io.quorate.server.redis.execution.AckLedger;
+import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.ArrayDeque;
@@ -20,90 +20,90 @@ import java.util.function.Consumer;
  * replica that has it has everything before it.
  */
 final class AckWait {
-    private static final int MAX_AT_ONCE = 16;
+    private static final int MAX_IN_FLIGHT = 16;
     private static final long PAUSE_MILLIS = 20;
 
     private final Cluster cluster;
-    private final AckLedger ledger;
+    private final AckTracker ackTracker;
     private final long wanted;
-    private final boolean isBounded;
+    private final boolean hasTimeout;
     private final long deadlineNanos;
-    private final Consumer<Reply> whenDone;
-    private final Deque<AckLedger.Noted> left = new ArrayDeque<>();
-    private int underWay;
+    private final Consumer<Reply> callback;
+    private final Deque<AckTracker.LastWrite> remaining = new ArrayDeque<>();
+    private int inFlight;
 
     /**
      * @param wanted replicas beside the leader
      * @param timeoutMillis 0 for as long as it takes
      */
-    AckWait(Cluster cluster, AckLedger ledger, long wanted, long timeoutMillis, Consumer<Reply> whenDone) {
+    AckWait(Cluster cluster, AckTracker ackTracker, long wanted, long timeoutMillis, Consumer<Reply> callback) {
         this.cluster = cluster;
-        this.ledger = ledger;
+        this.ackTracker = ackTracker;
         this.wanted = wanted;
-        this.isBounded = timeoutMillis > 0;
+        this.hasTimeout = timeoutMillis > 0;
         this.deadlineNanos =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, TimeUnit.DAYS.toMillis(1)));
-        this.whenDone = whenDone;
+        this.callback = callback;
     }
 
     void start() {
-        ledger.all().stream().filter(this::lacks).forEach(left::addLast);
-        if (left.isEmpty() || leftMillis() <= 0) {
-            whenDone.accept(new Reply.Whole(least()));
+        ackTracker.all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
+        if (remaining.isEmpty() || remainingMillis() <= 0) {
+            callback.accept(new Reply.Int(minAcks()));
         } else {
-            goOn();
+            advance();
         }
     }
 
     /** Whether fewer replicas have the write than were asked for, or than there are. */
-    private boolean lacks(AckLedger.Noted noted) {
-        return noted.acks() < Math.min(wanted + 1, noted.replicas());
+    private boolean needsMoreAcks(AckTracker.LastWrite write) {
+        return write.acks() < Math.min(wanted + 1, write.replicas());
     }
 
-    private long least() {
-        return ledger.all().stream()
-                .mapToLong(noted -> noted.acks() - 1L)
+    private long minAcks() {
+        return ackTracker.all().stream()
+                .mapToLong(write -> write.acks() - 1L)
                 .min()
                 .orElseGet(() -> Math.max(0, cluster.map().replicas() - 1L));
     }
 
-    private long leftMillis() {
-        return isBounded
+    private long remainingMillis() {
+        return hasTimeout
                 ? TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())
                 : cluster.settings().requestTimeoutMillis();
     }
 
-    private void goOn() {
-        while (underWay < MAX_AT_ONCE && !left.isEmpty() && leftMillis() > 0) {
-            underWay++;
-            ask(left.removeFirst());
+    private void advance() {
+        while (inFlight < MAX_IN_FLIGHT && !remaining.isEmpty() && remainingMillis() > 0) {
+            inFlight++;
+            probe(remaining.removeFirst());
         }
-        if (underWay == 0) {
-            left.clear();
-            if (leftMillis() > 0 && ledger.all().stream().anyMatch(this::lacks)) {
-                cluster.after(Math.min(PAUSE_MILLIS, leftMillis()), this::start);
+        if (inFlight == 0) {
+            remaining.clear();
+            if (remainingMillis() > 0 && ackTracker.all().stream().anyMatch(this::needsMoreAcks)) {
+                cluster.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::start);
             } else {
-                whenDone.accept(new Reply.Whole(least()));
+                callback.accept(new Reply.Int(minAcks()));
             }
         }
     }
 
-    private void ask(AckLedger.Noted noted) {
-        int acks = wanted + 1 >= noted.replicas() ? WriteRequest.ALL : Math.max((int) wanted + 1, noted.quorum());
-        Bytes key = beside(noted.key());
+    private void probe(AckTracker.LastWrite write) {
+        int acks = wanted + 1 >= write.replicas() ? WriteRequest.ALL : Math.max((int) wanted + 1, write.quorum());
+        Bytes key = probeKey(write.key());
         WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
-        long timeoutMillis = Math.min(leftMillis(), cluster.settings().requestTimeoutMillis());
+        long timeoutMillis = Math.min(remainingMillis(), cluster.settings().requestTimeoutMillis());
         cluster.write(request, timeoutMillis, outcome -> {
-            underWay--;
+            inFlight--;
             if (outcome instanceof Outcome.Applied applied) {
-                ledger.applied(noted.partition(), noted.key(), applied);
+                ackTracker.applied(write.partition(), write.key(), applied);
             }
-            goOn();
+            advance();
         });
     }
 
     /** A key of the same partition that is unlikely to exist, so that no value has to be sent. */
-    private static Bytes beside(Bytes key) {
+    private static Bytes probeKey(Bytes key) {
         Optional<String> text = key.asUtf8().filter(name -> name.indexOf('{') < 0 && name.indexOf('}') < 0);
         return text.filter(_ -> key.length() < Limits.MAX_KEY_BYTES - 8)
                 .map(name -> Bytes.utf8("{" + name + "}\0wait"))

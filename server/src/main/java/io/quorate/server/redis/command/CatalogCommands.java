@@ -4,8 +4,8 @@ import static io.quorate.server.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,19 +19,19 @@ final class CatalogCommands {
     private CatalogCommands() {}
 
     static List<CommandSpec> all() {
-        return List.of(SERVER.plain("COMMAND", -1, "Tells what commands there are.", CatalogCommands::command));
+        return List.of(SERVER.keyless("COMMAND", -1, "Tells what commands there are.", CatalogCommands::command));
     }
 
-    private static Prepared command(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared command(Arguments arguments, ClientState client) throws CommandException {
         if (arguments.count() == 1) {
             return new Prepared.Immediate(() -> infos(CommandTable.all()));
         }
         return switch (arguments.word(1)) {
             case "COUNT" ->
-                new Prepared.Immediate(() -> new Reply.Whole(CommandTable.all().size()));
+                new Prepared.Immediate(() -> new Reply.Int(CommandTable.all().size()));
             case "LIST" -> {
                 Predicate<CommandSpec> wanted = listed(arguments);
-                yield new Prepared.Immediate(() -> new Reply.Many(CommandTable.all().stream()
+                yield new Prepared.Immediate(() -> new Reply.Array(CommandTable.all().stream()
                         .filter(wanted)
                         .map(spec -> Reply.bulk(lower(spec)))
                         .toList()));
@@ -44,7 +44,7 @@ final class CatalogCommands {
         };
     }
 
-    private static Predicate<CommandSpec> listed(Arguments arguments) throws RefusedException {
+    private static Predicate<CommandSpec> listed(Arguments arguments) throws CommandException {
         if (arguments.count() == 2) {
             return _ -> true;
         }
@@ -54,7 +54,7 @@ final class CatalogCommands {
         String wanted = arguments.word(4).toLowerCase(Locale.ROOT);
         Glob pattern = new Glob(Bytes.utf8(wanted));
         return switch (arguments.word(3)) {
-            case "PATTERN" -> spec -> pattern.fits(Bytes.utf8(lower(spec)));
+            case "PATTERN" -> spec -> pattern.matches(Bytes.utf8(lower(spec)));
             case "ACLCAT" -> spec -> categories(spec).contains(wanted);
             case "MODULE" -> _ -> false;
             default -> throw Errors.syntax();
@@ -95,7 +95,7 @@ final class CatalogCommands {
     }
 
     private static Reply infos(Collection<CommandSpec> specs) {
-        return new Reply.Many(specs.stream().map(CatalogCommands::info).toList());
+        return new Reply.Array(specs.stream().map(CatalogCommands::info).toList());
     }
 
     private static Reply infosOf(List<Bytes> names) {
@@ -103,22 +103,22 @@ final class CatalogCommands {
         for (Bytes name : names) {
             infos.add(CommandTable.find(Arguments.word(name))
                     .map(CatalogCommands::info)
-                    .orElseGet(Reply.NoneOfThem::new));
+                    .orElseGet(Reply.NullArray::new));
         }
-        return new Reply.Many(infos);
+        return new Reply.Array(infos);
     }
 
     private static Reply info(CommandSpec spec) {
-        Reply none = new Reply.Many(List.of());
-        return new Reply.Many(List.of(
+        Reply none = new Reply.Array(List.of());
+        return new Reply.Array(List.of(
                 Reply.bulk(lower(spec)),
-                new Reply.Whole(spec.arity()),
-                new Reply.Many(
+                new Reply.Int(spec.arity()),
+                new Reply.Array(
                         spec.flags().stream().<Reply>map(Reply.Simple::new).toList()),
-                new Reply.Whole(spec.firstKey()),
-                new Reply.Whole(spec.lastKey()),
-                new Reply.Whole(spec.step()),
-                new Reply.Many(categories(spec).stream()
+                new Reply.Int(spec.firstKey()),
+                new Reply.Int(spec.lastKey()),
+                new Reply.Int(spec.step()),
+                new Reply.Array(categories(spec).stream()
                         .<Reply>map(category -> new Reply.Simple("@" + category))
                         .toList()),
                 none,

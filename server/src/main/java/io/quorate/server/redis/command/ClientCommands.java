@@ -4,8 +4,8 @@ import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.HashSet;
 import java.util.List;
@@ -23,25 +23,25 @@ final class ClientCommands {
     private ClientCommands() {}
 
     static List<CommandSpec> all() {
-        return List.of(CONNECTION.plain(
+        return List.of(CONNECTION.keyless(
                 "CLIENT", -2, "Names a connection, or tells about connections.", ClientCommands::client));
     }
 
-    private static Prepared client(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared client(Arguments arguments, ClientState client) throws CommandException {
         return switch (arguments.word(1)) {
             case "SETNAME" -> setName(arguments, client);
             case "GETNAME" -> {
                 requireWords(arguments, 2);
                 yield new Prepared.Immediate(
-                        () -> client.name().isEmpty() ? Reply.NOTHING : new Reply.Bulk(client.name()));
+                        () -> client.name().isEmpty() ? Reply.NULL : new Reply.Bulk(client.name()));
             }
             case "ID" -> {
                 requireWords(arguments, 2);
-                yield Prepared.known(new Reply.Whole(client.id()));
+                yield Prepared.known(new Reply.Int(client.id()));
             }
             case "INFO" -> {
                 requireWords(arguments, 2);
-                yield new Prepared.Immediate(() -> new Reply.Text(client.line()));
+                yield new Prepared.Immediate(() -> new Reply.Verbatim(client.line()));
             }
             case "LIST" -> list(arguments, client);
             case "SETINFO" -> setInfo(arguments, client);
@@ -57,13 +57,13 @@ final class ClientCommands {
         };
     }
 
-    private static void requireWords(Arguments arguments, int count) throws RefusedException {
+    private static void requireWords(Arguments arguments, int count) throws CommandException {
         if (arguments.count() != count) {
             throw Errors.arity("client|" + arguments.word(1));
         }
     }
 
-    private static Prepared setName(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared setName(Arguments arguments, ClientState client) throws CommandException {
         requireWords(arguments, 3);
         Bytes name = ConnectionCommands.checkedName(arguments.at(2));
         return new Prepared.Immediate(() -> {
@@ -73,19 +73,19 @@ final class ClientCommands {
     }
 
     /** Lists the clients of this worker only. */
-    private static Prepared list(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared list(Arguments arguments, ClientState client) throws CommandException {
         if (!client.rights().monitor()) {
-            client.noteRefusal("CLIENT LIST");
+            client.auditDenial("CLIENT LIST");
             throw Errors.notAllowed("client|list");
         }
         Predicate<ClientState> wanted = listed(arguments);
-        return new Prepared.Immediate(() -> new Reply.Text(client.registry().all().stream()
+        return new Prepared.Immediate(() -> new Reply.Verbatim(client.registry().all().stream()
                 .filter(wanted)
                 .map(ClientState::line)
                 .collect(Collectors.joining())));
     }
 
-    private static Predicate<ClientState> listed(Arguments arguments) throws RefusedException {
+    private static Predicate<ClientState> listed(Arguments arguments) throws CommandException {
         if (arguments.count() == 2) {
             return _ -> true;
         }
@@ -93,7 +93,7 @@ final class ClientCommands {
         if (filter.equals("TYPE") && arguments.count() == 4) {
             String type = arguments.word(3);
             if (!TYPES.contains(type)) {
-                throw new RefusedException("ERR Unknown client type '" + Errors.shown(arguments.at(3)) + "'");
+                throw new CommandException("ERR Unknown client type '" + Errors.abbreviate(arguments.at(3)) + "'");
             }
             return _ -> type.equals(NORMAL);
         }
@@ -102,12 +102,12 @@ final class ClientCommands {
         }
         Set<Long> ids = new HashSet<>();
         for (Bytes given : arguments.from(3)) {
-            ids.add(Arguments.number(given).orElseThrow(() -> new RefusedException("ERR Invalid client ID")));
+            ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
         }
         return each -> ids.contains(each.id());
     }
 
-    private static Prepared setInfo(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared setInfo(Arguments arguments, ClientState client) throws CommandException {
         requireWords(arguments, 4);
         Bytes value = ConnectionCommands.checkedName(arguments.at(3));
         return switch (arguments.word(2)) {
@@ -121,7 +121,8 @@ final class ClientCommands {
                     client.libraryVersion(value);
                     return Reply.OK;
                 });
-            default -> throw new RefusedException("ERR Unrecognized option '" + Errors.shown(arguments.at(2)) + "'");
+            default ->
+                throw new CommandException("ERR Unrecognized option '" + Errors.abbreviate(arguments.at(2)) + "'");
         };
     }
 }

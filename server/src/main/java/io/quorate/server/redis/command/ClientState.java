@@ -3,8 +3,8 @@ package io.quorate.server.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Caller;
-import io.quorate.core.access.Rights;
-import io.quorate.server.redis.execution.AckLedger;
+import io.quorate.core.access.Permissions;
+import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.execution.RedisSettings;
 import io.quorate.server.redis.protocol.Errors;
@@ -86,8 +86,8 @@ public final class ClientState {
     private final ClientRegistry registry;
     private final RedisSettings settings;
     private final ScanPositions positions;
-    private final long begunNanos = System.nanoTime();
-    private final AckLedger ledger = new AckLedger();
+    private final long startNanos = System.nanoTime();
+    private final AckTracker ackTracker = new AckTracker();
     private Watched watched = new Watched();
     private @Nullable Transaction transaction;
     private int protocol = ReplyWriter.RESP2;
@@ -95,7 +95,7 @@ public final class ClientState {
     private Bytes library = Bytes.EMPTY;
     private Bytes libraryVersion = Bytes.EMPTY;
     private String lastCommand = "";
-    private boolean astray;
+    private boolean invalidDatabase;
     private Caller caller;
 
     public ClientState(
@@ -111,7 +111,7 @@ public final class ClientState {
         this.registry = registry;
         this.settings = settings;
         this.positions = positions;
-        this.caller = Caller.nobody(address());
+        this.caller = Caller.anonymous(address());
     }
 
     /** Who has signed in. */
@@ -126,14 +126,14 @@ public final class ClientState {
 
     /** Takes the client for the user whose certificate it has shown. */
     public void certified(String user) {
-        if (caller.isNobody()) {
-            caller = settings.access().certified(user, address());
+        if (caller.isAnonymous()) {
+            caller = settings.access().authenticateByCertificate(user, address());
         }
     }
 
     /** Notes in the audit log that the client may not run the command. */
-    void noteRefusal(String command) {
-        settings.access().refuse(caller, command);
+    void auditDenial(String command) {
+        settings.access().deny(caller, command);
     }
 
     void caller(Caller now) {
@@ -141,13 +141,13 @@ public final class ClientState {
     }
 
     /** What the client may do at this moment. */
-    public Rights rights() {
+    public Permissions rights() {
         return settings.access().of(caller);
     }
 
     /** The name of the user, as Redis shows it. */
     String user() {
-        return caller.isNobody() ? "default" : caller.user();
+        return caller.isAnonymous() ? "default" : caller.user();
     }
 
     /** The address that the client has, without its port. */
@@ -171,8 +171,8 @@ public final class ClientState {
         return positions;
     }
 
-    public AckLedger ledger() {
-        return ledger;
+    public AckTracker ackTracker() {
+        return ackTracker;
     }
 
     public int protocol() {
@@ -200,12 +200,12 @@ public final class ClientState {
     }
 
     /** Whether the client has asked for a database that there is not, and for no other since. */
-    public boolean isAstray() {
-        return astray;
+    public boolean hasInvalidDatabase() {
+        return invalidDatabase;
     }
 
-    void astray(boolean now) {
-        astray = now;
+    void invalidDatabase(boolean now) {
+        invalidDatabase = now;
     }
 
     public void sent(String command) {
@@ -237,18 +237,19 @@ public final class ClientState {
         end();
         protocol = ReplyWriter.RESP2;
         name = Bytes.EMPTY;
-        astray = false;
-        caller = Caller.nobody(address());
+        invalidDatabase = false;
+        caller = Caller.anonymous(address());
     }
 
     /** One line about it, as CLIENT LIST has it. */
     String line() {
         int queued = transaction == null ? -1 : transaction.commands().size();
-        return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.shown(name) + " age="
-                + (System.nanoTime() - begunNanos) / 1_000_000_000 + " flags=" + (transaction == null ? 'N' : 'x')
+        return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.abbreviate(name) + " age="
+                + (System.nanoTime() - startNanos) / 1_000_000_000 + " flags=" + (transaction == null ? 'N' : 'x')
                 + " db=0 multi=" + queued + " watch=" + watched.revisions().size() + " cmd="
                 + lastCommand.toLowerCase(Locale.ROOT)
-                + " user=" + user() + " lib-name=" + Errors.shown(library) + " lib-ver=" + Errors.shown(libraryVersion)
+                + " user=" + user() + " lib-name=" + Errors.abbreviate(library) + " lib-ver="
+                + Errors.abbreviate(libraryVersion)
                 + " resp=" + protocol + "\n";
     }
 }

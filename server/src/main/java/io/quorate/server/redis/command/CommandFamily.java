@@ -19,7 +19,7 @@ public enum CommandFamily {
     private final String label = name().toLowerCase(Locale.ROOT);
 
     /** Whether keys are read or changed. */
-    public boolean isAboutKeys() {
+    public boolean accessesKeys() {
         return this != CONNECTION && this != SERVER && this != OTHER;
     }
 
@@ -29,27 +29,27 @@ public enum CommandFamily {
     }
 
     /** A command that reads one key, which is its first argument. */
-    CommandSpec reads(String name, int arity, String summary, CommandSpec.ByKey byKey) {
+    CommandSpec reads(String name, int arity, String summary, CommandSpec.SingleKey byKey) {
         return ofKeys(name, arity, "readonly", 1, 1, summary, byKey.ofFirst());
     }
 
     /** A command that may change one key, which is its first argument. */
-    CommandSpec writes(String name, int arity, String summary, CommandSpec.ByKey byKey) {
+    CommandSpec writes(String name, int arity, String summary, CommandSpec.SingleKey byKey) {
         return ofKeys(name, arity, "write", 1, 1, summary, byKey.ofFirst());
     }
 
     /** A command that reads several keys, which are its arguments. */
-    CommandSpec readsAll(String name, int arity, String summary, CommandSpec.OverKeys overKeys) {
+    CommandSpec readsAll(String name, int arity, String summary, CommandSpec.MultiKey overKeys) {
         return ofKeys(name, arity, "readonly", -1, 1, summary, overKeys);
     }
 
     /** A command that may change several keys, one at each {@code step} of its arguments. */
-    CommandSpec writesAll(String name, int arity, int step, String summary, CommandSpec.OverKeys overKeys) {
+    CommandSpec writesAll(String name, int arity, int step, String summary, CommandSpec.MultiKey overKeys) {
         return ofKeys(name, arity, "write", -1, step, summary, overKeys);
     }
 
     private CommandSpec ofKeys(
-            String name, int arity, String access, int last, int step, String summary, CommandSpec.OverKeys overKeys) {
+            String name, int arity, String access, int last, int step, String summary, CommandSpec.MultiKey overKeys) {
         return new CommandSpec(
                 name,
                 arity,
@@ -59,11 +59,11 @@ public enum CommandFamily {
                 last,
                 step,
                 summary,
-                (arguments, client) -> new Prepared.OverKeys(overKeys.of(arguments, client)));
+                (arguments, client) -> new Prepared.Keyed(overKeys.of(arguments, client)));
     }
 
     /** A command without keys. */
-    CommandSpec plain(String name, int arity, String summary, CommandSpec.Preparation preparation) {
+    CommandSpec keyless(String name, int arity, String summary, CommandSpec.Preparation preparation) {
         return new CommandSpec(name, arity, this, List.of("fast", "loading", "stale"), 0, 0, 0, summary, preparation);
     }
 }

@@ -3,7 +3,7 @@ package io.quorate.server.redis.command;
 import io.quorate.api.Bytes;
 import io.quorate.server.redis.execution.KeyOperation;
 import io.quorate.server.redis.protocol.Arguments;
-import io.quorate.server.redis.protocol.RefusedException;
+import io.quorate.server.redis.protocol.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,28 +31,28 @@ public record CommandSpec(
     /** Checks the arguments of a command. */
     public interface Preparation {
         /** Answers what there is to do. */
-        Prepared of(Arguments arguments, ClientState client) throws RefusedException;
+        Prepared of(Arguments arguments, ClientState client) throws CommandException;
     }
 
     /** Checks the arguments of a command over one key. */
-    interface ByKey {
+    interface SingleKey {
         /** Answers what the command does. */
-        KeyOperation of(Arguments arguments, Bytes key, ClientState client) throws RefusedException;
+        KeyOperation of(Arguments arguments, Bytes key, ClientState client) throws CommandException;
 
         /** Checks the arguments with the first of them as the key. */
-        default OverKeys ofFirst() {
+        default MultiKey ofFirst() {
             return (arguments, client) -> of(arguments, arguments.at(1), client);
         }
     }
 
     /** Checks the arguments of a command over several keys. */
-    interface OverKeys {
+    interface MultiKey {
         /** Answers what the command does. */
-        KeyOperation of(Arguments arguments, ClientState client) throws RefusedException;
+        KeyOperation of(Arguments arguments, ClientState client) throws CommandException;
     }
 
     /** Whether it can have so many words. */
-    public boolean takes(int words) {
+    public boolean acceptsArity(int words) {
         return arity >= 0 ? words == arity : words >= -arity;
     }
 
@@ -63,8 +63,8 @@ public record CommandSpec(
         }
         List<Bytes> keys = new ArrayList<>();
         int last = lastKey < 0 ? arguments.count() + lastKey : lastKey;
-        for (int place = firstKey; firstKey > 0 && place <= last && place < arguments.count(); place += step) {
-            keys.add(arguments.at(place));
+        for (int index = firstKey; firstKey > 0 && index <= last && index < arguments.count(); index += step) {
+            keys.add(arguments.at(index));
         }
         return keys;
     }

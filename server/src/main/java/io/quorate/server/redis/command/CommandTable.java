@@ -17,7 +17,7 @@ public final class CommandTable {
         Map<String, CommandSpec> byName = new TreeMap<>();
         Stream.of(
                         ConnectionCommands.all(),
-                        SignInCommands.all(),
+                        AuthCommands.all(),
                         ClientCommands.all(),
                         ServerCommands.all(),
                         CatalogCommands.all(),
@@ -25,7 +25,7 @@ public final class CommandTable {
                         SetCommands.all(),
                         NumberCommands.all(),
                         KeyCommands.all(),
-                        SeveralKeysCommands.all(),
+                        MultiKeyCommands.all(),
                         ExpiryCommands.all(),
                         ListingCommands.all(),
                         TransactionCommands.all())

@@ -5,8 +5,8 @@ import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import io.quorate.server.redis.protocol.ReplyWriter;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** Commands about the connection itself. */
 final class ConnectionCommands {
-    private static final Reply NOT_SIGNED_IN = Errors.failure(
+    private static final Reply NOT_AUTHENTICATED = Errors.failure(
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto>"
                     + " AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol"
                     + " version at the same time");
@@ -24,27 +24,27 @@ final class ConnectionCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                CONNECTION.plain("PING", -1, "Answers PONG, or its argument.", ConnectionCommands::ping),
-                CONNECTION.plain(
+                CONNECTION.keyless("PING", -1, "Answers PONG, or its argument.", ConnectionCommands::ping),
+                CONNECTION.keyless(
                         "ECHO",
                         2,
                         "Answers its argument.",
                         (arguments, client) -> Prepared.known(new Reply.Bulk(arguments.at(1)))),
-                CONNECTION.plain("HELLO", -1, "Chooses a version of the protocol.", ConnectionCommands::hello),
-                CONNECTION.plain("SELECT", 2, "Chooses database 0, the only one.", ConnectionCommands::select),
-                CONNECTION.plain(
+                CONNECTION.keyless("HELLO", -1, "Chooses a version of the protocol.", ConnectionCommands::hello),
+                CONNECTION.keyless("SELECT", 2, "Chooses database 0, the only one.", ConnectionCommands::select),
+                CONNECTION.keyless(
                         "QUIT",
                         -1,
                         "Closes the connection.",
-                        (arguments, client) -> new Prepared.Control(Prepared.Verb.QUIT)),
-                CONNECTION.plain(
+                        (arguments, client) -> new Prepared.Control(Prepared.Action.QUIT)),
+                CONNECTION.keyless(
                         "RESET",
                         1,
                         "Makes the connection as it was when it was opened.",
-                        (arguments, client) -> new Prepared.Control(Prepared.Verb.RESET)));
+                        (arguments, client) -> new Prepared.Control(Prepared.Action.RESET)));
     }
 
-    private static Prepared ping(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared ping(Arguments arguments, ClientState client) throws CommandException {
         if (arguments.count() > 2) {
             throw Errors.arity("ping");
         }
@@ -54,41 +54,41 @@ final class ConnectionCommands {
     /**
      * Notes that another database was asked for: a client that ignores the refusal would change the keys of database 0.
      */
-    private static Prepared select(Arguments arguments, ClientState client) throws RefusedException {
-        boolean isThere = arguments.whole(1) == 0;
-        client.astray(!isThere);
-        if (!isThere) {
-            throw new RefusedException("ERR DB index is out of range");
+    private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
+        boolean exists = arguments.integer(1) == 0;
+        client.invalidDatabase(!exists);
+        if (!exists) {
+            throw new CommandException("ERR DB index is out of range");
         }
         return Prepared.known(Reply.OK);
     }
 
-    private static Prepared hello(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared hello(Arguments arguments, ClientState client) throws CommandException {
         int version = client.protocol();
         Bytes name = client.name();
         List<Bytes> credentials = List.of();
         if (arguments.count() > 1) {
             version = version(arguments.at(1));
         }
-        for (int place = 2; place < arguments.count(); place++) {
-            String option = arguments.word(place);
-            if (option.equals("SETNAME") && place + 1 < arguments.count()) {
-                name = checkedName(arguments.at(place + 1));
-                place++;
-            } else if (option.equals("AUTH") && place + 2 < arguments.count()) {
-                credentials = arguments.from(place + 1).subList(0, 2);
-                place += 2;
+        for (int index = 2; index < arguments.count(); index++) {
+            String option = arguments.word(index);
+            if (option.equals("SETNAME") && index + 1 < arguments.count()) {
+                name = checkedName(arguments.at(index + 1));
+                index++;
+            } else if (option.equals("AUTH") && index + 2 < arguments.count()) {
+                credentials = arguments.from(index + 1).subList(0, 2);
+                index += 2;
             } else {
-                throw new RefusedException(
-                        "ERR Syntax error in HELLO option '" + Errors.shown(arguments.at(place)) + "'");
+                throw new CommandException(
+                        "ERR Syntax error in HELLO option '" + Errors.abbreviate(arguments.at(index)) + "'");
             }
         }
         int chosen = version;
         Bytes wanted = name;
         Supplier<Reply> reply = () -> {
-            if (!client.rights().any()) {
-                client.noteRefusal("HELLO");
-                return NOT_SIGNED_IN;
+            if (!client.rights().allowsAnything()) {
+                client.auditDenial("HELLO");
+                return NOT_AUTHENTICATED;
             }
             client.protocol(chosen);
             client.name(wanted);
@@ -96,14 +96,14 @@ final class ConnectionCommands {
         };
         return credentials.isEmpty()
                 ? new Prepared.Immediate(reply)
-                : SignInCommands.signIn(client, chosen, credentials, reply);
+                : AuthCommands.authenticate(client, chosen, credentials, reply);
     }
 
-    private static int version(Bytes given) throws RefusedException {
+    private static int version(Bytes given) throws CommandException {
         long version = Arguments.number(given)
-                .orElseThrow(() -> new RefusedException("ERR Protocol version is not an integer or out of range"));
+                .orElseThrow(() -> new CommandException("ERR Protocol version is not an integer or out of range"));
         if (version != ReplyWriter.RESP2 && version != ReplyWriter.RESP3) {
-            throw new RefusedException("NOPROTO unsupported protocol version");
+            throw new CommandException("NOPROTO unsupported protocol version");
         }
         return (int) version;
     }
@@ -112,11 +112,11 @@ final class ConnectionCommands {
         return new Reply.Pairs(List.of(
                 pair("server", Reply.bulk("redis")),
                 pair("version", Reply.bulk(ServerCommands.REDIS_VERSION)),
-                pair("proto", new Reply.Whole(client.protocol())),
-                pair("id", new Reply.Whole(client.id())),
+                pair("proto", new Reply.Int(client.protocol())),
+                pair("id", new Reply.Int(client.id())),
                 pair("mode", Reply.bulk("standalone")),
                 pair("role", Reply.bulk("master")),
-                pair("modules", new Reply.Many(List.of()))));
+                pair("modules", new Reply.Array(List.of()))));
     }
 
     static Map.Entry<Reply, Reply> pair(String name, Reply value) {
@@ -124,13 +124,13 @@ final class ConnectionCommands {
     }
 
     /** Checks a name, which has to stand in lists with spaces between their members. */
-    static Bytes checkedName(Bytes given) throws RefusedException {
+    static Bytes checkedName(Bytes given) throws CommandException {
         boolean plain = given.length() <= Limits.MAX_CONTENT_TYPE_BYTES;
         for (int at = 0; plain && at < given.length(); at++) {
             plain = given.at(at) > ' ' && given.at(at) < 0x7F;
         }
         if (!plain) {
-            throw new RefusedException(
+            throw new CommandException(
                     "ERR Client names cannot contain spaces, newlines or special characters, and have at most "
                             + Limits.MAX_CONTENT_TYPE_BYTES + " bytes.");
         }

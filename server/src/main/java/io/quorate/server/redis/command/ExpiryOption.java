@@ -2,15 +2,15 @@ package io.quorate.server.redis.command;
 
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import java.util.Optional;
 
 /** Times to live as Redis clients give them. */
 final class ExpiryOption {
     /** The latest moment at which a key can expire. The greatest number means it too, or it would mean never. */
-    static final long LAST_MOMENT = Record.NEVER - 1;
+    static final long MAX_TIMESTAMP = Record.NEVER - 1;
 
     private static final long MILLIS = 1_000;
 
@@ -22,15 +22,15 @@ final class ExpiryOption {
         PXAT(1, true);
 
         private final long unitMillis;
-        private final boolean isMoment;
+        private final boolean isAbsolute;
 
-        Form(long unitMillis, boolean isMoment) {
+        Form(long unitMillis, boolean isAbsolute) {
             this.unitMillis = unitMillis;
-            this.isMoment = isMoment;
+            this.isAbsolute = isAbsolute;
         }
 
-        boolean isMoment() {
-            return isMoment;
+        boolean isAbsolute() {
+            return isAbsolute;
         }
 
         static Optional<Form> named(String word) {
@@ -47,11 +47,11 @@ final class ExpiryOption {
     private ExpiryOption() {}
 
     /** The number in milliseconds; refused when that is more than there can be. */
-    static long millis(String command, Form form, long number) throws RefusedException {
+    static long millis(String command, Form form, long number) throws CommandException {
         try {
             long millis = Math.multiplyExact(number, form.unitMillis);
-            if (!form.isMoment) {
-                Math.addExact(millis, Staged.wallMillis());
+            if (!form.isAbsolute) {
+                Math.addExact(millis, InjectedFaults.wallMillis());
             }
             return millis;
         } catch (ArithmeticException tooLong) {
@@ -61,15 +61,15 @@ final class ExpiryOption {
 
     /** The lifetime of that many milliseconds, or until that moment; more than 0. */
     static Lifetime lifetime(Form form, long millis) {
-        if (!form.isMoment && millis <= Lifetime.MAX_MILLIS) {
+        if (!form.isAbsolute && millis <= Lifetime.MAX_MILLIS) {
             return new Lifetime.For(millis);
         }
-        long moment = form.isMoment ? millis : Staged.wallMillis() + millis;
-        return new Lifetime.Until(Math.min(moment, LAST_MOMENT));
+        long timestamp = form.isAbsolute ? millis : InjectedFaults.wallMillis() + millis;
+        return new Lifetime.Until(Math.min(timestamp, MAX_TIMESTAMP));
     }
 
     /** The lifetime that an option of a command gives; 0 and less is refused. */
-    static Lifetime option(String command, Form form, long number) throws RefusedException {
+    static Lifetime option(String command, Form form, long number) throws CommandException {
         if (number <= 0) {
             throw Errors.expireTime(command);
         }

@@ -5,11 +5,11 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
-import io.quorate.server.redis.execution.AckLedger;
+import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.BitSet;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 public final class FlushCommand {
     /** Partitions that are emptied at the same time. */
-    public static final int MAX_AT_ONCE = 64;
+    public static final int MAX_IN_FLIGHT = 64;
 
     /** Either way the answer comes when all is deleted: a client must not find what it was told is gone. */
     private static final Set<String> MODES = Set.of("ASYNC", "SYNC");
@@ -31,23 +31,23 @@ public final class FlushCommand {
     private final Cluster cluster;
     private final Partitioning partitioning;
     private final int partitions;
-    private final AckLedger ledger;
-    private final Consumer<Reply> whenDone;
-    private final BitSet begun = new BitSet();
+    private final AckTracker ackTracker;
+    private final Consumer<Reply> callback;
+    private final BitSet started = new BitSet();
     private long lastCandidate;
-    private int underWay;
+    private int inFlight;
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
-    private FlushCommand(Cluster cluster, AckLedger ledger, Consumer<Reply> whenDone) {
+    private FlushCommand(Cluster cluster, AckTracker ackTracker, Consumer<Reply> callback) {
         this.cluster = cluster;
         this.partitioning = cluster.partitioning().orElseThrow();
         this.partitions = cluster.map().partitions();
-        this.ledger = ledger;
-        this.whenDone = whenDone;
+        this.ackTracker = ackTracker;
+        this.callback = callback;
     }
 
-    static Prepared of(Arguments arguments, ClientState client) throws RefusedException {
+    static Prepared of(Arguments arguments, ClientState client) throws CommandException {
         if (arguments.count() > 2 || (arguments.count() == 2 && !MODES.contains(arguments.word(1)))) {
             throw Errors.syntax();
         }
@@ -55,19 +55,20 @@ public final class FlushCommand {
             // Not thrown: a transaction would take that in, and do the rest without it.
             Reply off = Errors.failure(
                     "ERR " + arguments.word(0) + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
-            return new Prepared.Alone((cluster, ledger, whenDone) -> whenDone.accept(off));
+            return new Prepared.Exclusive((cluster, ackTracker, callback) -> callback.accept(off));
         }
-        return new Prepared.Alone((cluster, ledger, whenDone) -> new FlushCommand(cluster, ledger, whenDone).goOn());
+        return new Prepared.Exclusive(
+                (cluster, ackTracker, callback) -> new FlushCommand(cluster, ackTracker, callback).advance());
     }
 
-    private void goOn() {
-        while (failure.isEmpty() && underWay < MAX_AT_ONCE && begun.cardinality() < partitions) {
-            underWay++;
-            empty(keyOfNext());
+    private void advance() {
+        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
+            inFlight++;
+            clear(keyOfNext());
         }
-        if (underWay == 0 && !ended) {
+        if (inFlight == 0 && !ended) {
             ended = true;
-            whenDone.accept(failure.<Reply>map(why -> why).orElse(Reply.OK));
+            callback.accept(failure.<Reply>map(why -> why).orElse(Reply.OK));
         }
     }
 
@@ -76,23 +77,23 @@ public final class FlushCommand {
         while (true) {
             Bytes candidate = Bytes.utf8(Long.toString(++lastCandidate));
             int partition = partitioning.of(candidate);
-            if (!begun.get(partition)) {
-                begun.set(partition);
+            if (!started.get(partition)) {
+                started.set(partition);
                 return candidate;
             }
         }
     }
 
-    private void empty(Bytes key) {
+    private void clear(Bytes key) {
         cluster.write(WriteRequest.of(new Command.Clear(key)), outcome -> {
-            underWay--;
+            inFlight--;
             switch (outcome) {
-                case Outcome.Applied applied -> ledger.applied(partitioning.of(key), key, applied);
+                case Outcome.Applied applied -> ackTracker.applied(partitioning.of(key), key, applied);
                 case Outcome.NotApplied not -> failed(Errors.of(not.problem(), not.detail()));
                 case Outcome.Unknown unknown -> failed(Errors.of(unknown));
                 case Outcome.ConditionFailed _ -> throw new IllegalStateException("it has no condition");
             }
-            goOn();
+            advance();
         });
     }
 

@@ -21,7 +21,7 @@ record Glob(Bytes pattern) {
     }
 
     /** Whether the key fits. */
-    boolean fits(Bytes key) {
+    boolean matches(Bytes key) {
         int at = 0;
         int in = 0;
         int star = NONE;
@@ -64,26 +64,26 @@ record Glob(Bytes pattern) {
         int in = from;
         boolean inverted = in < pattern.length() && pattern.at(in) == '^';
         in += inverted ? 1 : 0;
-        boolean fits = false;
+        boolean matches = false;
         while (in < pattern.length() && pattern.at(in) != ']') {
             if (pattern.at(in) == '\\' && in + 1 < pattern.length()) {
                 in++;
-                fits |= pattern.at(in) == found;
+                matches |= pattern.at(in) == found;
             } else if (in + 2 < pattern.length() && pattern.at(in + 1) == '-') {
-                fits |= isBetween(found, pattern.at(in), pattern.at(in + 2));
+                matches |= isBetween(found, pattern.at(in), pattern.at(in + 2));
                 in += 2;
             } else {
-                fits |= pattern.at(in) == found;
+                matches |= pattern.at(in) == found;
             }
             in++;
         }
-        return fits != inverted ? Math.min(in + 1, pattern.length()) : NONE;
+        return matches != inverted ? Math.min(in + 1, pattern.length()) : NONE;
     }
 
     private static boolean isBetween(byte found, byte one, byte other) {
         int value = Byte.toUnsignedInt(found);
         int least = Math.min(Byte.toUnsignedInt(one), Byte.toUnsignedInt(other));
-        int most = Math.max(Byte.toUnsignedInt(one), Byte.toUnsignedInt(other));
-        return value >= least && value <= most;
+        int max = Math.max(Byte.toUnsignedInt(one), Byte.toUnsignedInt(other));
+        return value >= least && value <= max;
     }
 }

@@ -37,22 +37,22 @@ final class InfoCommand {
         List<String> wanted = arguments.from(1).stream()
                 .map(each -> Arguments.word(each).toLowerCase(Locale.ROOT))
                 .toList();
-        return new Prepared.Alone((cluster, ledger, whenDone) -> {
+        return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
             InfoCommand info = new InfoCommand(wanted);
             info.process(client, cluster.status());
             info.cluster(cluster.map(), cluster.status());
             ClientRegistry registry = client.registry();
-            if (!client.rights().read(Bytes.EMPTY)) {
-                whenDone.accept(info.reply());
+            if (!client.rights().canRead(Bytes.EMPTY)) {
+                callback.accept(info.reply());
             } else if (wanted.contains(KEYSPACE) && registry.beginListing()) {
                 registry.keyCount().count(cluster, count -> {
                     registry.listingEnded();
-                    whenDone.accept(info.keyspace(count));
+                    callback.accept(info.keyspace(count));
                 });
             } else if (info.isWanted(KEYSPACE)) {
-                registry.keyCount().recent(cluster, count -> whenDone.accept(info.keyspace(count)));
+                registry.keyCount().recent(cluster, count -> callback.accept(info.keyspace(count)));
             } else {
-                whenDone.accept(info.reply());
+                callback.accept(info.reply());
             }
         });
     }
@@ -68,7 +68,7 @@ final class InfoCommand {
     }
 
     private Reply reply() {
-        return new Reply.Text(text.toString().replace("\n", "\r\n"));
+        return new Reply.Verbatim(text.toString().replace("\n", "\r\n"));
     }
 
     private void process(ClientState client, WorkerStatus status) {
@@ -96,7 +96,7 @@ final class InfoCommand {
                 connected_clients:%d
                 maxclients:%d
                 blocked_clients:0
-                """.formatted(registry.all().size(), RedisLimits.STANDARD.connections()));
+                """.formatted(registry.all().size(), RedisLimits.DEFAULT.connections()));
         section("Memory", memory());
         section("Persistence", """
                 loading:0
@@ -164,7 +164,7 @@ final class InfoCommand {
                         map.version()));
     }
 
-    private Reply keyspace(Optional<KeyCount.Known> count) {
+    private Reply keyspace(Optional<KeyCount.Count> count) {
         section(
                 "Keyspace",
                 count.filter(known -> known.keys() > 0)

@@ -27,7 +27,7 @@ final class KeyCommands {
 
     private static KeyOperation type(Bytes key) {
         return KeyOperation.evaluated(
-                key, draft -> new Reply.Simple(draft.value(key).isPresent() ? "string" : "none"));
+                key, buffer -> new Reply.Simple(buffer.value(key).isPresent() ? "string" : "none"));
     }
 
     private static KeyOperation delete(Arguments arguments, ClientState client) {
@@ -40,18 +40,18 @@ final class KeyCommands {
                 ? Optional.empty()
                 : Optional.of(new KeyOperation.Direct(
                         keys.stream().<Command>map(Command.Delete::new).toList(),
-                        results -> new Reply.Whole(
+                        results -> new Reply.Int(
                                 results.stream().filter(ItemResult::existed).count()),
                         Optional.empty()));
         return new KeyOperation(
                 keys,
-                draft -> {
+                buffer -> {
                     long deleted = 0;
                     for (Bytes key : keys) {
-                        deleted += draft.value(key).isPresent() ? 1 : 0;
-                        draft.delete(key);
+                        deleted += buffer.value(key).isPresent() ? 1 : 0;
+                        buffer.delete(key);
                     }
-                    return new Reply.Whole(deleted);
+                    return new Reply.Int(deleted);
                 },
                 direct,
                 Optional.of(new Sum(keys, KeyCommands::deletion)));
@@ -64,8 +64,8 @@ final class KeyCommands {
     private static KeyOperation counting(List<Bytes> keys) {
         return new KeyOperation(
                 keys,
-                draft -> new Reply.Whole(keys.stream()
-                        .filter(key -> draft.value(key).isPresent())
+                buffer -> new Reply.Int(keys.stream()
+                        .filter(key -> buffer.value(key).isPresent())
                         .count()),
                 Optional.empty(),
                 Optional.of(new Sum(keys, KeyCommands::counting)));
@@ -78,14 +78,14 @@ final class KeyCommands {
     /** A command whose answer is the sum of those of its parts. */
     private record Sum(List<Bytes> keys, OfKeys kind) implements KeyOperation.Split {
         @Override
-        public KeyOperation of(List<Integer> places) {
-            return kind.of(places.stream().map(keys::get).toList());
+        public KeyOperation of(List<Integer> indexes) {
+            return kind.of(indexes.stream().map(keys::get).toList());
         }
 
         @Override
-        public Reply whole(List<KeyOperation.Part> parts) {
-            return new Reply.Whole(parts.stream()
-                    .mapToLong(part -> part.reply() instanceof Reply.Whole(long number) ? number : 0)
+        public Reply merge(List<KeyOperation.Part> parts) {
+            return new Reply.Int(parts.stream()
+                    .mapToLong(part -> part.reply() instanceof Reply.Int(long number) ? number : 0)
                     .sum());
         }
     }

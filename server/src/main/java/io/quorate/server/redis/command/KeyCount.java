@@ -17,14 +17,14 @@ import java.util.function.LongSupplier;
  */
 public final class KeyCount {
     public static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final int REST = 10;
+    private static final int IDLE_FACTOR = 10;
 
     /** @param expiring those of them that do not exist until they are deleted */
-    public record Known(long keys, long expiring) {}
+    public record Count(long keys, long expiring) {}
 
     private final LongSupplier nanos;
-    private final List<Consumer<Optional<Known>>> waiting = new ArrayList<>();
-    private Optional<Known> known = Optional.empty();
+    private final List<Consumer<Optional<Count>>> waiting = new ArrayList<>();
+    private Optional<Count> known = Optional.empty();
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
@@ -34,42 +34,42 @@ public final class KeyCount {
     }
 
     /** Counts them, however long it takes; answers the last number if that fails, empty when there is none. */
-    public void count(Cluster cluster, Consumer<Optional<Known>> whenKnown) {
-        long begunNanos = nanos.getAsLong();
+    public void count(Cluster cluster, Consumer<Optional<Count>> callback) {
+        long startNanos = nanos.getAsLong();
         CountScan scan = new CountScan(cluster.map().partitions(), Bytes.EMPTY, ScanDetail.KEYS);
         cluster.scan(scan, () -> {
             endedNanos = nanos.getAsLong();
-            tookNanos = endedNanos - begunNanos;
+            tookNanos = endedNanos - startNanos;
             if (scan.failure().isEmpty()) {
-                known = Optional.of(new Known(scan.count(), scan.expiring()));
+                known = Optional.of(new Count(scan.count(), scan.expiring()));
             }
-            whenKnown.accept(known);
+            callback.accept(known);
         });
     }
 
     /** Answers a number that may be of a while ago; empty when none was found within the time of a request. */
-    public void recent(Cluster cluster, Consumer<Optional<Known>> whenKnown) {
+    public void recent(Cluster cluster, Consumer<Optional<Count>> callback) {
         boolean isSlow = tookNanos > QUICK_NANOS;
-        if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= REST * tookNanos)) {
+        if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= IDLE_FACTOR * tookNanos)) {
             isCounting = true;
             count(cluster, this::counted);
         }
         if (!isCounting || (isSlow && known.isPresent())) {
-            whenKnown.accept(known);
+            callback.accept(known);
             return;
         }
-        waiting.add(whenKnown);
+        waiting.add(callback);
         cluster.after(cluster.settings().requestTimeoutMillis(), () -> {
-            if (waiting.remove(whenKnown)) {
-                whenKnown.accept(known);
+            if (waiting.remove(callback)) {
+                callback.accept(known);
             }
         });
     }
 
-    private void counted(Optional<Known> now) {
+    private void counted(Optional<Count> now) {
         isCounting = false;
-        List<Consumer<Optional<Known>>> asked = List.copyOf(waiting);
+        List<Consumer<Optional<Count>>> waiters = List.copyOf(waiting);
         waiting.clear();
-        asked.forEach(each -> each.accept(now));
+        waiters.forEach(each -> each.accept(now));
     }
 }

@@ -33,19 +33,19 @@ final class ListingCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                LISTING.plain(
+                LISTING.keyless(
                         "SCAN",
                         -2,
                         "Returns some keys, and a cursor for the next ones.",
                         (arguments, client) -> ScanCommand.of(arguments, client)),
-                LISTING.plain("KEYS", 2, "Returns the keys that fit a pattern.", ListingCommands::keys),
-                LISTING.plain("DBSIZE", 1, "Counts all keys.", (arguments, client) -> count(client)),
-                LISTING.plain(
+                LISTING.keyless("KEYS", 2, "Returns the keys that fit a pattern.", ListingCommands::keys),
+                LISTING.keyless("DBSIZE", 1, "Counts all keys.", (arguments, client) -> count(client)),
+                LISTING.keyless(
                         "RANDOMKEY",
                         1,
                         "Returns some key.",
-                        (arguments, client) ->
-                                new Prepared.Alone((cluster, ledger, whenDone) -> RandomKey.find(cluster, whenDone))),
+                        (arguments, client) -> new Prepared.Exclusive(
+                                (cluster, ackTracker, callback) -> RandomKey.find(cluster, callback))),
                 flush("FLUSHALL", "Deletes all keys."),
                 flush("FLUSHDB", "Deletes all keys of the database, which is the only one."));
     }
@@ -55,51 +55,52 @@ final class ListingCommands {
     }
 
     private static Prepared count(ClientState client) {
-        return listing(client, (cluster, ledger, whenDone) -> {
+        return listing(client, (cluster, ackTracker, callback) -> {
             CountScan scan = new CountScan(cluster.map().partitions(), Bytes.EMPTY);
             cluster.scan(
                     scan,
-                    () -> whenDone.accept(
-                            scan.failure().<Reply>map(Errors::of).orElseGet(() -> new Reply.Whole(scan.count()))));
+                    () -> callback.accept(
+                            scan.failure().<Reply>map(Errors::of).orElseGet(() -> new Reply.Int(scan.count()))));
         });
     }
 
     private static Prepared keys(Arguments arguments, ClientState client) {
         Glob glob = new Glob(arguments.at(1));
-        return listing(client, (cluster, ledger, whenDone) -> new KeysRun(cluster, glob, whenDone).page(Bytes.EMPTY));
+        return listing(
+                client, (cluster, ackTracker, callback) -> new KeysScan(cluster, glob, callback).page(Bytes.EMPTY));
     }
 
     /** A command that goes through all partitions; few of them do at once. */
     static Prepared listing(ClientState client, Prepared.Task task) {
-        return new Prepared.Alone((cluster, ledger, whenDone) -> {
+        return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
             if (client.registry().beginListing()) {
-                task.run(cluster, ledger, reply -> {
+                task.run(cluster, ackTracker, reply -> {
                     client.registry().listingEnded();
-                    whenDone.accept(reply);
+                    callback.accept(reply);
                 });
             } else {
-                whenDone.accept(BUSY);
+                callback.accept(BUSY);
             }
         });
     }
 
     /** Collects what KEYS answers, page by page. */
-    private static final class KeysRun {
+    private static final class KeysScan {
         private final Cluster cluster;
         private final Glob glob;
-        private final Consumer<Reply> whenDone;
+        private final Consumer<Reply> callback;
         private final List<Reply> found = new ArrayList<>();
         private long bytes;
 
-        KeysRun(Cluster cluster, Glob glob, Consumer<Reply> whenDone) {
+        KeysScan(Cluster cluster, Glob glob, Consumer<Reply> callback) {
             this.cluster = cluster;
             this.glob = glob;
-            this.whenDone = whenDone;
+            this.callback = callback;
         }
 
         void page(Bytes from) {
             if (glob.prefix().length() > Limits.MAX_KEY_BYTES) {
-                whenDone.accept(new Reply.Many(List.of()));
+                callback.accept(new Reply.Array(List.of()));
                 return;
             }
             MergedScan scan = new MergedScan(
@@ -110,58 +111,58 @@ final class ListingCommands {
         private void add(MergedScan scan) {
             Optional<ScanOutcome.NotServed> failure = scan.failure();
             if (failure.isPresent()) {
-                whenDone.accept(Errors.of(failure.get()));
+                callback.accept(Errors.of(failure.get()));
                 return;
             }
             for (KeyedRecord each : scan.records()) {
-                if (glob.fits(each.key())) {
+                if (glob.matches(each.key())) {
                     found.add(new Reply.Bulk(each.key()));
                     bytes += each.key().length();
                 }
             }
             if (found.size() > MAX_KEYS || bytes > MAX_KEYS_BYTES) {
-                whenDone.accept(Errors.failure(
+                callback.accept(Errors.failure(
                         "ERR there are more than " + MAX_KEYS + " such keys, or they are long: use SCAN"));
             } else {
-                scan.next().ifPresentOrElse(this::page, () -> whenDone.accept(new Reply.Many(found)));
+                scan.next().ifPresentOrElse(this::page, () -> callback.accept(new Reply.Array(found)));
             }
         }
     }
 
     /** Finds some key: one of the first of a partition that is picked at random, or of the next one that has any. */
     private static final class RandomKey {
-        private static final int LOOKED_AT = 100;
+        private static final int SAMPLE_SIZE = 100;
 
         private final Cluster cluster;
         private final int partitions;
-        private final Consumer<Reply> whenDone;
+        private final Consumer<Reply> callback;
 
-        private RandomKey(Cluster cluster, Consumer<Reply> whenDone) {
+        private RandomKey(Cluster cluster, Consumer<Reply> callback) {
             this.cluster = cluster;
             this.partitions = cluster.map().partitions();
-            this.whenDone = whenDone;
+            this.callback = callback;
         }
 
-        static void find(Cluster cluster, Consumer<Reply> whenDone) {
-            RandomKey search = new RandomKey(cluster, whenDone);
-            search.lookInto(ThreadLocalRandom.current().nextInt(search.partitions), search.partitions);
+        static void find(Cluster cluster, Consumer<Reply> callback) {
+            RandomKey search = new RandomKey(cluster, callback);
+            search.scanPartition(ThreadLocalRandom.current().nextInt(search.partitions), search.partitions);
         }
 
-        private void lookInto(int partition, int left) {
+        private void scanPartition(int partition, int left) {
             if (left == 0) {
-                whenDone.accept(Reply.NOTHING);
+                callback.accept(Reply.NULL);
                 return;
             }
             ScanRequest some = new ScanRequest(
-                    partition, Bytes.EMPTY, Bytes.EMPTY, LOOKED_AT, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+                    partition, Bytes.EMPTY, Bytes.EMPTY, SAMPLE_SIZE, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
             cluster.scan(some, outcome -> {
                 switch (outcome) {
-                    case ScanOutcome.NotServed failure -> whenDone.accept(Errors.of(failure));
+                    case ScanOutcome.NotServed failure -> callback.accept(Errors.of(failure));
                     case ScanOutcome.Page page -> {
                         if (page.records().isEmpty()) {
-                            lookInto((partition + 1) % partitions, left - 1);
+                            scanPartition((partition + 1) % partitions, left - 1);
                         } else {
-                            whenDone.accept(new Reply.Bulk(anyOf(page.records())));
+                            callback.accept(new Reply.Bulk(anyOf(page.records())));
                         }
                     }
                 }

@@ -6,11 +6,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.server.redis.execution.Draft;
 import io.quorate.server.redis.execution.KeyOperation;
+import io.quorate.server.redis.execution.WriteBuffer;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -39,18 +39,18 @@ final class NumberCommands {
                         "INCRBY",
                         3,
                         "Adds to a whole number.",
-                        (arguments, key, client) -> add(key, arguments.whole(2))),
+                        (arguments, key, client) -> add(key, arguments.integer(2))),
                 NUMBER.writes(
                         "DECRBY",
                         3,
                         "Takes from a whole number.",
-                        (arguments, key, client) -> add(key, negated(arguments.whole(2)))),
+                        (arguments, key, client) -> add(key, negated(arguments.integer(2)))),
                 NUMBER.writes("INCRBYFLOAT", 3, "Adds to a number.", NumberCommands::addDecimal));
     }
 
-    private static long negated(long amount) throws RefusedException {
+    private static long negated(long amount) throws CommandException {
         if (amount == Long.MIN_VALUE) {
-            throw new RefusedException("ERR decrement would overflow");
+            throw new CommandException("ERR decrement would overflow");
         }
         return -amount;
     }
@@ -60,15 +60,15 @@ final class NumberCommands {
                 key,
                 KeyOperation.Direct.of(
                         new Command.Add(key, amount),
-                        results -> new Reply.Whole(results.getFirst()
+                        results -> new Reply.Int(results.getFirst()
                                 .result()
                                 .flatMap(Arguments::number)
                                 .orElseThrow())),
-                draft -> add(draft, key, amount));
+                buffer -> add(buffer, key, amount));
     }
 
-    private static Reply add(Draft draft, Bytes key, long amount) {
-        Optional<Value> before = draft.value(key);
+    private static Reply add(WriteBuffer buffer, Bytes key, long amount) {
+        Optional<Value> before = buffer.value(key);
         Optional<Long> number =
                 before.map(value -> Arguments.number(value.bytes())).orElse(Optional.of(0L));
         if (number.isEmpty()) {
@@ -78,17 +78,17 @@ final class NumberCommands {
         if (((number.get() ^ sum) & (amount ^ sum)) < 0) {
             return Errors.failure(Errors.WOULD_OVERFLOW);
         }
-        draft.put(key, Values.changed(before, Bytes.utf8(Long.toString(sum))), new Lifetime.Keep());
-        return new Reply.Whole(sum);
+        buffer.put(key, Values.changed(before, Bytes.utf8(Long.toString(sum))), new Lifetime.Keep());
+        return new Reply.Int(sum);
     }
 
-    private static KeyOperation addDecimal(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
+    private static KeyOperation addDecimal(Arguments arguments, Bytes key, ClientState client) throws CommandException {
         if (isInfinite(arguments.at(2))) {
-            throw new RefusedException(INFINITE);
+            throw new CommandException(INFINITE);
         }
-        BigDecimal amount = decimal(arguments.at(2)).orElseThrow(() -> new RefusedException(Errors.NOT_A_FLOAT));
-        return KeyOperation.evaluated(key, draft -> {
-            Optional<Value> before = draft.value(key);
+        BigDecimal amount = decimal(arguments.at(2)).orElseThrow(() -> new CommandException(Errors.NOT_A_FLOAT));
+        return KeyOperation.evaluated(key, buffer -> {
+            Optional<Value> before = buffer.value(key);
             Optional<BigDecimal> number =
                     before.map(value -> decimal(value.bytes())).orElse(Optional.of(BigDecimal.ZERO));
             if (number.isEmpty()) {
@@ -101,7 +101,7 @@ final class NumberCommands {
                 return Errors.failure(INFINITE);
             }
             Bytes written = Bytes.utf8(written(sum));
-            draft.put(key, Values.changed(before, written), new Lifetime.Keep());
+            buffer.put(key, Values.changed(before, written), new Lifetime.Keep());
             return new Reply.Bulk(written);
         });
     }

@@ -13,14 +13,14 @@ public interface PositionSource {
      * @param httpAddress of the worker that keeps it
      * @param cursor as it came from the client, more than 0
      */
-    void ask(String httpAddress, long cursor, Consumer<Answer> whenAnswered);
+    void fetch(String httpAddress, long cursor, Consumer<Result> callback);
 
     /** The outcome of the question. */
-    sealed interface Answer {
+    sealed interface Result {
         /** The position as {@link WorkerRedis#position} has it; empty when it is not kept any more. */
-        record Known(Optional<Bytes> position) implements Answer {}
+        record Known(Optional<Bytes> position) implements Result {}
 
         /** Nobody answered. */
-        record NotReached() implements Answer {}
+        record NotReached() implements Result {}
     }
 }

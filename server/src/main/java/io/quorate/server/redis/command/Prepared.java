@@ -1,7 +1,7 @@
 package io.quorate.server.redis.command;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.redis.execution.AckLedger;
+import io.quorate.server.redis.execution.AckTracker;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.execution.KeyOperation;
 import io.quorate.server.redis.protocol.Reply;
@@ -15,17 +15,17 @@ public sealed interface Prepared {
     record Immediate(Supplier<Reply> reply) implements Prepared {}
 
     /** An operation on keys. */
-    record OverKeys(KeyOperation operation) implements Prepared {}
+    record Keyed(KeyOperation operation) implements Prepared {}
 
     /** A task over the whole cluster, or about the connection's earlier commands: it runs alone. */
-    record Alone(Task task) implements Prepared {}
+    record Exclusive(Task task) implements Prepared {}
 
     /**
      * A sign-in, which may take a while: it runs alone, also when nothing is known of the cluster yet.
      *
      * @param protocol the version in which it is answered
      */
-    record SignIn(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
+    record Authentication(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
 
     /** The keys are watched until the next transaction ends. */
     record Watch(List<Bytes> keys) implements Prepared {
@@ -35,10 +35,10 @@ public sealed interface Prepared {
     }
 
     /** A change of the conversation itself. */
-    record Control(Verb verb) implements Prepared {}
+    record Control(Action action) implements Prepared {}
 
     /** The changes of a conversation. */
-    enum Verb {
+    enum Action {
         MULTI,
         EXEC,
         DISCARD,
@@ -50,7 +50,7 @@ public sealed interface Prepared {
     /** Work that takes a while. */
     interface Task {
         /** Does the work and answers exactly once. */
-        void run(Cluster cluster, AckLedger ledger, Consumer<Reply> whenDone);
+        void run(Cluster cluster, AckTracker ackTracker, Consumer<Reply> callback);
     }
 
     /** Answers a reply that is known already. */

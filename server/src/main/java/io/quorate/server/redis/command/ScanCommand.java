@@ -8,8 +8,8 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.server.redis.execution.Cluster;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -25,14 +25,14 @@ import java.util.function.Consumer;
  * time is found once.
  */
 final class ScanCommand {
-    private static final int STANDARD_COUNT = 10;
+    private static final int DEFAULT_COUNT = 10;
 
     /** Partitions that one call looks into, so that it is answered soon when they are empty. */
     private static final int MAX_PARTITIONS = 64;
 
-    private static final Reply.Failure LOST =
+    private static final Reply.Failure CURSOR_EXPIRED =
             Errors.failure("ERR this SCAN cursor is not kept any more (a worker keeps "
-                    + ScanPositions.SLOTS + " of them, for " + ScanPositions.KEPT_MINUTES
+                    + ScanPositions.SLOTS + " of them, for " + ScanPositions.TTL_MINUTES
                     + " minutes, and none over a restart):"
                     + " begin again with 0");
 
@@ -41,50 +41,50 @@ final class ScanCommand {
     private final Cluster cluster;
     private final ScanPositions positions;
     private final Options options;
-    private final Consumer<Reply> whenDone;
+    private final Consumer<Reply> callback;
     private final List<Reply> found = new ArrayList<>();
     private int left;
     private int partitionsLeft = MAX_PARTITIONS;
 
-    private ScanCommand(Cluster cluster, ScanPositions positions, Options options, Consumer<Reply> whenDone) {
+    private ScanCommand(Cluster cluster, ScanPositions positions, Options options, Consumer<Reply> callback) {
         this.cluster = cluster;
         this.positions = positions;
         this.options = options;
-        this.whenDone = whenDone;
+        this.callback = callback;
         this.left = options.count();
     }
 
-    static Prepared of(Arguments arguments, ClientState client) throws RefusedException {
+    static Prepared of(Arguments arguments, ClientState client) throws CommandException {
         long cursor = cursor(arguments.at(1));
         Options options = options(arguments);
         boolean none = !options.stringsToo() || options.glob().prefix().length() > Limits.MAX_KEY_BYTES;
         return none
-                ? Prepared.known(answer(0, List.of()))
-                : new Prepared.Alone((cluster, ledger, whenDone) ->
-                        new ScanCommand(cluster, client.positions(), options, whenDone).find(cursor));
+                ? Prepared.known(reply(0, List.of()))
+                : new Prepared.Exclusive((cluster, ackTracker, callback) ->
+                        new ScanCommand(cluster, client.positions(), options, callback).find(cursor));
     }
 
-    private static long cursor(Bytes given) throws RefusedException {
+    private static long cursor(Bytes given) throws CommandException {
         String text = new String(given.toArray(), StandardCharsets.ISO_8859_1);
         if (!text.matches("\\d{1,18}")) {
-            throw new RefusedException("ERR invalid cursor");
+            throw new CommandException("ERR invalid cursor");
         }
         return Long.parseLong(text);
     }
 
-    private static Options options(Arguments arguments) throws RefusedException {
+    private static Options options(Arguments arguments) throws CommandException {
         Glob glob = new Glob(Bytes.utf8("*"));
-        long count = STANDARD_COUNT;
+        long count = DEFAULT_COUNT;
         boolean strings = true;
-        for (int place = 2; place < arguments.count(); place += 2) {
-            if (place + 1 == arguments.count()) {
+        for (int index = 2; index < arguments.count(); index += 2) {
+            if (index + 1 == arguments.count()) {
                 throw Errors.syntax();
             }
-            switch (arguments.word(place)) {
-                case "MATCH" -> glob = new Glob(arguments.at(place + 1));
-                case "COUNT" -> count = arguments.whole(place + 1);
+            switch (arguments.word(index)) {
+                case "MATCH" -> glob = new Glob(arguments.at(index + 1));
+                case "COUNT" -> count = arguments.integer(index + 1);
                 case "TYPE" ->
-                    strings = arguments.word(place + 1).toLowerCase(Locale.ROOT).equals("string");
+                    strings = arguments.word(index + 1).toLowerCase(Locale.ROOT).equals("string");
                 default -> throw Errors.syntax();
             }
         }
@@ -97,45 +97,45 @@ final class ScanCommand {
     private void find(long cursor) {
         String self = cluster.status().worker();
         if (cursor == 0) {
-            begin();
-        } else if (ScanPositions.isOf(self, cursor)) {
-            positions.find(cursor).ifPresentOrElse(this::lookInto, () -> whenDone.accept(LOST));
+            start();
+        } else if (ScanPositions.belongsTo(self, cursor)) {
+            positions.find(cursor).ifPresentOrElse(this::scanPartition, () -> callback.accept(CURSOR_EXPIRED));
         } else {
             Deque<String> addresses = new ArrayDeque<>();
             cluster.map().workers().forEach((worker, address) -> {
-                if (ScanPositions.isOf(worker, cursor)) {
+                if (ScanPositions.belongsTo(worker, cursor)) {
                     addresses.add(address.http());
                 }
             });
-            ask(addresses, cursor);
+            fetchPosition(addresses, cursor);
         }
     }
 
-    private void ask(Deque<String> addresses, long cursor) {
+    private void fetchPosition(Deque<String> addresses, long cursor) {
         if (addresses.isEmpty()) {
-            whenDone.accept(LOST);
+            callback.accept(CURSOR_EXPIRED);
             return;
         }
-        positions.source().ask(addresses.removeFirst(), cursor, answer -> {
+        positions.source().fetch(addresses.removeFirst(), cursor, answer -> {
             switch (answer) {
-                case PositionSource.Answer.NotReached _ ->
-                    whenDone.accept(Errors.failure(
+                case PositionSource.Result.NotReached _ ->
+                    callback.accept(Errors.failure(
                             "TRYAGAIN the worker that keeps this SCAN cursor does not answer: if it stays away, begin"
                                     + " again with 0"));
-                case PositionSource.Answer.Known(Optional<Bytes> position) ->
+                case PositionSource.Result.Known(Optional<Bytes> position) ->
                     position.map(ScanPositions.Position::decoded)
-                            .ifPresentOrElse(this::lookInto, () -> ask(addresses, cursor));
+                            .ifPresentOrElse(this::scanPartition, () -> fetchPosition(addresses, cursor));
             }
         });
     }
 
     /** Begins with the first partition, or with the only one if the prefix contains a whole tag. */
-    private void begin() {
+    private void start() {
         var only = cluster.partitioning().orElseThrow().ofAll(options.glob().prefix());
-        lookInto(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY));
+        scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY));
     }
 
-    private void lookInto(ScanPositions.Position position) {
+    private void scanPartition(ScanPositions.Position position) {
         ScanRequest request = new ScanRequest(
                 position.partition(),
                 options.glob().prefix(),
@@ -146,7 +146,7 @@ final class ScanCommand {
         cluster.scan(request, outcome -> {
             switch (outcome) {
                 case ScanOutcome.NotServed failure -> notServed(position, failure);
-                case ScanOutcome.Page page -> take(position, page);
+                case ScanOutcome.Page page -> addPage(position, page);
             }
         });
     }
@@ -154,15 +154,15 @@ final class ScanCommand {
     /** Answers what was found before the failure, if there is anything. */
     private void notServed(ScanPositions.Position position, ScanOutcome.NotServed failure) {
         if (found.isEmpty()) {
-            whenDone.accept(Errors.of(failure));
+            callback.accept(Errors.of(failure));
         } else {
-            answer(Optional.of(position));
+            reply(Optional.of(position));
         }
     }
 
-    private void take(ScanPositions.Position position, ScanOutcome.Page page) {
+    private void addPage(ScanPositions.Position position, ScanOutcome.Page page) {
         for (KeyedRecord each : page.records()) {
-            if (options.glob().fits(each.key())) {
+            if (options.glob().matches(each.key())) {
                 found.add(new Reply.Bulk(each.key()));
             }
         }
@@ -170,9 +170,9 @@ final class ScanCommand {
         partitionsLeft--;
         Optional<ScanPositions.Position> next = next(position, page.next());
         if (left <= 0 || partitionsLeft == 0 || next.isEmpty()) {
-            answer(next);
+            reply(next);
         } else {
-            lookInto(next.get());
+            scanPartition(next.get());
         }
     }
 
@@ -189,13 +189,13 @@ final class ScanCommand {
         return last ? Optional.empty() : Optional.of(new ScanPositions.Position(partition + 1, Bytes.EMPTY));
     }
 
-    private void answer(Optional<ScanPositions.Position> next) {
+    private void reply(Optional<ScanPositions.Position> next) {
         String self = cluster.status().worker();
-        whenDone.accept(
-                answer(next.map(position -> positions.keep(self, position)).orElse(0L), found));
+        callback.accept(
+                reply(next.map(position -> positions.store(self, position)).orElse(0L), found));
     }
 
-    private static Reply answer(long cursor, List<Reply> keys) {
-        return new Reply.Many(List.of(Reply.bulk(Long.toString(cursor)), new Reply.Many(keys)));
+    private static Reply reply(long cursor, List<Reply> keys) {
+        return new Reply.Array(List.of(Reply.bulk(Long.toString(cursor)), new Reply.Array(keys)));
     }
 }

@@ -23,18 +23,18 @@ public final class ScanPositions {
     static final int SLOTS = 8_192;
 
     /** How long a position is kept. */
-    static final long KEPT_MINUTES = 10;
+    static final long TTL_MINUTES = 10;
 
     private static final int SLOT_BITS = 13;
-    private static final int MARK_BITS = 16;
+    private static final int NONCE_BITS = 16;
     private static final int WORKER_BITS = 24;
-    private static final int WORKER_SHIFT = SLOT_BITS + MARK_BITS;
+    private static final int WORKER_SHIFT = SLOT_BITS + NONCE_BITS;
 
-    private record Kept(int mark, Position position, long keptNanos) {}
+    private record Entry(int nonce, Position position, long storedNanos) {}
 
     private final LongSupplier nanos;
     private final PositionSource source;
-    private final List<Optional<Kept>> slots;
+    private final List<Optional<Entry>> slots;
     private int next;
 
     /** @param nanos the monotonic clock */
@@ -49,25 +49,25 @@ public final class ScanPositions {
     }
 
     /** Keeps a position; answers its cursor, more than 0. */
-    public long keep(String worker, Position position) {
+    public long store(String worker, Position position) {
         int slot = next;
         next = (next + 1) % SLOTS;
-        int mark = 1 + ThreadLocalRandom.current().nextInt((1 << MARK_BITS) - 1);
-        slots.set(slot, Optional.of(new Kept(mark, position, nanos.getAsLong())));
-        return (long) hash(worker) << WORKER_SHIFT | (long) mark << SLOT_BITS | slot;
+        int nonce = 1 + ThreadLocalRandom.current().nextInt((1 << NONCE_BITS) - 1);
+        slots.set(slot, Optional.of(new Entry(nonce, position, nanos.getAsLong())));
+        return (long) hash(worker) << WORKER_SHIFT | (long) nonce << SLOT_BITS | slot;
     }
 
     /** The position behind a cursor of this worker, if it is still kept. */
     public Optional<Position> find(long cursor) {
-        int mark = (int) (cursor >>> SLOT_BITS) & ((1 << MARK_BITS) - 1);
+        int nonce = (int) (cursor >>> SLOT_BITS) & ((1 << NONCE_BITS) - 1);
         return slots.get((int) (cursor & (SLOTS - 1)))
-                .filter(kept -> kept.mark() == mark)
-                .filter(kept -> nanos.getAsLong() - kept.keptNanos() < TimeUnit.MINUTES.toNanos(KEPT_MINUTES))
-                .map(Kept::position);
+                .filter(entry -> entry.nonce() == nonce)
+                .filter(entry -> nanos.getAsLong() - entry.storedNanos() < TimeUnit.MINUTES.toNanos(TTL_MINUTES))
+                .map(Entry::position);
     }
 
     /** Whether the cursor may be one of that worker. */
-    static boolean isOf(String worker, long cursor) {
+    static boolean belongsTo(String worker, long cursor) {
         return hash(worker) == cursor >>> WORKER_SHIFT;
     }
 

@@ -3,11 +3,11 @@ package io.quorate.server.redis.command;
 import static io.quorate.server.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
 import io.quorate.server.redis.execution.RedisLimits;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Locale;
@@ -26,9 +26,9 @@ final class ServerCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                SERVER.plain("INFO", -1, "Tells about this worker.", InfoCommand::of),
-                SERVER.plain("CONFIG", -2, "Tells some settings.", ServerCommands::config),
-                SERVER.plain(
+                SERVER.keyless("INFO", -1, "Tells about this worker.", InfoCommand::of),
+                SERVER.keyless("CONFIG", -2, "Tells some settings.", ServerCommands::config),
+                SERVER.keyless(
                         "TIME",
                         1,
                         "Returns the time.",
@@ -36,12 +36,12 @@ final class ServerCommands {
     }
 
     private static Reply time() {
-        long millis = Staged.wallMillis();
-        return new Reply.Many(List.of(
+        long millis = InjectedFaults.wallMillis();
+        return new Reply.Array(List.of(
                 Reply.bulk(Long.toString(millis / MILLIS)), Reply.bulk(Long.toString(millis % MILLIS * MICROS))));
     }
 
-    private static Prepared config(Arguments arguments, ClientState client) throws RefusedException {
+    private static Prepared config(Arguments arguments, ClientState client) throws CommandException {
         if (!arguments.word(1).equals("GET")) {
             throw Errors.subcommand("CONFIG", arguments.at(1));
         }
@@ -51,7 +51,7 @@ final class ServerCommands {
         Map<String, String> values = new TreeMap<>(Map.of(
                 "appendonly", "yes",
                 "databases", "1",
-                "maxclients", Integer.toString(RedisLimits.STANDARD.connections()),
+                "maxclients", Integer.toString(RedisLimits.DEFAULT.connections()),
                 "maxmemory", "0",
                 "maxmemory-policy", "noeviction",
                 "port", Integer.toString(client.settings().port()),
@@ -62,7 +62,7 @@ final class ServerCommands {
                 .map(each -> new Glob(Bytes.utf8(Arguments.word(each).toLowerCase(Locale.ROOT))))
                 .toList();
         return Prepared.known(new Reply.Pairs(values.entrySet().stream()
-                .filter(each -> patterns.stream().anyMatch(pattern -> pattern.fits(Bytes.utf8(each.getKey()))))
+                .filter(each -> patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(each.getKey()))))
                 .map(each -> ConnectionCommands.pair(each.getKey(), Reply.bulk(each.getValue())))
                 .toList()));
     }

@@ -9,8 +9,8 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.server.redis.execution.KeyOperation;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -37,18 +37,18 @@ final class SetCommands {
                         (arguments, key, client) -> setFor(arguments, key, client, ExpiryOption.Form.PX)));
     }
 
-    private static KeyOperation set(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
+    private static KeyOperation set(Arguments arguments, Bytes key, ClientState client) throws CommandException {
         Options options = options(arguments);
-        Value value = Values.given(arguments.at(2), client);
-        return options.get() ? setAndGet(key, value, options) : set(key, value, options, Reply.OK, Reply.NOTHING);
+        Value value = Values.parse(arguments.at(2), client);
+        return options.get() ? setAndGet(key, value, options) : set(key, value, options, Reply.OK, Reply.NULL);
     }
 
-    private static Options options(Arguments arguments) throws RefusedException {
+    private static Options options(Arguments arguments) throws CommandException {
         Condition condition = Condition.ALWAYS;
         Optional<Lifetime> lifetime = Optional.empty();
         boolean get = false;
-        for (int place = 3; place < arguments.count(); place++) {
-            String word = arguments.word(place);
+        for (int index = 3; index < arguments.count(); index++) {
+            String word = arguments.word(index);
             Optional<ExpiryOption.Form> form = ExpiryOption.Form.named(word);
             if (word.equals("GET")) {
                 get = true;
@@ -56,9 +56,9 @@ final class SetCommands {
                 condition = word.equals("NX") ? new Condition.Absent() : new Condition.Exists();
             } else if (word.equals("KEEPTTL") && lifetime.isEmpty()) {
                 lifetime = Optional.of(new Lifetime.Keep());
-            } else if (form.isPresent() && lifetime.isEmpty() && place + 1 < arguments.count()) {
-                lifetime = Optional.of(ExpiryOption.option("set", form.get(), arguments.whole(place + 1)));
-                place++;
+            } else if (form.isPresent() && lifetime.isEmpty() && index + 1 < arguments.count()) {
+                lifetime = Optional.of(ExpiryOption.option("set", form.get(), arguments.integer(index + 1)));
+                index++;
             } else {
                 throw Errors.syntax();
             }
@@ -71,20 +71,20 @@ final class SetCommands {
         KeyOperation.Direct direct = options.condition().equals(Condition.ALWAYS)
                 ? KeyOperation.Direct.of(put, _ -> done)
                 : KeyOperation.Direct.of(put, _ -> done, notDone);
-        return KeyOperation.direct(key, direct, draft -> {
-            if (!holds(options.condition(), draft.value(key))) {
+        return KeyOperation.direct(key, direct, buffer -> {
+            if (!holds(options.condition(), buffer.value(key))) {
                 return notDone;
             }
-            draft.put(key, value, options.lifetime());
+            buffer.put(key, value, options.lifetime());
             return done;
         });
     }
 
     private static KeyOperation setAndGet(Bytes key, Value value, Options options) {
-        KeyOperation.Evaluation evaluation = draft -> {
-            Optional<Value> before = draft.value(key);
+        KeyOperation.Evaluation evaluation = buffer -> {
+            Optional<Value> before = buffer.value(key);
             if (holds(options.condition(), before)) {
-                draft.put(key, value, options.lifetime());
+                buffer.put(key, value, options.lifetime());
             }
             return Values.reply(before);
         };
@@ -107,16 +107,16 @@ final class SetCommands {
     }
 
     private static KeyOperation setIfAbsent(Arguments arguments, Bytes key, ClientState client)
-            throws RefusedException {
-        Value value = Values.given(arguments.at(2), client);
+            throws CommandException {
+        Value value = Values.parse(arguments.at(2), client);
         Options absent = new Options(new Condition.Absent(), false, Lifetime.FOREVER);
         return set(key, value, absent, Reply.ONE, Reply.ZERO);
     }
 
     private static KeyOperation setFor(Arguments arguments, Bytes key, ClientState client, ExpiryOption.Form form)
-            throws RefusedException {
-        Lifetime lifetime = ExpiryOption.option(arguments.name(), form, arguments.whole(2));
-        Value value = Values.given(arguments.at(3), client);
+            throws CommandException {
+        Lifetime lifetime = ExpiryOption.option(arguments.name(), form, arguments.integer(2));
+        Value value = Values.parse(arguments.at(3), client);
         return set(key, value, new Options(Condition.ALWAYS, false, lifetime), Reply.OK, Reply.OK);
     }
 }

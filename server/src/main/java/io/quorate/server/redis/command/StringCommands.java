@@ -9,8 +9,8 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.server.redis.execution.KeyOperation;
 import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
-import io.quorate.server.redis.protocol.RefusedException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -27,31 +27,31 @@ final class StringCommands {
                 STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel),
                 STRING.writes("GETEX", -2, "Returns a value and changes when the key expires.", StringCommands::getEx),
                 STRING.writes("APPEND", 3, "Appends to a value.", StringCommands::append),
-                STRING.reads("GETRANGE", 4, "Returns a part of a value.", StringCommands::part),
+                STRING.reads("GETRANGE", 4, "Returns a part of a value.", StringCommands::getRange),
                 STRING.writes(
-                        "SETRANGE", 4, "Overwrites a part of a value from an offset on.", StringCommands::overwrite));
+                        "SETRANGE", 4, "Overwrites a part of a value from an offset on.", StringCommands::setRange));
     }
 
     private static KeyOperation get(Arguments arguments, Bytes key, ClientState client) {
-        return KeyOperation.evaluated(key, draft -> Values.reply(draft.value(key)));
+        return KeyOperation.evaluated(key, buffer -> Values.reply(buffer.value(key)));
     }
 
     private static KeyOperation length(Arguments arguments, Bytes key, ClientState client) {
         return KeyOperation.evaluated(
                 key,
-                draft -> new Reply.Whole(
-                        draft.value(key).map(value -> value.bytes().length()).orElse(0)));
+                buffer -> new Reply.Int(
+                        buffer.value(key).map(value -> value.bytes().length()).orElse(0)));
     }
 
-    private static KeyOperation getSet(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
-        Value value = Values.given(arguments.at(2), client);
+    private static KeyOperation getSet(Arguments arguments, Bytes key, ClientState client) throws CommandException {
+        Value value = Values.parse(arguments.at(2), client);
         return KeyOperation.direct(
                 key,
                 new KeyOperation.Direct(
                         List.of(new Command.Get(key), new Command.Put(key, value)), Values::found, Optional.empty()),
-                draft -> {
-                    Reply before = Values.reply(draft.value(key));
-                    draft.put(key, value, Lifetime.FOREVER);
+                buffer -> {
+                    Reply before = Values.reply(buffer.value(key));
+                    buffer.put(key, value, Lifetime.FOREVER);
                     return before;
                 });
     }
@@ -61,76 +61,77 @@ final class StringCommands {
                 key,
                 new KeyOperation.Direct(
                         List.of(new Command.Get(key), new Command.Delete(key)), Values::found, Optional.empty()),
-                draft -> {
-                    Reply before = Values.reply(draft.value(key));
-                    draft.delete(key);
+                buffer -> {
+                    Reply before = Values.reply(buffer.value(key));
+                    buffer.delete(key);
                     return before;
                 });
     }
 
-    private static KeyOperation getEx(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
+    private static KeyOperation getEx(Arguments arguments, Bytes key, ClientState client) throws CommandException {
         if (arguments.count() == 2) {
             return get(arguments, key, client);
         }
         String word = arguments.word(2);
         if (arguments.count() == 3 && word.equals("PERSIST")) {
-            return getAndRetime(key, Lifetime.FOREVER);
+            return getAndExpire(key, Lifetime.FOREVER);
         }
         Optional<ExpiryOption.Form> form = ExpiryOption.Form.named(word);
         if (arguments.count() != 4 || form.isEmpty()) {
             throw Errors.syntax();
         }
         try {
-            return getAndRetime(key, ExpiryOption.option("getex", form.get(), arguments.whole(3)));
-        } catch (RefusedException refused) {
+            return getAndExpire(key, ExpiryOption.option("getex", form.get(), arguments.integer(3)));
+        } catch (CommandException refused) {
             // As in Redis, which looks at the time only when there is a key.
             return KeyOperation.evaluated(
                     key,
-                    draft -> draft.value(key).<Reply>map(_ -> refused.reply()).orElse(Reply.NOTHING));
+                    buffer -> buffer.value(key).<Reply>map(_ -> refused.reply()).orElse(Reply.NULL));
         }
     }
 
-    private static KeyOperation getAndRetime(Bytes key, Lifetime wanted) {
+    private static KeyOperation getAndExpire(Bytes key, Lifetime wanted) {
         return KeyOperation.direct(
                 key,
                 new KeyOperation.Direct(
                         List.of(new Command.Get(key), new Command.Retime(key, wanted, Condition.ALWAYS)),
                         Values::found,
-                        Optional.of(Reply.NOTHING)),
-                draft -> {
-                    Optional<Value> found = draft.value(key);
-                    found.ifPresent(_ -> draft.retime(key, wanted));
+                        Optional.of(Reply.NULL)),
+                buffer -> {
+                    Optional<Value> found = buffer.value(key);
+                    found.ifPresent(_ -> buffer.expire(key, wanted));
                     return Values.reply(found);
                 });
     }
 
     private static KeyOperation append(Arguments arguments, Bytes key, ClientState client) {
         Bytes more = arguments.at(2);
-        int most = client.settings().maxValueBytes();
-        return KeyOperation.evaluated(key, draft -> {
-            Optional<Value> before = draft.value(key);
+        int max = client.settings().maxValueBytes();
+        return KeyOperation.evaluated(key, buffer -> {
+            Optional<Value> before = buffer.value(key);
             Bytes old = before.map(Value::bytes).orElse(Bytes.EMPTY);
-            if ((long) old.length() + more.length() > most) {
+            if ((long) old.length() + more.length() > max) {
                 return Errors.failure(Errors.TOO_LONG);
             }
             byte[] joined = new byte[old.length() + more.length()];
             old.copyTo(joined, 0);
             more.copyTo(joined, old.length());
-            draft.put(key, Values.changed(before, Bytes.wrap(joined)), new Lifetime.Keep());
-            return new Reply.Whole(joined.length);
+            buffer.put(key, Values.changed(before, Bytes.wrap(joined)), new Lifetime.Keep());
+            return new Reply.Int(joined.length);
         });
     }
 
-    private static KeyOperation part(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
-        long first = arguments.whole(2);
-        long last = arguments.whole(3);
+    private static KeyOperation getRange(Arguments arguments, Bytes key, ClientState client) throws CommandException {
+        long first = arguments.integer(2);
+        long last = arguments.integer(3);
         return KeyOperation.evaluated(
                 key,
-                draft -> new Reply.Bulk(part(draft.value(key).map(Value::bytes).orElse(Bytes.EMPTY), first, last)));
+                buffer -> new Reply.Bulk(
+                        getRange(buffer.value(key).map(Value::bytes).orElse(Bytes.EMPTY), first, last)));
     }
 
     /** The bytes from one place to another, both included; negative places count from the end. */
-    private static Bytes part(Bytes bytes, long first, long last) {
+    private static Bytes getRange(Bytes bytes, long first, long last) {
         int length = bytes.length();
         if (first < 0 && last < 0 && first > last) {
             return Bytes.EMPTY;
@@ -140,28 +141,28 @@ final class StringCommands {
         return length == 0 || from > to ? Bytes.EMPTY : bytes.slice((int) from, (int) to + 1);
     }
 
-    private static KeyOperation overwrite(Arguments arguments, Bytes key, ClientState client) throws RefusedException {
-        long offset = arguments.whole(2);
+    private static KeyOperation setRange(Arguments arguments, Bytes key, ClientState client) throws CommandException {
+        long offset = arguments.integer(2);
         Bytes part = arguments.at(3);
         if (offset < 0) {
-            throw new RefusedException(Errors.OFFSET_RANGE);
+            throw new CommandException(Errors.OFFSET_RANGE);
         }
         if (!part.isEmpty()
                 && (offset > Integer.MAX_VALUE
                         || offset + part.length() > client.settings().maxValueBytes())) {
-            throw new RefusedException(Errors.TOO_LONG);
+            throw new CommandException(Errors.TOO_LONG);
         }
-        return KeyOperation.evaluated(key, draft -> {
-            Optional<Value> before = draft.value(key);
+        return KeyOperation.evaluated(key, buffer -> {
+            Optional<Value> before = buffer.value(key);
             Bytes old = before.map(Value::bytes).orElse(Bytes.EMPTY);
             if (part.isEmpty()) {
-                return new Reply.Whole(old.length());
+                return new Reply.Int(old.length());
             }
             byte[] joined = new byte[Math.max(old.length(), (int) offset + part.length())];
             old.copyTo(joined, 0);
             part.copyTo(joined, (int) offset);
-            draft.put(key, Values.changed(before, Bytes.wrap(joined)), new Lifetime.Keep());
-            return new Reply.Whole(joined.length);
+            buffer.put(key, Values.changed(before, Bytes.wrap(joined)), new Lifetime.Keep());
+            return new Reply.Int(joined.length);
         });
     }
 }

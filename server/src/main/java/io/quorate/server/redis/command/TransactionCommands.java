@@ -2,7 +2,7 @@ package io.quorate.server.redis.command;
 
 import static io.quorate.server.redis.command.CommandFamily.TRANSACTION;
 
-import io.quorate.server.redis.protocol.RefusedException;
+import io.quorate.server.redis.protocol.CommandException;
 import java.util.List;
 
 /** MULTI and what belongs to it, and WAIT. */
@@ -11,10 +11,10 @@ final class TransactionCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                control("MULTI", Prepared.Verb.MULTI, "Begins a transaction."),
-                control("EXEC", Prepared.Verb.EXEC, "Executes a transaction."),
-                control("DISCARD", Prepared.Verb.DISCARD, "Gives a transaction up."),
-                control("UNWATCH", Prepared.Verb.UNWATCH, "Watches no key any more."),
+                control("MULTI", Prepared.Action.MULTI, "Begins a transaction."),
+                control("EXEC", Prepared.Action.EXEC, "Executes a transaction."),
+                control("DISCARD", Prepared.Action.DISCARD, "Gives a transaction up."),
+                control("UNWATCH", Prepared.Action.UNWATCH, "Watches no key any more."),
                 new CommandSpec(
                         "WATCH",
                         -2,
@@ -25,22 +25,22 @@ final class TransactionCommands {
                         1,
                         "Lets the next transaction fail if a key changes.",
                         (arguments, client) -> new Prepared.Watch(arguments.from(1))),
-                TRANSACTION.plain(
+                TRANSACTION.keyless(
                         "WAIT",
                         3,
                         "Waits until replicas have this connection's writes on disk.",
                         (arguments, client) -> {
-                            long replicas = arguments.whole(1);
-                            long timeoutMillis = arguments.whole(2);
+                            long replicas = arguments.integer(1);
+                            long timeoutMillis = arguments.integer(2);
                             if (timeoutMillis < 0) {
-                                throw new RefusedException("ERR timeout is negative");
+                                throw new CommandException("ERR timeout is negative");
                             }
-                            return new Prepared.Alone((cluster, ledger, whenDone) ->
-                                    new AckWait(cluster, ledger, replicas, timeoutMillis, whenDone).start());
+                            return new Prepared.Exclusive((cluster, ackTracker, callback) ->
+                                    new AckWait(cluster, ackTracker, replicas, timeoutMillis, callback).start());
                         }));
     }
 
-    private static CommandSpec control(String name, Prepared.Verb verb, String summary) {
-        return TRANSACTION.plain(name, 1, summary, (arguments, client) -> new Prepared.Control(verb));
+    private static CommandSpec control(String name, Prepared.Action action, String summary) {
+        return TRANSACTION.keyless(name, 1, summary, (arguments, client) -> new Prepared.Control(action));
     }
 }

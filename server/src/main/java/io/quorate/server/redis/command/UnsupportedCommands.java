@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** What clients are told of commands that Redis has and Quorate does not, and of those that nobody has. */
 public final class UnsupportedCommands {
-    private static final Set<String> OF_OTHER_TYPES =
+    private static final Set<String> OTHER_DATA_TYPES =
             Set.of(("BITCOUNT BITFIELD BITFIELD_RO BITOP BITPOS GETBIT SETBIT PFADD PFCOUNT PFMERGE"
                             + " HDEL HEXISTS HGET HGETALL HINCRBY HINCRBYFLOAT HKEYS HLEN HMGET HMSET HRANDFIELD HSCAN"
                             + " HSET HSETNX HSTRLEN HVALS HEXPIRE HPEXPIRE HTTL HPERSIST HGETDEL HGETEX HSETEX"
@@ -23,7 +23,7 @@ public final class UnsupportedCommands {
                             + " XREVRANGE XTRIM")
                     .split(" "));
 
-    private static final Set<String> OF_OTHER_PURPOSES = Set.of(
+    private static final Set<String> OTHER_FEATURES = Set.of(
             ("BGREWRITEAOF BGSAVE CLUSTER COPY DEBUG DUMP EVAL EVALSHA EVAL_RO EVALSHA_RO FAILOVER FCALL FUNCTION"
                             + " LATENCY LCS MEMORY MIGRATE MODULE MONITOR MOVE OBJECT PSUBSCRIBE PSYNC PUBLISH PUBSUB"
                             + " PUNSUBSCRIBE READONLY READWRITE RENAME RENAMENX REPLICAOF RESTORE ROLE SAVE SCRIPT"
@@ -36,18 +36,18 @@ public final class UnsupportedCommands {
     private UnsupportedCommands() {}
 
     /** What is told of a command that is not in the table. */
-    public static String told(Arguments arguments) {
+    public static String errorFor(Arguments arguments) {
         String name = arguments.word(0);
-        if (OF_OTHER_TYPES.contains(name)) {
+        if (OTHER_DATA_TYPES.contains(name)) {
             return "ERR " + name + " is not supported: Quorate keeps strings only";
         }
-        if (OF_OTHER_PURPOSES.contains(name)) {
+        if (OTHER_FEATURES.contains(name)) {
             return "ERR " + name + " is not supported by Quorate; docs/redis.md has what is";
         }
         String rest = arguments.from(1).stream()
-                .map(each -> "'" + Errors.shown(each) + "' ")
+                .map(each -> "'" + Errors.abbreviate(each) + "' ")
                 .collect(Collectors.joining());
-        return "ERR unknown command '" + Errors.shown(arguments.at(0)) + "', with args beginning with: "
+        return "ERR unknown command '" + Errors.abbreviate(arguments.at(0)) + "', with args beginning with: "
                 + (rest.length() > MAX_SHOWN ? rest.substring(0, MAX_SHOWN) : rest);
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ItemResult;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
-import io.quorate.server.redis.protocol.RefusedException;
+import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +14,10 @@ final class Values {
     private Values() {}
 
     /** A value that a client gave. */
-    static Value given(Bytes bytes, ClientState client) throws RefusedException {
-        int most = client.settings().maxValueBytes();
-        if (bytes.length() > most) {
-            throw new RefusedException("ERR the value is longer than " + most + " bytes (MAX_VALUE_BYTES)");
+    static Value parse(Bytes bytes, ClientState client) throws CommandException {
+        int max = client.settings().maxValueBytes();
+        if (bytes.length() > max) {
+            throw new CommandException("ERR the value is longer than " + max + " bytes (MAX_VALUE_BYTES)");
         }
         return Value.raw(bytes, Value.OCTET_STREAM);
     }
@@ -30,7 +30,7 @@ final class Values {
 
     /** The reply with a value's bytes, or that there is none. */
     static Reply reply(Optional<Value> value) {
-        return value.<Reply>map(found -> new Reply.Bulk(found.bytes())).orElse(Reply.NOTHING);
+        return value.<Reply>map(found -> new Reply.Bulk(found.bytes())).orElse(Reply.NULL);
     }
 
     /** What the first command of a write has found. */

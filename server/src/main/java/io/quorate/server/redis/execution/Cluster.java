@@ -12,7 +12,7 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.PartitionScans;
-import io.quorate.server.fault.Staged;
+import io.quorate.server.fault.InjectedFaults;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,24 +30,24 @@ public final class Cluster {
     private final RedisSettings settings;
     private final Supplier<Caller> caller;
     private final Timer timer;
-    private final Consumer<RuntimeException> whenBroken;
+    private final Consumer<RuntimeException> onFailure;
     private @Nullable Partitioning partitioning;
 
     /**
      * @param caller for whom it is
-     * @param whenBroken told when something here fails that should not
+     * @param onFailure told when something here fails that should not
      */
     public Cluster(
             WorkerService service,
             RedisSettings settings,
             Supplier<Caller> caller,
             Timer timer,
-            Consumer<RuntimeException> whenBroken) {
+            Consumer<RuntimeException> onFailure) {
         this.service = service;
         this.settings = settings;
         this.caller = caller;
         this.timer = timer;
-        this.whenBroken = whenBroken;
+        this.onFailure = onFailure;
     }
 
     public RedisSettings settings() {
@@ -72,7 +72,7 @@ public final class Cluster {
 
     /** The time by this worker's clock, in milliseconds since 1970. */
     long nowMillis() {
-        return Staged.wallMillis();
+        return InjectedFaults.wallMillis();
     }
 
     public void after(long millis, Runnable step) {
@@ -85,44 +85,44 @@ public final class Cluster {
             try {
                 consumer.accept(value);
             } catch (RuntimeException failure) {
-                whenBroken.accept(failure);
+                onFailure.accept(failure);
             }
         };
     }
 
-    void read(Bytes key, Consumer<ReadOutcome> whenDone) {
+    void read(Bytes key, Consumer<ReadOutcome> callback) {
         service.as(caller.get())
-                .read(ReadRequest.linearizable(key), settings.requestTimeoutMillis(), guarded(whenDone));
+                .read(ReadRequest.linearizable(key), settings.requestTimeoutMillis(), guarded(callback));
     }
 
-    public void write(WriteRequest request, Consumer<Outcome> whenDone) {
-        write(request, settings.requestTimeoutMillis(), whenDone);
+    public void write(WriteRequest request, Consumer<Outcome> callback) {
+        write(request, settings.requestTimeoutMillis(), callback);
     }
 
-    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> whenDone) {
-        service.as(caller.get()).write(request, timeoutMillis, guarded(whenDone));
+    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
+        service.as(caller.get()).write(request, timeoutMillis, guarded(callback));
     }
 
-    public void scan(ScanRequest request, Consumer<ScanOutcome> whenDone) {
-        service.as(caller.get()).scan(request, settings.requestTimeoutMillis(), guarded(whenDone));
+    public void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+        service.as(caller.get()).scan(request, settings.requestTimeoutMillis(), guarded(callback));
     }
 
     /** Asks partitions until the scan has ended. */
-    public void scan(PartitionScans scans, Runnable whenEnded) {
+    public void scan(PartitionScans scans, Runnable onEnd) {
         boolean[] hasEnded = new boolean[1];
-        goOn(scans, hasEnded, whenEnded);
+        advance(scans, hasEnded, onEnd);
     }
 
-    private void goOn(PartitionScans scans, boolean[] hasEnded, Runnable whenEnded) {
-        for (ScanRequest request : scans.ask()) {
+    private void advance(PartitionScans scans, boolean[] hasEnded, Runnable onEnd) {
+        for (ScanRequest request : scans.nextRequests()) {
             scan(request, outcome -> {
-                scans.answered(request.partition(), outcome);
-                goOn(scans, hasEnded, whenEnded);
+                scans.onReply(request.partition(), outcome);
+                advance(scans, hasEnded, onEnd);
             });
         }
-        if (scans.isEnded() && !hasEnded[0]) {
+        if (scans.isFinished() && !hasEnded[0]) {
             hasEnded[0] = true;
-            whenEnded.run();
+            onEnd.run();
         }
     }
 }

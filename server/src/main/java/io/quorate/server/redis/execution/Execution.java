@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 public final class Execution {
     public static final int MAX_ATTEMPTS = 24;
 
-    private static final int ATTEMPTS_AT_ONCE = 2;
-    private static final int MAX_PAUSE_MILLIS = 32;
+    private static final int IMMEDIATE_ATTEMPTS = 2;
+    private static final int MAX_BACKOFF_MILLIS = 32;
 
     /** The result of an execution. */
     public sealed interface Result {
@@ -45,32 +45,32 @@ public final class Execution {
     }
 
     /** The operations to execute, and what they depend on. */
-    public record Order(
-            List<KeyOperation> operations, Map<Bytes, Revision> watched, ReadBudget budget, AckLedger ledger) {
+    public record Plan(
+            List<KeyOperation> operations, Map<Bytes, Revision> watched, ReadBudget budget, AckTracker ackTracker) {
         /** A single operation. */
-        static Order of(KeyOperation operation, ReadBudget budget, AckLedger ledger) {
-            return new Order(List.of(operation), Map.of(), budget, ledger);
+        static Plan of(KeyOperation operation, ReadBudget budget, AckTracker ackTracker) {
+            return new Plan(List.of(operation), Map.of(), budget, ackTracker);
         }
     }
 
     private final Cluster cluster;
     private final int partition;
-    private final Order order;
-    private final Consumer<Result> whenDone;
+    private final Plan plan;
+    private final Consumer<Result> callback;
     private int attempts;
     private long readBytes;
 
-    public Execution(Cluster cluster, int partition, Order order, Consumer<Result> whenDone) {
+    public Execution(Cluster cluster, int partition, Plan plan, Consumer<Result> callback) {
         this.cluster = cluster;
         this.partition = partition;
-        this.order = order;
-        this.whenDone = whenDone;
+        this.plan = plan;
+        this.callback = callback;
     }
 
     public void start() {
         Optional<WriteRequest> direct = direct();
         if (direct.isPresent()) {
-            cluster.write(direct.get(), outcome -> directlyDone(direct.get(), outcome));
+            cluster.write(direct.get(), outcome -> handleDirectOutcome(direct.get(), outcome));
         } else {
             read();
         }
@@ -78,19 +78,19 @@ public final class Execution {
 
     /** Conditions of one operation must not undo the others, so only a lone one has them. */
     private Optional<WriteRequest> direct() {
-        List<KeyOperation> operations = order.operations();
+        List<KeyOperation> operations = plan.operations();
         List<Command> commands = new ArrayList<>();
         for (KeyOperation each : operations) {
             Optional<KeyOperation.Direct> direct = each.direct()
-                    .filter(form -> form.whenRefused().isEmpty()
-                            || (operations.size() == 1 && order.watched().isEmpty()));
+                    .filter(form -> form.onConditionFailed().isEmpty()
+                            || (operations.size() == 1 && plan.watched().isEmpty()));
             if (direct.isEmpty()) {
                 return Optional.empty();
             }
             commands.addAll(direct.get().commands());
         }
         List<Command> all = new ArrayList<>();
-        order.watched().forEach((key, revision) -> all.add(new Command.Get(key, condition(revision))));
+        plan.watched().forEach((key, revision) -> all.add(new Command.Get(key, condition(revision))));
         all.addAll(commands);
         return all.isEmpty() || all.size() > WriteRequest.MAX_COMMANDS
                 ? Optional.empty()
@@ -101,13 +101,13 @@ public final class Execution {
         return revision.equals(Revision.NONE) ? new Condition.Absent() : new Condition.AnyOf(List.of(revision));
     }
 
-    private void directlyDone(WriteRequest request, Outcome outcome) {
+    private void handleDirectOutcome(WriteRequest request, Outcome outcome) {
         switch (outcome) {
             case Outcome.Applied applied -> {
-                order.ledger().applied(partition, request.key(), applied);
+                plan.ackTracker().applied(partition, request.key(), applied);
                 done(request, applied);
             }
-            case Outcome.ConditionFailed(Revision _, int item) -> refused(item);
+            case Outcome.ConditionFailed(Revision _, int item) -> conditionFailed(item);
             case Outcome.NotApplied(Problem problem, String detail) -> {
                 if (problem == Problem.NOT_AN_INTEGER || problem == Problem.VALUE_TOO_LARGE) {
                     read();
@@ -119,98 +119,98 @@ public final class Execution {
         }
     }
 
-    private void refused(int item) {
-        if (item < order.watched().size()) {
-            whenDone.accept(new Result.WatchedKeyChanged());
+    private void conditionFailed(int item) {
+        if (item < plan.watched().size()) {
+            callback.accept(new Result.WatchedKeyChanged());
             return;
         }
-        order.operations()
+        plan.operations()
                 .getFirst()
                 .direct()
-                .flatMap(KeyOperation.Direct::whenRefused)
-                .ifPresentOrElse(reply -> whenDone.accept(new Result.Done(List.of(reply))), this::read);
+                .flatMap(KeyOperation.Direct::onConditionFailed)
+                .ifPresentOrElse(reply -> callback.accept(new Result.Done(List.of(reply))), this::read);
     }
 
     private void done(WriteRequest request, Outcome.Applied applied) {
         List<ItemResult> results = ItemResultsV1.of(request, applied);
-        int from = order.watched().size();
+        int from = plan.watched().size();
         List<Reply> replies = new ArrayList<>();
-        for (KeyOperation each : order.operations()) {
+        for (KeyOperation each : plan.operations()) {
             KeyOperation.Direct direct = each.direct().orElseThrow();
             int to = from + direct.commands().size();
-            replies.add(direct.answer().of(results.subList(from, to)));
+            replies.add(direct.replyBuilder().of(results.subList(from, to)));
             from = to;
         }
-        whenDone.accept(new Result.Done(replies));
+        callback.accept(new Result.Done(replies));
     }
 
     private void read() {
         attempts++;
-        Set<Bytes> keys = new LinkedHashSet<>(order.watched().keySet());
-        order.operations().forEach(each -> keys.addAll(each.keys()));
+        Set<Bytes> keys = new LinkedHashSet<>(plan.watched().keySet());
+        plan.operations().forEach(each -> keys.addAll(each.keys()));
         if (keys.size() > WriteRequest.MAX_COMMANDS) {
             failed(Errors.failure("ERR a transaction is about at most " + WriteRequest.MAX_COMMANDS + " keys"));
             return;
         }
-        new KeyReads(cluster, List.copyOf(keys), order.budget(), this::evaluate).start();
+        new KeyReads(cluster, List.copyOf(keys), plan.budget(), this::evaluate).start();
     }
 
     private void evaluate(KeyReads.Result result) {
         switch (result) {
             case KeyReads.Result.Failed(Reply.Failure why) -> failed(why);
-            case KeyReads.Result.Seen(var records, boolean atOneMoment) -> {
-                Draft draft = new Draft(records, cluster.nowMillis());
-                readBytes = draft.readBytes();
-                if (hasChanged(draft)) {
-                    whenDone.accept(new Result.WatchedKeyChanged());
+            case KeyReads.Result.Seen(var records, boolean isSnapshot) -> {
+                WriteBuffer buffer = new WriteBuffer(records, cluster.nowMillis());
+                readBytes = buffer.readBytes();
+                if (hasChanged(buffer)) {
+                    callback.accept(new Result.WatchedKeyChanged());
                     return;
                 }
-                List<Reply> replies = new ArrayList<>(order.operations().size());
-                order.operations().forEach(each -> replies.add(each.evaluation().on(draft)));
-                if (draft.isChanged() || !atOneMoment) {
-                    write(draft, replies);
+                List<Reply> replies = new ArrayList<>(plan.operations().size());
+                plan.operations().forEach(each -> replies.add(each.evaluation().on(buffer)));
+                if (buffer.isChanged() || !isSnapshot) {
+                    write(buffer, replies);
                 } else {
-                    whenDone.accept(new Result.Done(replies));
+                    callback.accept(new Result.Done(replies));
                 }
             }
         }
     }
 
     /** Whether a watched key is not as it was. */
-    private boolean hasChanged(Draft draft) {
-        return !order.watched().isEmpty()
-                && order.watched().entrySet().stream()
-                        .anyMatch(each -> !draft.revision(each.getKey()).equals(each.getValue()));
+    private boolean hasChanged(WriteBuffer buffer) {
+        return !plan.watched().isEmpty()
+                && plan.watched().entrySet().stream()
+                        .anyMatch(each -> !buffer.revision(each.getKey()).equals(each.getValue()));
     }
 
-    private void write(Draft draft, List<Reply> replies) {
-        WriteRequest request = new WriteRequest(draft.commands(), Optional.empty());
+    private void write(WriteBuffer buffer, List<Reply> replies) {
+        WriteRequest request = new WriteRequest(buffer.commands(), Optional.empty());
         cluster.write(request, outcome -> {
             switch (outcome) {
                 case Outcome.Applied applied -> {
-                    order.ledger().applied(partition, request.key(), applied);
-                    whenDone.accept(new Result.Done(replies));
+                    plan.ackTracker().applied(partition, request.key(), applied);
+                    callback.accept(new Result.Done(replies));
                 }
-                case Outcome.ConditionFailed _ -> again();
+                case Outcome.ConditionFailed _ -> retry();
                 case Outcome.NotApplied(Problem problem, String detail) -> failed(Errors.of(problem, detail));
                 case Outcome.Unknown unknown -> failed(Errors.of(unknown));
             }
         });
     }
 
-    private void again() {
-        order.budget().giveBack(readBytes);
+    private void retry() {
+        plan.budget().release(readBytes);
         if (attempts >= MAX_ATTEMPTS) {
             failed(Errors.failure(Errors.CONTENDED));
-        } else if (attempts < ATTEMPTS_AT_ONCE) {
+        } else if (attempts < IMMEDIATE_ATTEMPTS) {
             read();
         } else {
-            int longest = Math.min(MAX_PAUSE_MILLIS, 1 << Math.min(attempts, 5));
+            int longest = Math.min(MAX_BACKOFF_MILLIS, 1 << Math.min(attempts, 5));
             cluster.after(1 + ThreadLocalRandom.current().nextInt(longest), this::read);
         }
     }
 
     private void failed(Reply.Failure why) {
-        whenDone.accept(new Result.Failed(why));
+        callback.accept(new Result.Failed(why));
     }
 }

@@ -32,49 +32,49 @@ public record KeyOperation(List<Bytes> keys, Evaluation evaluation, Optional<Dir
 
     /** Changes the draft and answers; does the same each time that it is called with the same. */
     public interface Evaluation {
-        Reply on(Draft draft);
+        Reply on(WriteBuffer buffer);
     }
 
     /**
      * A write that comes to what the command is to do.
      *
-     * @param whenRefused the answer when a condition does not hold; without one the command is evaluated here then
+     * @param onConditionFailed the answer when a condition does not hold; without one the command is evaluated here then
      */
-    public record Direct(List<Command> commands, Answer answer, Optional<Reply> whenRefused) {
+    public record Direct(List<Command> commands, ReplyBuilder replyBuilder, Optional<Reply> onConditionFailed) {
         public Direct {
             commands = List.copyOf(commands);
         }
 
         /** A write of one command without a condition. */
-        public static Direct of(Command command, Answer answer) {
-            return new Direct(List.of(command), answer, Optional.empty());
+        public static Direct of(Command command, ReplyBuilder replyBuilder) {
+            return new Direct(List.of(command), replyBuilder, Optional.empty());
         }
 
         /** A write of one command with a condition. */
-        public static Direct of(Command command, Answer answer, Reply whenRefused) {
-            return new Direct(List.of(command), answer, Optional.of(whenRefused));
+        public static Direct of(Command command, ReplyBuilder replyBuilder, Reply onConditionFailed) {
+            return new Direct(List.of(command), replyBuilder, Optional.of(onConditionFailed));
         }
     }
 
     /** Makes the answer from the results of a write's commands. */
-    public interface Answer {
+    public interface ReplyBuilder {
         Reply of(List<ItemResult> results);
     }
 
     /** A command over several keys as several of the same kind. */
     public interface Split {
         /** The command over some of the keys. */
-        KeyOperation of(List<Integer> places);
+        KeyOperation of(List<Integer> indexes);
 
         /** How many bytes it writes under one of the keys. */
-        default long bytes(int place) {
+        default long bytes(int index) {
             return 0;
         }
 
         /** The answer to the whole, when none of them failed. */
-        Reply whole(List<Part> parts);
+        Reply merge(List<Part> parts);
     }
 
     /** What the command over some of the keys was answered. */
-    public record Part(List<Integer> places, Reply reply) {}
+    public record Part(List<Integer> indexes, Reply reply) {}
 }

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads keys of one partition, several at once, and tells whether what they have was there at one moment. */
 public final class KeyReads {
-    private static final int MAX_AT_ONCE = 8;
+    private static final int MAX_IN_FLIGHT = 8;
 
     /** The outcome of the reads. */
     public sealed interface Result {
         /**
          * What each key has.
          *
-         * @param atOneMoment whether there surely was a moment at which they had it all
+         * @param isSnapshot whether there surely was a moment at which they had it all
          */
-        record Seen(Map<Bytes, Optional<Record>> records, boolean atOneMoment) implements Result {}
+        record Seen(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
 
         /** Some key could not be read. */
         record Failed(Reply.Failure why) implements Result {}
@@ -34,62 +34,62 @@ public final class KeyReads {
     private final Cluster cluster;
     private final List<Bytes> keys;
     private final ReadBudget budget;
-    private final Consumer<Result> whenDone;
+    private final Consumer<Result> callback;
     private final Map<Bytes, Optional<Record>> records = new LinkedHashMap<>();
     /** The moment that the first answer told. */
-    private @Nullable Revision moment;
+    private @Nullable Revision appliedRevision;
     /** Whether an answer told another moment, or a value newer than its moment. */
-    private boolean hasMoved;
+    private boolean sawConcurrentWrite;
 
-    private int begun;
-    private int underWay;
+    private int started;
+    private int inFlight;
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
     /** @param keys each once */
-    public KeyReads(Cluster cluster, List<Bytes> keys, ReadBudget budget, Consumer<Result> whenDone) {
+    public KeyReads(Cluster cluster, List<Bytes> keys, ReadBudget budget, Consumer<Result> callback) {
         this.cluster = cluster;
         this.keys = keys;
         this.budget = budget;
-        this.whenDone = whenDone;
+        this.callback = callback;
         keys.forEach(key -> records.put(key, Optional.empty()));
     }
 
     public void start() {
-        while (failure.isEmpty() && underWay < MAX_AT_ONCE && begun < keys.size()) {
-            underWay++;
-            Bytes key = keys.get(begun++);
+        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started < keys.size()) {
+            inFlight++;
+            Bytes key = keys.get(started++);
             cluster.read(key, outcome -> {
-                underWay--;
-                take(key, outcome);
+                inFlight--;
+                handleOutcome(key, outcome);
                 start();
             });
         }
-        if (underWay == 0 && !ended) {
+        if (inFlight == 0 && !ended) {
             ended = true;
-            whenDone.accept(failure.<Result>map(Result.Failed::new)
-                    .orElseGet(() -> new Result.Seen(records, keys.size() == 1 || !hasMoved)));
+            callback.accept(failure.<Result>map(Result.Failed::new)
+                    .orElseGet(() -> new Result.Seen(records, keys.size() == 1 || !sawConcurrentWrite)));
         }
     }
 
-    private void take(Bytes key, ReadOutcome outcome) {
+    private void handleOutcome(Bytes key, ReadOutcome outcome) {
         switch (outcome) {
             case ReadOutcome.Found(Record record, var served) -> {
                 records.put(key, Optional.of(record));
-                at(served.applied());
-                hasMoved |= record.revision().compareTo(served.applied()) > 0;
-                if (!budget.take(record.bytes())) {
+                observe(served.applied());
+                sawConcurrentWrite |= record.revision().compareTo(served.applied()) > 0;
+                if (!budget.consume(record.bytes())) {
                     failure = Optional.of(ReadBudget.exceeded());
                 }
             }
-            case ReadOutcome.Missing(var served) -> at(served.applied());
+            case ReadOutcome.Missing(var served) -> observe(served.applied());
             case ReadOutcome.NotServed(Problem problem, String detail) ->
                 failure = failure.or(() -> Optional.of(Errors.ofRead(problem, detail)));
         }
     }
 
-    private void at(Revision told) {
-        hasMoved |= moment != null && !moment.equals(told);
-        moment = told;
+    private void observe(Revision applied) {
+        sawConcurrentWrite |= appliedRevision != null && !appliedRevision.equals(applied);
+        appliedRevision = applied;
     }
 }

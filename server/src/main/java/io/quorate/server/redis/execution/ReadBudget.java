@@ -11,14 +11,14 @@ public final class ReadBudget {
     private long left = MAX_BYTES;
 
     /** Takes so many bytes; false when there was nothing left before. */
-    boolean take(long bytes) {
+    boolean consume(long bytes) {
         boolean there = left > 0;
         left -= bytes;
         return there;
     }
 
     /** What was read is not needed any more. */
-    void giveBack(long bytes) {
+    void release(long bytes) {
         left += bytes;
     }
 

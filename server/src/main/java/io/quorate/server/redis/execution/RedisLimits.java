@@ -32,7 +32,7 @@ public record RedisLimits(
     public static final int MAX_WATCHED = 64;
 
     /** The limits that a worker uses. */
-    public static final RedisLimits STANDARD =
+    public static final RedisLimits DEFAULT =
             new RedisLimits(10_000, 8 << 20, 64L << 20, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);
 
     /** These limits with so many bytes for unfinished commands, at least enough for the longest one. */

@@ -18,13 +18,13 @@ public record Arguments(List<Bytes> words) {
         return words.size();
     }
 
-    public Bytes at(int place) {
-        return words.get(place);
+    public Bytes at(int index) {
+        return words.get(index);
     }
 
     /** The words from a place on. */
-    public List<Bytes> from(int place) {
-        return words.subList(place, words.size());
+    public List<Bytes> from(int index) {
+        return words.subList(index, words.size());
     }
 
     /** The name of the command, as Redis writes it in sentences. */
@@ -33,8 +33,8 @@ public record Arguments(List<Bytes> words) {
     }
 
     /** A word of the command's language, in capitals. */
-    public String word(int place) {
-        return word(at(place));
+    public String word(int index) {
+        return word(at(index));
     }
 
     public static String word(Bytes given) {
@@ -42,8 +42,8 @@ public record Arguments(List<Bytes> words) {
     }
 
     /** A whole number of 64 bits, without a plus sign or leading zeros. */
-    public long whole(int place) throws RefusedException {
-        return number(at(place)).orElseThrow(Errors::notAnInteger);
+    public long integer(int index) throws CommandException {
+        return number(at(index)).orElseThrow(Errors::notAnInteger);
     }
 
     public static Optional<Long> number(Bytes given) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Finds commands in what a client sends, however it is cut into pieces: lists of arguments as clients send them, and
- * lines as people type them. After {@link Decoded.Bad} there is nothing more to be found. Not thread-safe.
+ * lines as people type them. After {@link Decoded.Malformed} there is nothing more to be found. Not thread-safe.
  */
 public final class CommandDecoder {
     /** What was found. */
@@ -26,7 +26,7 @@ public final class CommandDecoder {
         record NeedsMore() implements Decoded {}
 
         /** The bytes are not the protocol, or a command is too long. */
-        record Bad(String reason) implements Decoded {}
+        record Malformed(String reason) implements Decoded {}
     }
 
     /** The most arguments of a command, its name among them. */
@@ -37,7 +37,7 @@ public final class CommandDecoder {
 
     private static final Decoded NEEDS_MORE = new Decoded.NeedsMore();
     private static final int MIN_CAPACITY = 1 << 10;
-    private static final int KEPT_CAPACITY = 64 << 10;
+    private static final int MAX_IDLE_CAPACITY = 64 << 10;
     private static final int NO_LINE = -1;
 
     private int maxFrameBytes;
@@ -50,7 +50,7 @@ public final class CommandDecoder {
     private int frameBytes;
     private int argumentsLeft;
     private int bulkBytes = NO_LINE;
-    private Optional<Decoded.Bad> bad = Optional.empty();
+    private Optional<Decoded.Malformed> bad = Optional.empty();
 
     public CommandDecoder(int maxFrameBytes) {
         this.maxFrameBytes = maxFrameBytes;
@@ -62,33 +62,33 @@ public final class CommandDecoder {
     }
 
     /** Adds the next piece. */
-    public void add(byte[] piece) {
-        if (end + piece.length > buffer.length) {
-            makeRoom(piece.length);
+    public void add(byte[] chunk) {
+        if (end + chunk.length > buffer.length) {
+            makeRoom(chunk.length);
         }
-        System.arraycopy(piece, 0, buffer, end, piece.length);
-        end += piece.length;
+        System.arraycopy(chunk, 0, buffer, end, chunk.length);
+        end += chunk.length;
     }
 
     private void makeRoom(int more) {
-        int kept = end - start;
-        int needed = kept + more;
+        int buffered = end - start;
+        int needed = buffered + more;
         boolean fits = needed <= buffer.length;
-        byte[] target = fits ? buffer : new byte[Math.max(MIN_CAPACITY, Math.max(needed, kept * 2))];
-        System.arraycopy(buffer, start, target, 0, kept);
+        byte[] target = fits ? buffer : new byte[Math.max(MIN_CAPACITY, Math.max(needed, buffered * 2))];
+        System.arraycopy(buffer, start, target, 0, buffered);
         buffer = target;
         scanned -= start;
         start = 0;
-        end = kept;
+        end = buffered;
     }
 
     /** Bytes that are kept for a command that is not complete. */
-    public int keptBytes() {
+    public int bufferedBytes() {
         return end - start + frameBytes;
     }
 
     /** Whether part of a command has come. */
-    public boolean isAmid() {
+    public boolean hasPartialCommand() {
         return end > start || argumentsLeft > 0;
     }
 
@@ -98,14 +98,14 @@ public final class CommandDecoder {
             return bad.get();
         }
         Decoded found = find();
-        if (found instanceof Decoded.Bad reason) {
+        if (found instanceof Decoded.Malformed reason) {
             bad = Optional.of(reason);
         }
         if (start == end) {
             start = 0;
             end = 0;
             scanned = 0;
-            if (buffer.length > KEPT_CAPACITY) {
+            if (buffer.length > MAX_IDLE_CAPACITY) {
                 buffer = new byte[0];
             }
         }
@@ -155,7 +155,7 @@ public final class CommandDecoder {
         if (to - from > MAX_LINE_BYTES) {
             return Optional.of(protocolError("too big inline request"));
         }
-        Optional<List<Bytes>> split = InlineWords.split(Bytes.copyOf(buffer, from, to - from));
+        Optional<List<Bytes>> split = InlineParser.split(Bytes.copyOf(buffer, from, to - from));
         if (split.isEmpty()) {
             return Optional.of(protocolError("unbalanced quotes in request"));
         }
@@ -251,6 +251,6 @@ public final class CommandDecoder {
         buffer = Arrays.copyOf(buffer, 0);
         start = 0;
         end = 0;
-        return new Decoded.Bad("Protocol error: " + reason);
+        return new Decoded.Malformed("Protocol error: " + reason);
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
-import io.quorate.core.access.Refusal;
+import io.quorate.core.access.Denial;
 import java.util.Locale;
 
 /** What clients are told when something is not done, in the words of Redis where it has some. */
@@ -28,36 +28,36 @@ public final class Errors {
         return new Reply.Failure(text);
     }
 
-    public static RefusedException syntax() {
-        return new RefusedException(SYNTAX);
+    public static CommandException syntax() {
+        return new CommandException(SYNTAX);
     }
 
-    static RefusedException notAnInteger() {
-        return new RefusedException(NOT_AN_INTEGER);
+    static CommandException notAnInteger() {
+        return new CommandException(NOT_AN_INTEGER);
     }
 
-    public static RefusedException arity(String name) {
-        return new RefusedException(
+    public static CommandException arity(String name) {
+        return new CommandException(
                 "ERR wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
     /** Refuses a command that the roles of the user do not allow. */
-    public static RefusedException notAllowed(String name) {
-        return new RefusedException(
+    public static CommandException notAllowed(String name) {
+        return new CommandException(
                 "NOPERM this user has no permissions to run the '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
-    public static RefusedException expireTime(String name) {
-        return new RefusedException("ERR invalid expire time in '" + name.toLowerCase(Locale.ROOT) + "' command");
+    public static CommandException expireTime(String name) {
+        return new CommandException("ERR invalid expire time in '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
-    public static RefusedException subcommand(String name, Bytes given) {
-        return new RefusedException("ERR unknown subcommand '" + shown(given) + "'. Quorate does not support this of "
-                + name + "; docs/redis.md has what it does.");
+    public static CommandException subcommand(String name, Bytes given) {
+        return new CommandException("ERR unknown subcommand '" + abbreviate(given)
+                + "'. Quorate does not support this of " + name + "; docs/redis.md has what it does.");
     }
 
     /** A word of a client in a sentence: short, and without what would end a line. */
-    public static String shown(Bytes given) {
+    public static String abbreviate(Bytes given) {
         String text = given.toString();
         return text.length() > 128 ? text.substring(0, 128) : text;
     }
@@ -68,7 +68,7 @@ public final class Errors {
     }
 
     /** Why somebody may not do what they ask for. */
-    public static Reply.Failure of(Refusal refusal) {
+    public static Reply.Failure of(Denial refusal) {
         return of(refusal.problem(), refusal.detail());
     }
 

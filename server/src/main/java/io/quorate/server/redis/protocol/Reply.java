@@ -13,22 +13,22 @@ public sealed interface Reply {
     record Failure(String text) implements Reply {}
 
     /** A whole number. */
-    record Whole(long number) implements Reply {}
+    record Int(long number) implements Reply {}
 
     record Bulk(Bytes bytes) implements Reply {}
 
     /** Text of several lines for people. */
-    record Text(String text) implements Reply {}
+    record Verbatim(String text) implements Reply {}
 
     /** The absence of a value. */
-    record Nothing() implements Reply {}
+    record Null() implements Reply {}
 
     /** The absence of a list. */
-    record NoneOfThem() implements Reply {}
+    record NullArray() implements Reply {}
 
     /** A list of replies. */
-    record Many(List<Reply> items) implements Reply {
-        public Many {
+    record Array(List<Reply> items) implements Reply {
+        public Array {
             items = List.copyOf(items);
         }
     }
@@ -46,12 +46,12 @@ public sealed interface Reply {
     /** Redis's word for a command that waits for EXEC. */
     Reply QUEUED = new Simple("QUEUED");
 
-    /** The one {@link Nothing}. */
-    Reply NOTHING = new Nothing();
+    /** The one {@link Null}. */
+    Reply NULL = new Null();
 
-    Reply ONE = new Whole(1);
+    Reply ONE = new Int(1);
 
-    Reply ZERO = new Whole(0);
+    Reply ZERO = new Int(0);
 
     /** The text as bytes. */
     static Reply bulk(String text) {

@@ -23,16 +23,16 @@ public final class ReplyWriter {
         switch (reply) {
             case Reply.Simple(String text) -> line(out, '+', text);
             case Reply.Failure(String text) -> line(out, '-', text);
-            case Reply.Whole(long number) -> number(out, ':', number);
+            case Reply.Int(long number) -> number(out, ':', number);
             case Reply.Bulk(var bytes) -> {
                 number(out, '$', bytes.length());
                 out.writeBytes(bytes.asBuffer());
                 out.writeBytes(LINE_END);
             }
-            case Reply.Text(String text) -> text(text, version, out);
-            case Reply.Nothing _ -> line(out, version == RESP3 ? '_' : '$', version == RESP3 ? "" : "-1");
-            case Reply.NoneOfThem _ -> line(out, version == RESP3 ? '_' : '*', version == RESP3 ? "" : "-1");
-            case Reply.Many(var items) -> {
+            case Reply.Verbatim(String text) -> text(text, version, out);
+            case Reply.Null _ -> line(out, version == RESP3 ? '_' : '$', version == RESP3 ? "" : "-1");
+            case Reply.NullArray _ -> line(out, version == RESP3 ? '_' : '*', version == RESP3 ? "" : "-1");
+            case Reply.Array(var items) -> {
                 number(out, '*', items.size());
                 items.forEach(each -> write(each, version, out));
             }

@@ -28,75 +28,75 @@ final class JsonInstall {
 
     private static final Set<String> BOOKKEEPING = Set.of(META, KEYS, REMEMBERED);
 
-    private final JsonFolders folders;
+    private final JsonLayout layout;
     private final int partition;
-    private final Path folder;
+    private final Path directory;
 
-    JsonInstall(JsonFolders folders, int partition) {
-        this.folders = folders;
+    JsonInstall(JsonLayout layout, int partition) {
+        this.layout = layout;
         this.partition = partition;
-        this.folder = folders.installing(partition);
+        this.directory = layout.installing(partition);
     }
 
     /** Decides: makes the staged folder, whose files are on disk, the replica's state. */
-    static JsonInstall decide(JsonFolders folders, Path staged, ReplicaMeta meta) throws IOException {
-        JsonInstall install = new JsonInstall(folders, meta.partition());
+    static JsonInstall commit(JsonLayout layout, Path staged, ReplicaMeta meta) throws IOException {
+        JsonInstall install = new JsonInstall(layout, meta.partition());
         DurableFiles.replace(staged.resolve(META), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
-        DurableFiles.syncFolder(staged);
-        DurableFiles.move(staged, install.folder);
-        DurableFiles.syncFolder(folders.installing());
+        DurableFiles.syncDirectory(staged);
+        DurableFiles.move(staged, install.directory);
+        DurableFiles.syncDirectory(layout.installing());
         return install;
     }
 
     /** Moves what has not been moved yet and answers the meta. */
     ReplicaMeta finish() throws IOException {
-        ReplicaMeta meta = readMeta(folder.resolve(META), partition);
-        for (Path file : DurableFiles.list(folder)) {
+        ReplicaMeta meta = readMeta(directory.resolve(META), partition);
+        for (Path file : DurableFiles.list(directory)) {
             String name = file.getFileName().toString();
             if (!BOOKKEEPING.contains(name)) {
-                DurableFiles.move(file, folders.root().resolve(name));
+                DurableFiles.move(file, layout.root().resolve(name));
             }
         }
         finishKeys();
         finishRemembered();
-        writeMeta(folders, meta);
-        DurableFiles.deleteFolder(folder);
-        DurableFiles.syncFolder(folders.installing());
+        writeMeta(layout, meta);
+        DurableFiles.deleteDirectory(directory);
+        DurableFiles.syncDirectory(layout.installing());
         return meta;
     }
 
     /** The new keys replace the old ones when all files are as the new ones say. */
     private void finishKeys() throws IOException {
-        Path replacing = folder.resolve(KEYS);
+        Path replacing = directory.resolve(KEYS);
         if (Files.exists(replacing)) {
-            NavigableSet<Bytes> gone = folders.journal(partition).read();
-            gone.removeAll(new KeyJournal(folder, KEYS).read());
-            for (Bytes key : gone) {
-                Files.deleteIfExists(folders.root().resolve(JsonNames.of(key)));
+            NavigableSet<Bytes> removed = layout.journal(partition).read();
+            removed.removeAll(new KeyJournal(directory, KEYS).read());
+            for (Bytes key : removed) {
+                Files.deleteIfExists(layout.root().resolve(JsonNames.of(key)));
             }
-            DurableFiles.syncFolder(folders.root());
-            DurableFiles.move(replacing, folders.journals().resolve(Integer.toString(partition)));
-            DurableFiles.syncFolder(folders.journals());
+            DurableFiles.syncDirectory(layout.root());
+            DurableFiles.move(replacing, layout.journals().resolve(Integer.toString(partition)));
+            DurableFiles.syncDirectory(layout.journals());
         }
     }
 
     private void finishRemembered() throws IOException {
-        Path replacing = folder.resolve(REMEMBERED);
+        Path replacing = directory.resolve(REMEMBERED);
         if (Files.exists(replacing)) {
-            DurableFiles.move(replacing, folders.remembered().resolve(Integer.toString(partition)));
-            DurableFiles.syncFolder(folders.remembered());
+            DurableFiles.move(replacing, layout.remembered().resolve(Integer.toString(partition)));
+            DurableFiles.syncDirectory(layout.remembered());
         }
     }
 
     /** Finishes the installs that a crash interrupted; called at the start. */
-    static void finishAll(JsonFolders folders) throws IOException {
+    static void finishAll(JsonLayout layout) throws IOException {
         for (Map.Entry<Integer, Path> each :
-                JsonFolders.numbered(folders.installing()).entrySet()) {
+                JsonLayout.numbered(layout.installing()).entrySet()) {
             if (Files.exists(each.getValue().resolve(META))) {
-                new JsonInstall(folders, each.getKey()).finish();
+                new JsonInstall(layout, each.getKey()).finish();
             } else {
                 // Its meta was the last thing to go.
-                DurableFiles.deleteFolder(each.getValue());
+                DurableFiles.deleteDirectory(each.getValue());
             }
         }
     }
@@ -111,8 +111,8 @@ final class JsonInstall {
         return meta;
     }
 
-    static void writeMeta(JsonFolders folders, ReplicaMeta meta) throws IOException {
-        DurableFiles.replace(folders.replica(meta.partition()), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
-        DurableFiles.syncFolder(folders.replicas());
+    static void writeMeta(JsonLayout layout, ReplicaMeta meta) throws IOException {
+        DurableFiles.replace(layout.replica(meta.partition()), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
+        DurableFiles.syncDirectory(layout.replicas());
     }
 }

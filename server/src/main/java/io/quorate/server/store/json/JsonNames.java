@@ -17,14 +17,14 @@ final class JsonNames {
     private static final int MAX_NAME_BYTES = 200;
     private static final String HASHED = ".sha256-";
     private static final String UNRESERVED = "-_~.";
-    private static final Set<String> TAKEN = Set.of("pid", "process.json");
+    private static final Set<String> RESERVED = Set.of("pid", "process.json");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private JsonNames() {}
 
     static String of(Bytes key) {
         String encoded = encode(key);
-        return encoded.length() > MAX_NAME_BYTES || encoded.startsWith(".") || TAKEN.contains(encoded)
+        return encoded.length() > MAX_NAME_BYTES || encoded.startsWith(".") || RESERVED.contains(encoded)
                 ? HASHED + sha256(key)
                 : encoded;
     }
@@ -39,7 +39,7 @@ final class JsonNames {
         StringBuilder text = new StringBuilder(key.length() + 16);
         for (int i = 0; i < key.length(); i++) {
             byte each = key.at(i);
-            if (isPlain(each)) {
+            if (isUnreserved(each)) {
                 text.append((char) each);
             } else {
                 text.append('%').append(HEX.toHexDigits(each));
@@ -84,11 +84,11 @@ final class JsonNames {
     }
 
     /** Whether something that is no key may have the name. */
-    static boolean isDoubtful(String name) {
-        return !isHashed(name) && (name.startsWith(".") || TAKEN.contains(name));
+    static boolean mayBeNonKey(String name) {
+        return !isHashed(name) && (name.startsWith(".") || RESERVED.contains(name));
     }
 
-    private static boolean isPlain(byte each) {
+    private static boolean isUnreserved(byte each) {
         return (each >= 'a' && each <= 'z')
                 || (each >= 'A' && each <= 'Z')
                 || (each >= '0' && each <= '9')

@@ -7,9 +7,9 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.server.text.JsonDocuments;
 import io.quorate.server.text.MalformedJsonException;
-import io.quorate.server.text.WrittenJson;
-import io.quorate.server.text.WrittenText;
+import io.quorate.server.text.TextDecoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -117,10 +117,10 @@ final class JsonRecords {
      * for its text; empty when the file may be none of a key's. Throws {@link MalformedException}.
      */
     static Optional<KeyedRecord> decodeForeign(String name, Bytes content) {
-        boolean doubtful = JsonNames.isDoubtful(name);
+        boolean mayBeNonKey = JsonNames.mayBeNonKey(name);
         try {
-            JsonNode file = WrittenJson.only(WrittenText.of(content));
-            if (doubtful && !file.has("value") && !file.has("valueBase64")) {
+            JsonNode file = JsonDocuments.only(TextDecoding.decode(content));
+            if (mayBeNonKey && !file.has("value") && !file.has("valueBase64")) {
                 return Optional.empty();
             }
             requireMembers(file);
@@ -131,7 +131,7 @@ final class JsonRecords {
             }
             return Optional.of(new KeyedRecord(foreignKey(name, file), record(file)));
         } catch (IOException | MalformedJsonException | DateTimeException | IllegalArgumentException e) {
-            if (doubtful) {
+            if (mayBeNonKey) {
                 return Optional.empty();
             }
             throw new MalformedException("not the JSON of a record: " + firstLine(e));
@@ -149,18 +149,18 @@ final class JsonRecords {
     }
 
     private static Bytes foreignKey(String name, JsonNode file) {
-        Bytes told = bytes(file, "key");
+        Bytes declared = bytes(file, "key");
         if (!JsonNames.isHashed(name)) {
             Bytes key = JsonNames.decodeForeign(name);
-            if (told != null && !told.equals(key)) {
-                throw new MalformedException("its name says the key " + key + ", its member key " + told);
+            if (declared != null && !declared.equals(key)) {
+                throw new MalformedException("its name says the key " + key + ", its member key " + declared);
             }
             return key;
         }
-        if (told == null || !JsonNames.of(told).equals(name)) {
+        if (declared == null || !JsonNames.of(declared).equals(name)) {
             throw new MalformedException("the file belongs to another key");
         }
-        return told;
+        return declared;
     }
 
     private static Record record(JsonNode file) {

@@ -36,26 +36,26 @@ final class JsonReplica {
     static final int CHUNK = 256;
 
     private final int partition;
-    private final JsonFolders folders;
+    private final JsonLayout layout;
     /** Guards {@link #files}, {@link #remembered}, {@link #expiries} and which file a name leads to. */
     private final ReentrantReadWriteLock names = new ReentrantReadWriteLock();
 
     private final KeyFiles files;
-    private final RememberedKeys remembered;
+    private final IdempotencyRecords remembered;
     private ExpiryIndex expiries = new ExpiryIndex();
     private volatile @Nullable ReplicaMeta meta;
     private @Nullable ReplicaMeta durable;
 
-    JsonReplica(int partition, JsonFolders folders) {
+    JsonReplica(int partition, JsonLayout layout) {
         this.partition = partition;
-        this.folders = folders;
-        this.files = new KeyFiles(partition, folders);
-        this.remembered = new RememberedKeys(folders.rememberedJournal(partition));
+        this.layout = layout;
+        this.files = new KeyFiles(partition, layout);
+        this.remembered = new IdempotencyRecords(layout.rememberedJournal(partition));
     }
 
     /** Reads what is on disk; files of a replica that is not there any more are deleted. */
     synchronized void load() throws IOException {
-        Path file = folders.replica(partition);
+        Path file = layout.replica(partition);
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
         meta = durable;
         files.load();
@@ -81,11 +81,11 @@ final class JsonReplica {
         if (current != null && GenerationRule.replaces(current, next)) {
             delete(next.present() ? ReplicaMeta.dropped(partition, current.generation(), next.term()) : next);
         }
-        List<StoredChange> ofKeys = clears ? inPlaceOfAll(of(Space.KEYS, changes)) : of(Space.KEYS, changes);
+        List<StoredChange> ofKeys = clears ? withAllOthersDeleted(of(Space.KEYS, changes)) : of(Space.KEYS, changes);
         for (int from = 0; from < ofKeys.size(); from += CHUNK) {
             writeFiles(ofKeys.subList(from, Math.min(ofKeys.size(), from + CHUNK)));
         }
-        writeRemembered(of(Space.REMEMBERED, changes));
+        writeRemembered(of(Space.IDEMPOTENCY, changes));
         meta = next;
         return true;
     }
@@ -95,7 +95,7 @@ final class JsonReplica {
     }
 
     /** The changes, and deletions of all other keys. */
-    private List<StoredChange> inPlaceOfAll(List<StoredChange> changes) {
+    private List<StoredChange> withAllOthersDeleted(List<StoredChange> changes) {
         NavigableMap<Bytes, StoredChange> byKey = new TreeMap<>();
         files.keys().forEach(key -> byKey.put(key, new StoredChange(Space.KEYS, key, Optional.empty())));
         changes.forEach(change -> byKey.put(change.key(), change));
@@ -115,7 +115,7 @@ final class JsonReplica {
         try {
             for (StoredChange change : changes) {
                 files.rename(change);
-                note(change);
+                indexExpiry(change);
             }
         } finally {
             names.writeLock().unlock();
@@ -128,14 +128,14 @@ final class JsonReplica {
         try {
             for (StoredChange change : changes) {
                 remembered.apply(change);
-                note(change);
+                indexExpiry(change);
             }
         } finally {
             names.writeLock().unlock();
         }
     }
 
-    private void note(StoredChange change) {
+    private void indexExpiry(StoredChange change) {
         SpaceKey at = new SpaceKey(change.space(), change.key());
         change.record().ifPresentOrElse(record -> expiries.put(at, record.expiresMillis()), () -> expiries.remove(at));
     }
@@ -144,14 +144,14 @@ final class JsonReplica {
     synchronized void sync(ReplicaMeta written) throws IOException {
         ReplicaMeta now = durable;
         // A snapshot or a deletion that came between has written its own.
-        boolean overtaken = now != null && !GenerationRule.accepts(now, written);
-        if (!overtaken && !written.equals(now)) {
+        boolean superseded = now != null && !GenerationRule.accepts(now, written);
+        if (!superseded && !written.equals(now)) {
             writeMeta(written);
         }
     }
 
     private void writeMeta(ReplicaMeta next) throws IOException {
-        JsonInstall.writeMeta(folders, next);
+        JsonInstall.writeMeta(layout, next);
         durable = next;
     }
 
@@ -165,7 +165,7 @@ final class JsonReplica {
         GenerationRule.checkInstall(meta, next, partition);
         names.writeLock().lock();
         try {
-            durable = JsonInstall.decide(folders, staged, next).finish();
+            durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
             remembered.load();
@@ -191,7 +191,7 @@ final class JsonReplica {
         try {
             return switch (space) {
                 case KEYS -> files.keys().contains(key) ? Optional.of(readFile(key)) : Optional.empty();
-                case REMEMBERED -> Optional.ofNullable(remembered.records().get(key));
+                case IDEMPOTENCY -> Optional.ofNullable(remembered.records().get(key));
             };
         } finally {
             names.readLock().unlock();
@@ -202,7 +202,7 @@ final class JsonReplica {
         try {
             return files.read(key);
         } catch (IOException | MalformedException e) {
-            throw new SpaceKey(Space.KEYS, key).damaged(folders.root(), partition, e);
+            throw new SpaceKey(Space.KEYS, key).damaged(layout.root(), partition, e);
         }
     }
 
@@ -248,7 +248,7 @@ final class JsonReplica {
             }
             remembered
                     .records()
-                    .forEach((key, record) -> digest.add(Space.REMEMBERED, key, RecordCodecV1.encode(record)));
+                    .forEach((key, record) -> digest.add(Space.IDEMPOTENCY, key, RecordCodecV1.encode(record)));
         } finally {
             names.readLock().unlock();
         }
@@ -256,10 +256,10 @@ final class JsonReplica {
     }
 
     /** Links the files of this moment into the folder, where later writes do not reach them. */
-    JsonView view(Path folder) throws IOException {
+    JsonView view(Path directory) throws IOException {
         names.readLock().lock();
         try {
-            return JsonView.of(partition, files.keys(), remembered.records(), folders, folder);
+            return JsonView.of(partition, files.keys(), remembered.records(), layout, directory);
         } finally {
             names.readLock().unlock();
         }

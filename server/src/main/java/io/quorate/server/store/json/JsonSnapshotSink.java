@@ -6,7 +6,7 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.OrderedPieces;
+import io.quorate.server.store.SnapshotChunkReader;
 import io.quorate.server.store.SpaceKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,31 +23,31 @@ import java.util.TreeMap;
 final class JsonSnapshotSink implements SnapshotSink {
     private final JsonStore store;
     private final int partition;
-    private final Path folder;
+    private final Path directory;
     private final KeyJournal keyJournal;
-    private final RememberedJournal rememberedJournal;
+    private final IdempotencyJournal rememberedJournal;
     private final List<Bytes> keys = new ArrayList<>();
     private final NavigableMap<Bytes, Record> remembered = new TreeMap<>();
     private final ExpiryIndex expiries = new ExpiryIndex();
-    private final OrderedPieces pieces = new OrderedPieces();
+    private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
 
-    JsonSnapshotSink(JsonStore store, int partition, Path folder) throws IOException {
+    JsonSnapshotSink(JsonStore store, int partition, Path directory) throws IOException {
         this.store = store;
         this.partition = partition;
-        this.folder = folder;
-        this.keyJournal = new KeyJournal(folder, JsonInstall.KEYS);
-        this.rememberedJournal = new RememberedJournal(folder, JsonInstall.REMEMBERED);
-        Files.createDirectory(folder);
+        this.directory = directory;
+        this.keyJournal = new KeyJournal(directory, JsonInstall.KEYS);
+        this.rememberedJournal = new IdempotencyJournal(directory, JsonInstall.REMEMBERED);
+        Files.createDirectory(directory);
         keyJournal.create();
         rememberedJournal.create();
     }
 
     @Override
-    public void add(Bytes piece) {
+    public void add(Bytes chunk) {
         checkUnfinished();
-        List<KeyRecord> pairs = pieces.pairs(piece);
-        store.inside("staging a snapshot", () -> {
+        List<KeyRecord> pairs = chunks.pairs(chunk);
+        store.guarded("staging a snapshot", () -> {
             for (int from = 0; from < pairs.size(); from += JsonReplica.CHUNK) {
                 stage(pairs.subList(from, Math.min(pairs.size(), from + JsonReplica.CHUNK)));
             }
@@ -57,31 +57,31 @@ final class JsonSnapshotSink implements SnapshotSink {
 
     private void stage(List<KeyRecord> pairs) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
-        List<Bytes> come = new ArrayList<>();
-        Map<Bytes, Optional<Record>> remember = new LinkedHashMap<>();
+        List<Bytes> added = new ArrayList<>();
+        Map<Bytes, Optional<Record>> outcomes = new LinkedHashMap<>();
         for (KeyRecord pair : pairs) {
             Bytes key = pair.key();
             Record record = pair.record();
             expiries.put(new SpaceKey(pair.space(), key), record.expiresMillis());
             switch (pair.space()) {
                 case KEYS -> {
-                    contents.put(folder.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
-                    come.add(key);
+                    contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
+                    added.add(key);
                 }
-                case REMEMBERED -> remember.put(key, Optional.of(record));
+                case IDEMPOTENCY -> outcomes.put(key, Optional.of(record));
             }
         }
         DurableFiles.writeAll(contents);
-        keyJournal.append(come, List.of(), keys);
-        keys.addAll(come);
-        rememberedJournal.append(remember, remembered);
-        remember.forEach((key, record) -> remembered.put(key, record.orElseThrow()));
+        keyJournal.append(added, List.of(), keys);
+        keys.addAll(added);
+        rememberedJournal.append(outcomes, remembered);
+        outcomes.forEach((key, record) -> remembered.put(key, record.orElseThrow()));
     }
 
     @Override
     public void install(ReplicaMeta meta) {
         checkUnfinished();
-        store.install(partition, folder, meta, expiries);
+        store.install(partition, directory, meta, expiries);
         finished = true;
     }
 
@@ -89,9 +89,9 @@ final class JsonSnapshotSink implements SnapshotSink {
     public void abandon() {
         if (!finished) {
             finished = true;
-            store.inside("abandoning a snapshot", () -> {
-                DurableFiles.deleteFolder(folder);
-                return folder;
+            store.guarded("abandoning a snapshot", () -> {
+                DurableFiles.deleteDirectory(directory);
+                return directory;
             });
         }
     }

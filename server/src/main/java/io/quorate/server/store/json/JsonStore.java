@@ -11,10 +11,10 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.Gate;
 import io.quorate.server.store.GenerationRule;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,17 +39,17 @@ public final class JsonStore implements KeyValueStore {
         T call() throws IOException;
     }
 
-    private final JsonFolders folders;
-    private final JsonFolderLock lock;
-    private final Gate gate;
+    private final JsonLayout layout;
+    private final JsonDirectoryLock lock;
+    private final CloseGuard guard;
     private final Map<Integer, JsonReplica> replicas = new ConcurrentHashMap<>();
-    private final AtomicInteger lastFolder = new AtomicInteger();
+    private final AtomicInteger lastDirectory = new AtomicInteger();
     private final Object syncing = new Object();
 
-    private JsonStore(JsonFolders folders, JsonFolderLock lock) {
-        this.folders = folders;
+    private JsonStore(JsonLayout layout, JsonDirectoryLock lock) {
+        this.layout = layout;
         this.lock = lock;
-        this.gate = new Gate("the store in " + folders.root());
+        this.guard = new CloseGuard("the store in " + layout.root());
     }
 
     /**
@@ -57,21 +57,21 @@ public final class JsonStore implements KeyValueStore {
      * files in the folder it touches none, unless a key of their name is written. Refused when another store has it
      * open, when its format is newer than this release, or when its bookkeeping is damaged.
      */
-    public static JsonStore open(Path root) throws StoreRefusedException {
-        JsonFolders folders = JsonFolders.in(root);
-        JsonFolderLock lock = JsonFolderLock.take(folders);
-        JsonStore store = new JsonStore(folders, lock);
+    public static JsonStore open(Path root) throws StoreOpenException {
+        JsonLayout layout = JsonLayout.in(root);
+        JsonDirectoryLock lock = JsonDirectoryLock.acquire(layout);
+        JsonStore store = new JsonStore(layout, lock);
         try {
-            JsonOpening.prepare(folders);
-            for (int partition : JsonOpening.partitions(folders)) {
+            JsonStoreRecovery.prepare(layout);
+            for (int partition : JsonStoreRecovery.partitions(layout)) {
                 JsonReplica replica = store.replica(partition);
-                JsonOpening.load(folders, replica);
+                JsonStoreRecovery.load(layout, replica);
             }
             return store;
         } catch (IOException e) {
             store.close();
-            throw new StoreRefusedException("the store in " + root + " cannot be opened: " + e, e);
-        } catch (StoreRefusedException | RuntimeException e) {
+            throw new StoreOpenException("the store in " + root + " cannot be opened: " + e, e);
+        } catch (StoreOpenException | RuntimeException e) {
             store.close();
             throw e;
         }
@@ -79,7 +79,7 @@ public final class JsonStore implements KeyValueStore {
 
     @Override
     public Map<Integer, ReplicaMeta> replicas() {
-        try (var _ = gate.enter()) {
+        try (var _ = guard.enter()) {
             Map<Integer, ReplicaMeta> metas = new TreeMap<>();
             replicas.forEach((partition, replica) -> replica.meta().ifPresent(meta -> metas.put(partition, meta)));
             return metas;
@@ -89,57 +89,57 @@ public final class JsonStore implements KeyValueStore {
     @Override
     public void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes) {
         GenerationRule.checkBatch(meta, changes.size());
-        inside("writing", () -> replica(meta.partition()).write(meta, clears, changes));
+        guarded("writing", () -> replica(meta.partition()).write(meta, clears, changes));
     }
 
     @Override
     public void sync() {
-        inside("syncing", () -> {
+        guarded("syncing", () -> {
             synchronized (syncing) {
                 // The metas of before the files' names are synced: a later one may stand for a name that is not.
                 Map<Integer, ReplicaMeta> metas = replicas();
-                DurableFiles.syncFolder(folders.root());
+                DurableFiles.syncDirectory(layout.root());
                 for (ReplicaMeta meta : metas.values()) {
                     replica(meta.partition()).sync(meta);
                 }
             }
-            return folders;
+            return layout;
         });
     }
 
     @Override
     public Optional<Record> read(int partition, Space space, Bytes key) {
-        try (var _ = gate.enter()) {
+        try (var _ = guard.enter()) {
             return replica(partition).read(space, key);
         }
     }
 
     @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        try (var _ = gate.enter()) {
+        try (var _ = guard.enter()) {
             return replica(partition).recordsFrom(from, limit);
         }
     }
 
     @Override
     public Expiries expired(int partition, long logTimeMillis, int limit) {
-        try (var _ = gate.enter()) {
+        try (var _ = guard.enter()) {
             return replica(partition).expired(logTimeMillis, limit);
         }
     }
 
     @Override
     public long digest(int partition) {
-        try (var _ = gate.enter()) {
+        try (var _ = guard.enter()) {
             return replica(partition).digest();
         }
     }
 
     @Override
     public SnapshotSource openSnapshot(int partition) {
-        return inside("linking a snapshot", () -> {
-            Path folder = folders.views().resolve(Integer.toString(lastFolder.incrementAndGet()));
-            return replica(partition).view(folder).source(gate);
+        return guarded("linking a snapshot", () -> {
+            Path directory = layout.views().resolve(Integer.toString(lastDirectory.incrementAndGet()));
+            return replica(partition).view(directory).source(guard);
         });
     }
 
@@ -150,42 +150,42 @@ public final class JsonStore implements KeyValueStore {
 
     @Override
     public SnapshotSink stageSnapshot(int partition) {
-        return inside("staging a snapshot", () -> {
-            Path folder = folders.staged().resolve(partition + "-" + lastFolder.incrementAndGet());
-            return new JsonSnapshotSink(this, partition, folder);
+        return guarded("staging a snapshot", () -> {
+            Path directory = layout.staged().resolve(partition + "-" + lastDirectory.incrementAndGet());
+            return new JsonSnapshotSink(this, partition, directory);
         });
     }
 
     void install(int partition, Path staged, ReplicaMeta meta, ExpiryIndex expiries) {
         try {
-            inside("installing a snapshot", () -> {
+            guarded("installing a snapshot", () -> {
                 replica(partition).install(staged, meta, expiries);
                 return meta;
             });
         } catch (UncheckedIOException | MalformedException e) {
-            gate.close("a snapshot may be in place only in part; a new start finishes it", lock::release);
+            guard.close("a snapshot may be in place only in part; a new start finishes it", lock::release);
             throw e;
         }
     }
 
     @Override
     public void close() {
-        gate.close(lock::release);
+        guard.close(lock::release);
     }
 
     /** Calls while the store is open, and says what it means when the disk fails. */
-    <T> T inside(String doing, DiskCall<T> call) {
-        try (var _ = gate.enter()) {
+    <T> T guarded(String operation, DiskCall<T> call) {
+        try (var _ = guard.enter()) {
             return call.call();
         } catch (IOException e) {
             throw new UncheckedIOException(new IOException(
-                    "the store in " + folders.root() + " failed while " + doing + ": " + e
+                    "the store in " + layout.root() + " failed while " + operation + ": " + e
                             + "; what was synced before is kept",
                     e));
         }
     }
 
     private JsonReplica replica(int partition) {
-        return replicas.computeIfAbsent(partition, number -> new JsonReplica(number, folders));
+        return replicas.computeIfAbsent(partition, number -> new JsonReplica(number, layout));
     }
 }

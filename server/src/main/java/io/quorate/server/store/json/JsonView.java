@@ -6,9 +6,9 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.server.store.ChunkedSnapshotSource;
+import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.Gate;
-import io.quorate.server.store.PieceSource;
 import io.quorate.server.store.SpaceKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,29 +28,30 @@ import java.util.stream.Stream;
  *
  * @param root the store's folder, for messages
  */
-record JsonView(int partition, Path root, Path folder, List<Bytes> keys, List<KeyRecord> remembered, long sizeBytes) {
+record JsonView(
+        int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> remembered, long sizeBytes) {
     static JsonView of(
-            int partition, Collection<Bytes> keys, Map<Bytes, Record> remembered, JsonFolders folders, Path folder)
+            int partition, Collection<Bytes> keys, Map<Bytes, Record> remembered, JsonLayout layout, Path directory)
             throws IOException {
-        Files.createDirectory(folder);
+        Files.createDirectory(directory);
         long sizeBytes = 0;
         for (Bytes key : keys) {
-            Path copy = folder.resolve(JsonNames.of(key));
+            Path copy = directory.resolve(JsonNames.of(key));
             try {
-                link(copy, folders.root().resolve(JsonNames.of(key)));
+                link(copy, layout.root().resolve(JsonNames.of(key)));
                 sizeBytes += Files.size(copy);
             } catch (NoSuchFileException missing) {
-                DurableFiles.deleteFolder(folder);
-                throw new SpaceKey(Space.KEYS, key).damaged(folders.root(), partition, missing);
+                DurableFiles.deleteDirectory(directory);
+                throw new SpaceKey(Space.KEYS, key).damaged(layout.root(), partition, missing);
             }
         }
         List<KeyRecord> pairs = new ArrayList<>();
         for (Map.Entry<Bytes, Record> each : remembered.entrySet()) {
-            pairs.add(new KeyRecord(Space.REMEMBERED, each.getKey(), each.getValue()));
+            pairs.add(new KeyRecord(Space.IDEMPOTENCY, each.getKey(), each.getValue()));
             sizeBytes +=
                     each.getKey().length() + each.getValue().value().bytes().length();
         }
-        return new JsonView(partition, folders.root(), folder, List.copyOf(keys), List.copyOf(pairs), sizeBytes);
+        return new JsonView(partition, layout.root(), directory, List.copyOf(keys), List.copyOf(pairs), sizeBytes);
     }
 
     private static void link(Path copy, Path file) throws IOException {
@@ -64,32 +65,32 @@ record JsonView(int partition, Path root, Path folder, List<Bytes> keys, List<Ke
     }
 
     /** The records, those in files first; deletes the folder when it is closed. */
-    SnapshotSource source(Gate gate) {
-        Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(gate, key));
-        Stream<KeyRecord> inMemory = remembered.stream().map(pair -> passed(gate, pair));
-        return new PieceSource(Stream.concat(inFiles, inMemory).iterator(), sizeBytes, this::delete);
+    SnapshotSource source(CloseGuard guard) {
+        Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(guard, key));
+        Stream<KeyRecord> inMemory = remembered.stream().map(pair -> checkOpen(guard, pair));
+        return new ChunkedSnapshotSource(Stream.concat(inFiles, inMemory).iterator(), sizeBytes, this::delete);
     }
 
-    private KeyRecord pair(Gate gate, Bytes key) {
-        try (var _ = gate.enter()) {
-            Record record = KeyFiles.read(folder.resolve(JsonNames.of(key)), key);
+    private KeyRecord pair(CloseGuard guard, Bytes key) {
+        try (var _ = guard.enter()) {
+            Record record = KeyFiles.read(directory.resolve(JsonNames.of(key)), key);
             return new KeyRecord(Space.KEYS, key, record);
         } catch (IOException | MalformedException e) {
             throw new SpaceKey(Space.KEYS, key).damaged(root, partition, e);
         }
     }
 
-    private static KeyRecord passed(Gate gate, KeyRecord pair) {
-        try (var _ = gate.enter()) {
+    private static KeyRecord checkOpen(CloseGuard guard, KeyRecord pair) {
+        try (var _ = guard.enter()) {
             return pair;
         }
     }
 
     private void delete() {
         try {
-            DurableFiles.deleteFolder(folder);
+            DurableFiles.deleteDirectory(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("the view " + folder + " cannot be deleted", e);
+            throw new UncheckedIOException("the view " + directory + " cannot be deleted", e);
         }
     }
 }

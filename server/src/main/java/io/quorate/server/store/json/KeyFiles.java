@@ -19,13 +19,13 @@ import java.util.TreeSet;
 
 /** The files of one replica's keys, and which keys those are. Not thread-safe, but for many readers at once. */
 final class KeyFiles {
-    private final JsonFolders folders;
+    private final JsonLayout layout;
     private final KeyJournal journal;
     private NavigableSet<Bytes> keys = new TreeSet<>();
 
-    KeyFiles(int partition, JsonFolders folders) {
-        this.folders = folders;
-        this.journal = folders.journal(partition);
+    KeyFiles(int partition, JsonLayout layout) {
+        this.layout = layout;
+        this.journal = layout.journal(partition);
     }
 
     /** Reads from the journal which keys there are. */
@@ -41,17 +41,17 @@ final class KeyFiles {
     /** Writes files that have no name yet, and notes which keys come and go, durably. */
     void write(List<StoredChange> changes) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
-        List<Bytes> come = new ArrayList<>();
-        List<Bytes> gone = new ArrayList<>();
+        List<Bytes> added = new ArrayList<>();
+        List<Bytes> removed = new ArrayList<>();
         for (StoredChange change : changes) {
             Bytes key = change.key();
             change.record().ifPresent(record -> contents.put(written(key), JsonRecords.encode(key, record)));
             if (change.record().isPresent() != keys.contains(key)) {
-                (change.record().isPresent() ? come : gone).add(key);
+                (change.record().isPresent() ? added : removed).add(key);
             }
         }
         DurableFiles.writeAll(contents);
-        journal.append(come, gone, keys);
+        journal.append(added, removed, keys);
     }
 
     /** Gives what was written its name, or takes the key's file away. */
@@ -69,7 +69,7 @@ final class KeyFiles {
         for (Bytes key : keys) {
             Files.deleteIfExists(file(key));
         }
-        DurableFiles.syncFolder(folders.root());
+        DurableFiles.syncDirectory(layout.root());
         keys = new TreeSet<>();
         journal.delete();
     }
@@ -105,10 +105,10 @@ final class KeyFiles {
     }
 
     private Path written(Bytes key) {
-        return folders.written().resolve(JsonNames.of(key));
+        return layout.written().resolve(JsonNames.of(key));
     }
 
     private Path file(Bytes key) {
-        return folders.root().resolve(JsonNames.of(key));
+        return layout.root().resolve(JsonNames.of(key));
     }
 }

@@ -24,8 +24,8 @@ final class KeyJournal {
 
     private final LineJournal journal;
 
-    KeyJournal(Path folder, String name) {
-        this.journal = new LineJournal(folder, name, FORMAT);
+    KeyJournal(Path directory, String name) {
+        this.journal = new LineJournal(directory, name, FORMAT);
     }
 
     /** Makes the file, without keys. */
@@ -46,10 +46,10 @@ final class KeyJournal {
     }
 
     /** Notes keys that come and go, durably; {@code before} are those that there were. */
-    void append(Collection<Bytes> come, Collection<Bytes> gone, Collection<Bytes> before) throws IOException {
-        List<String> added = new ArrayList<>(lines('+', come));
-        added.addAll(lines('-', gone));
-        journal.append(added, before.size(), () -> lines('+', before));
+    void append(Collection<Bytes> come, Collection<Bytes> removed, Collection<Bytes> before) throws IOException {
+        List<String> lines = new ArrayList<>(lines('+', come));
+        lines.addAll(lines('-', removed));
+        journal.append(lines, before.size(), () -> lines('+', before));
     }
 
     /** Forgets all keys, durably. */

@@ -19,10 +19,10 @@ import java.util.function.Supplier;
  */
 final class LineJournal {
     private static final int CRC_DIGITS = 8;
-    private static final int MAX_IDLE_LINES = 1_000;
+    private static final int MAX_OBSOLETE_LINES = 1_000;
     private static final HexFormat HEX = HexFormat.of();
 
-    private final Path folder;
+    private final Path directory;
     private final Path file;
     private final String head;
     private int lines;
@@ -31,9 +31,9 @@ final class LineJournal {
     /**
      * @param format the first line
      */
-    LineJournal(Path folder, String name, String format) {
-        this.folder = folder;
-        this.file = folder.resolve(name);
+    LineJournal(Path directory, String name, String format) {
+        this.directory = directory;
+        this.file = directory.resolve(name);
         this.head = format + "\n";
     }
 
@@ -53,12 +53,12 @@ final class LineJournal {
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         List<String> all = text.lines().toList();
-        boolean whole = text.startsWith(head) && text.endsWith("\n");
+        boolean intact = text.startsWith(head) && text.endsWith("\n");
         for (String each : all.subList(Math.min(1, all.size()), all.size())) {
-            whole &= isWhole(each) && line.test(each.substring(CRC_DIGITS));
+            intact &= isIntact(each) && line.test(each.substring(CRC_DIGITS));
         }
         lines = all.size();
-        return whole;
+        return intact;
     }
 
     /**
@@ -71,11 +71,11 @@ final class LineJournal {
         if (added.isEmpty()) {
             return;
         }
-        if (torn || lines > 2 * (live + added.size()) + MAX_IDLE_LINES) {
+        if (torn || lines > 2 * (live + added.size()) + MAX_OBSOLETE_LINES) {
             rewrite(before.get());
         }
         StringBuilder text = new StringBuilder(lines == 0 ? head : "");
-        added.forEach(line -> text.append(whole(line)));
+        added.forEach(line -> text.append(withChecksum(line)));
         boolean isNew = !Files.exists(file);
         // What a full disk cut off would spoil the next line too.
         torn = true;
@@ -90,7 +90,7 @@ final class LineJournal {
     /** Replaces all lines, durably and in one step. */
     void rewrite(Collection<String> all) throws IOException {
         StringBuilder text = new StringBuilder(head);
-        all.forEach(line -> text.append(whole(line)));
+        all.forEach(line -> text.append(withChecksum(line)));
         DurableFiles.replace(file, ascii(text));
         syncName();
         lines = all.size() + 1;
@@ -106,14 +106,14 @@ final class LineJournal {
     }
 
     private void syncName() throws IOException {
-        DurableFiles.syncFolder(folder);
+        DurableFiles.syncDirectory(directory);
     }
 
-    private static boolean isWhole(String line) {
+    private static boolean isIntact(String line) {
         return line.length() > CRC_DIGITS && line.startsWith(crc(line.substring(CRC_DIGITS)));
     }
 
-    private static String whole(String line) {
+    private static String withChecksum(String line) {
         return crc(line) + line + "\n";
     }
 

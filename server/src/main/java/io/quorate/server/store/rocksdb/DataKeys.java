@@ -10,10 +10,10 @@ final class DataKeys {
     private DataKeys() {}
 
     static byte[] of(int partition, int keyGeneration, Bytes key) {
-        byte[] whole = new byte[PREFIX_BYTES + key.length()];
-        ByteBuffer.wrap(whole).putInt(partition).putInt(keyGeneration);
-        key.copyTo(whole, PREFIX_BYTES);
-        return whole;
+        byte[] encoded = new byte[PREFIX_BYTES + key.length()];
+        ByteBuffer.wrap(encoded).putInt(partition).putInt(keyGeneration);
+        key.copyTo(encoded, PREFIX_BYTES);
+        return encoded;
     }
 
     /** A lower bound of the keys of a generation. */
@@ -27,12 +27,12 @@ final class DataKeys {
     }
 
     /** The partition that a key belongs to. */
-    static int partition(byte[] whole) {
-        return ByteBuffer.wrap(whole).getInt();
+    static int partition(byte[] encoded) {
+        return ByteBuffer.wrap(encoded).getInt();
     }
 
     /** The record's key, without what stands before it. */
-    static Bytes recordKey(byte[] whole) {
-        return Bytes.copyOf(whole, PREFIX_BYTES, whole.length - PREFIX_BYTES);
+    static Bytes recordKey(byte[] encoded) {
+        return Bytes.copyOf(encoded, PREFIX_BYTES, encoded.length - PREFIX_BYTES);
     }
 }

@@ -10,13 +10,13 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
+import io.quorate.server.store.ChunkedSnapshotSource;
 import io.quorate.server.store.ContentDigest;
 import io.quorate.server.store.GenerationRule;
-import io.quorate.server.store.PieceSource;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ import org.rocksdb.Snapshot;
 final class DatabaseStore implements KeyValueStore {
     private static final int BYTES_PER_CHANGE = 160;
     private static final int MAX_EXPECTED_BYTES = 8 << 20;
-    private static final int MAX_TURNS = 16;
+    private static final int MAX_READ_ATTEMPTS = 16;
     private static final long MAX_CHUNK_BYTES = 1 << 20;
 
     private final RocksDatabase database;
@@ -57,16 +57,16 @@ final class DatabaseStore implements KeyValueStore {
      * Opens the store in the folder, which is made when it is not there, and removes what unfinished snapshots left.
      * Refused when another store has it open, when its format is newer than this release, or when it is damaged.
      */
-    static DatabaseStore open(Path folder, RocksMemory memory) throws StoreRefusedException {
-        return open(folder, memory, false);
+    static DatabaseStore open(Path directory, RocksMemory memory) throws StoreOpenException {
+        return open(directory, memory, false);
     }
 
     /** @param damaged whether files are known to be damaged: then those that are not can be read */
-    static DatabaseStore open(Path folder, RocksMemory memory, boolean damaged) throws StoreRefusedException {
-        RocksDatabase database = RocksDatabase.open(folder, memory, damaged);
+    static DatabaseStore open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
+        RocksDatabase database = RocksDatabase.open(directory, memory, damaged);
         try (var _ = database.enter()) {
             return new DatabaseStore(database, RocksReplicas.load(database));
-        } catch (StoreRefusedException | RuntimeException e) {
+        } catch (StoreOpenException | RuntimeException e) {
             database.close();
             throw e;
         }
@@ -92,14 +92,14 @@ final class DatabaseStore implements KeyValueStore {
                 if (!GenerationRule.accepts(current == null ? null : current.meta(), meta)) {
                     return;
                 }
-                ReplicaState next = replicas.following(current, meta);
+                ReplicaState next = replicas.nextState(current, meta);
                 if (clears) {
                     batch.deleteKeys(meta.partition(), next.keyGeneration());
                 }
                 changes.forEach(change -> add(batch, next, change));
                 replicas.change(batch, current, next);
                 cleared.compareAndSet(false, clears);
-                expiries.tidy(next, changes.size());
+                expiries.purgeStale(next, changes.size());
             }
         }
     }
@@ -130,7 +130,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public Optional<Record> read(int partition, Space space, Bytes key) {
         RocksFamily family = RocksFamily.of(space);
-        byte[] encoded = inCurrent(
+        byte[] encoded = readCurrent(
                 partition, keyGeneration -> database.value(family, DataKeys.of(partition, keyGeneration, key)));
         return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
     }
@@ -138,7 +138,7 @@ final class DatabaseStore implements KeyValueStore {
     @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         List<KeyedRecord> records =
-                inCurrent(partition, keyGeneration -> recordsFrom(partition, keyGeneration, from, limit));
+                readCurrent(partition, keyGeneration -> recordsFrom(partition, keyGeneration, from, limit));
         return records == null ? List.of() : records;
     }
 
@@ -173,19 +173,19 @@ final class DatabaseStore implements KeyValueStore {
 
     @Override
     public long digest(int partition) {
-        Long digest = inCurrent(partition, keyGeneration -> digest(partition, keyGeneration));
+        Long digest = readCurrent(partition, keyGeneration -> digest(partition, keyGeneration));
         return digest == null ? new ContentDigest().value() : digest;
     }
 
     private long digest(int partition, int keyGeneration) {
         ContentDigest digest = new ContentDigest();
-        Snapshot view = database.beginView();
+        Snapshot view = database.openView();
         try {
             for (Space space : Space.values()) {
                 add(digest, space, partition, keyGeneration, view);
             }
         } finally {
-            database.endView(view);
+            database.closeView(view);
         }
         return digest.value();
     }
@@ -207,7 +207,7 @@ final class DatabaseStore implements KeyValueStore {
             synchronized (replicas.lock(partition)) {
                 ReplicaState now = replicas.state(partition);
                 return now == null || !now.meta().present()
-                        ? PieceSource.empty()
+                        ? ChunkedSnapshotSource.empty()
                         : new RocksSnapshotSource(database, partition, now.keyGeneration());
             }
         }
@@ -235,11 +235,11 @@ final class DatabaseStore implements KeyValueStore {
      * From now on replicas move to another store, and files stay as they are. A release that does not know of that
      * refuses the folder.
      */
-    void beginMoving() {
+    void startMigration() {
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             database.stopCompacting();
-            batch.putFormat(StoreFormat.MOVING);
+            batch.putFormat(StoreFormat.MIGRATING);
             batch.write();
             database.flush();
         }
@@ -256,7 +256,7 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     /** The sum of a number that RocksDB keeps of each family. */
-    long figure(String property) {
+    long property(String property) {
         try (var _ = database.enter()) {
             return database.sumOfFamilies(property);
         }
@@ -271,9 +271,9 @@ final class DatabaseStore implements KeyValueStore {
      * Reads under the partition's key generation, again if a snapshot replaced it meanwhile: what was read may then have
      * been deleted already. Null when there is no replica.
      */
-    private <T> @Nullable T inCurrent(int partition, IntFunction<@Nullable T> reading) {
+    private <T> @Nullable T readCurrent(int partition, IntFunction<@Nullable T> reading) {
         try (var _ = database.enter()) {
-            for (int turn = 0; turn < MAX_TURNS; turn++) {
+            for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
                 ReplicaState before = replicas.state(partition);
                 if (before == null || !before.meta().present()) {
                     return null;
@@ -285,6 +285,7 @@ final class DatabaseStore implements KeyValueStore {
                 }
             }
         }
-        throw new IllegalStateException("partition " + partition + " was replaced " + MAX_TURNS + " times in one read");
+        throw new IllegalStateException(
+                "partition " + partition + " was replaced " + MAX_READ_ATTEMPTS + " times in one read");
     }
 }

@@ -18,25 +18,25 @@ final class ExpiryKeys {
     private ExpiryKeys() {}
 
     static byte[] of(int partition, int keyGeneration, Due due) {
-        byte[] whole = new byte[PREFIX_BYTES + due.key().length()];
-        ByteBuffer.wrap(whole)
+        byte[] encoded = new byte[PREFIX_BYTES + due.key().length()];
+        ByteBuffer.wrap(encoded)
                 .putInt(partition)
                 .putInt(keyGeneration)
                 .putLong(due.expiresMillis() ^ Long.MIN_VALUE)
                 .put((byte) due.space().code());
-        due.key().copyTo(whole, PREFIX_BYTES);
-        return whole;
+        due.key().copyTo(encoded, PREFIX_BYTES);
+        return encoded;
     }
 
     /** Which record the key is about; throws {@link MalformedException}. */
-    static Due due(byte[] whole) {
-        if (whole.length < PREFIX_BYTES) {
-            throw new MalformedException("a key of " + whole.length + " bytes in the expiry family");
+    static Due due(byte[] encoded) {
+        if (encoded.length < PREFIX_BYTES) {
+            throw new MalformedException("a key of " + encoded.length + " bytes in the expiry family");
         }
-        ByteBuffer from = ByteBuffer.wrap(whole).position(DataKeys.PREFIX_BYTES);
+        ByteBuffer from = ByteBuffer.wrap(encoded).position(DataKeys.PREFIX_BYTES);
         long expiresMillis = from.getLong() ^ Long.MIN_VALUE;
         Space space = space(from.get());
-        return new Due(space, Bytes.copyOf(whole, PREFIX_BYTES, whole.length - PREFIX_BYTES), expiresMillis);
+        return new Due(space, Bytes.copyOf(encoded, PREFIX_BYTES, encoded.length - PREFIX_BYTES), expiresMillis);
     }
 
     private static Space space(int code) {

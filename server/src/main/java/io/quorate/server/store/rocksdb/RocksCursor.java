@@ -51,7 +51,7 @@ final class RocksCursor implements AutoCloseable {
         try {
             iterator.status();
         } catch (RocksDBException e) {
-            throw database.unread(from, e);
+            throw database.readFailure(from, e);
         }
         return false;
     }

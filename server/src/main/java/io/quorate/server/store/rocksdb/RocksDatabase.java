@@ -5,12 +5,12 @@ import io.quorate.api.Record;
 import io.quorate.core.port.DamagedException;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
+import io.quorate.server.store.CloseGuard;
 import io.quorate.server.store.Closing;
-import io.quorate.server.store.Gate;
 import io.quorate.server.store.SpaceKey;
 import io.quorate.server.store.StoreFormat;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -41,75 +41,75 @@ import org.slf4j.LoggerFactory;
 /**
  * The one place that holds RocksDB's native objects.
  *
- * <p>Thread-safe. Whoever calls anything but {@link #enter}, {@link #endView} and {@link #close} must have entered.
+ * <p>Thread-safe. Whoever calls anything but {@link #enter}, {@link #closeView} and {@link #close} must have entered.
  */
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
 
-    private final Path folder;
+    private final Path directory;
     private final RocksOptions options;
     private final RocksDB db;
     private final Map<RocksFamily, ColumnFamilyHandle> handles = new EnumMap<>(RocksFamily.class);
     private final Set<Snapshot> views = ConcurrentHashMap.newKeySet();
-    private final Gate gate;
+    private final CloseGuard guard;
 
-    private RocksDatabase(Path folder, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
-        this.folder = folder;
+    private RocksDatabase(Path directory, RocksOptions options, RocksDB db, List<ColumnFamilyHandle> families) {
+        this.directory = directory;
         this.options = options;
         this.db = db;
         Iterator<ColumnFamilyHandle> inOrder = families.iterator();
         for (RocksFamily family : RocksFamily.values()) {
             handles.put(family, inOrder.next());
         }
-        this.gate = new Gate("the store in " + folder);
+        this.guard = new CloseGuard("the store in " + directory);
     }
 
-    static RocksDatabase open(Path folder, RocksMemory memory) throws StoreRefusedException {
-        return open(folder, memory, false);
+    static RocksDatabase open(Path directory, RocksMemory memory) throws StoreOpenException {
+        return open(directory, memory, false);
     }
 
     /** @param damaged whether files are known to be damaged: they are left as they are, and others can be read */
-    static RocksDatabase open(Path folder, RocksMemory memory, boolean damaged) throws StoreRefusedException {
+    static RocksDatabase open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
         RocksOptions options = new RocksOptions(memory, damaged);
         try {
-            Folders.create(folder);
-            checkFamilies(folder);
+            Directories.create(directory);
+            checkFamilies(directory);
             List<ColumnFamilyHandle> families = new ArrayList<>();
-            RocksDB db = RocksDB.open(options.database(), folder.toString(), options.families(), families);
-            return new RocksDatabase(folder, options, db, families);
+            RocksDB db = RocksDB.open(options.database(), directory.toString(), options.families(), families);
+            return new RocksDatabase(directory, options, db, families);
         } catch (RocksDBException e) {
             options.close();
-            throw RocksFailure.refused(folder, e);
+            throw RocksFailure.openFailure(directory, e);
         } catch (IOException e) {
             options.close();
-            throw new StoreRefusedException("the folder " + folder + " cannot be used: " + e, e);
-        } catch (StoreRefusedException e) {
+            throw new StoreOpenException("the folder " + directory + " cannot be used: " + e, e);
+        } catch (StoreOpenException e) {
             options.close();
             throw e;
         }
     }
 
     /** RocksDB opens nothing with families that it was not told about; say what that means before it does. */
-    private static void checkFamilies(Path folder) throws RocksDBException, StoreRefusedException {
-        if (!Files.exists(folder.resolve("CURRENT"))) {
+    private static void checkFamilies(Path directory) throws RocksDBException, StoreOpenException {
+        if (!Files.exists(directory.resolve("CURRENT"))) {
             return;
         }
         try (Options plain = new Options()) {
-            for (byte[] name : RocksDB.listColumnFamilies(plain, folder.toString())) {
+            for (byte[] name : RocksDB.listColumnFamilies(plain, directory.toString())) {
                 if (!RocksFamily.isKnown(name)) {
-                    throw StoreFormat.newer(folder, "a part named " + new String(name, StandardCharsets.UTF_8));
+                    throw StoreFormat.newer(directory, "a part named " + new String(name, StandardCharsets.UTF_8));
                 }
             }
         }
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     /** Enters for as long as the pass is open; throws {@link IllegalStateException} after {@link #close}. */
-    Gate.Pass enter() {
-        return gate.enter();
+    CloseGuard.Permit enter() {
+        return guard.enter();
     }
 
     RocksBatch batch(int expectedBytes) {
@@ -137,7 +137,7 @@ final class RocksDatabase implements AutoCloseable {
         try {
             return db.get(handle(family), options.read(), key);
         } catch (RocksDBException e) {
-            throw unread(key, e);
+            throw readFailure(key, e);
         }
     }
 
@@ -146,7 +146,7 @@ final class RocksDatabase implements AutoCloseable {
         try {
             return RecordCodecV1.decode(Bytes.wrap(encoded));
         } catch (MalformedException e) {
-            throw at.damaged(folder, partition, e);
+            throw at.damaged(directory, partition, e);
         }
     }
 
@@ -165,16 +165,16 @@ final class RocksDatabase implements AutoCloseable {
         return db.getLatestSequenceNumber() == 0;
     }
 
-    /** Keeps the state of this moment until {@link #endView}. */
-    Snapshot beginView() {
+    /** Keeps the state of this moment until {@link #closeView}. */
+    Snapshot openView() {
         Snapshot view = db.getSnapshot();
         views.add(view);
         return view;
     }
 
     /** Releases a view, unless that was done before; needs no {@link #enter}, and may come after {@link #close}. */
-    void endView(Snapshot view) {
-        gate.ifOpen(() -> release(view));
+    void closeView(Snapshot view) {
+        guard.ifOpen(() -> release(view));
     }
 
     private void release(Snapshot view) {
@@ -210,10 +210,10 @@ final class RocksDatabase implements AutoCloseable {
      * may fail where it is needed most: on a full disk.
      */
     void compact(RocksFamily family) {
-        try (CompactRangeOptions beside = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
-            db.compactRange(handle(family), null, null, beside);
+        try (CompactRangeOptions concurrent = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
+            db.compactRange(handle(family), null, null, concurrent);
         } catch (RocksDBException e) {
-            LOG.warn("The space of deleted keys in {} is not free yet: {}", folder, e.getMessage());
+            LOG.warn("The space of deleted keys in {} is not free yet: {}", directory, e.getMessage());
         }
     }
 
@@ -245,17 +245,17 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Why a key, or what follows it, cannot be read. */
-    RuntimeException unread(byte[] key, RocksDBException cause) {
-        if (!RocksFailure.isDamage(cause.getStatus())) {
+    RuntimeException readFailure(byte[] key, RocksDBException cause) {
+        if (!RocksFailure.isCorruption(cause.getStatus())) {
             return failed("reading", cause);
         }
-        options.compactions().noteDamage();
+        options.compactions().markCorrupt();
         return new DamagedException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
     /** Whether files were found to be damaged, by a read or by a compaction. */
     boolean isDamaged() {
-        return options.compactions().foundDamage();
+        return options.compactions().foundCorruption();
     }
 
     /** A compaction that meets damage would be tried again and again. */
@@ -273,8 +273,8 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    UncheckedIOException failed(String doing, RocksDBException cause) {
-        return RocksFailure.broken(folder, doing, cause);
+    UncheckedIOException failed(String operation, RocksDBException cause) {
+        return RocksFailure.ioFailure(directory, operation, cause);
     }
 
     /** RocksDB's own object for the family. */
@@ -284,7 +284,7 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
-        gate.close(() -> {
+        guard.close(() -> {
             views.forEach(this::release);
             handles.values().forEach(Closing::quietly);
             Closing.quietly(db);

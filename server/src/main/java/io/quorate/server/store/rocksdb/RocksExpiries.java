@@ -24,8 +24,8 @@ final class RocksExpiries {
     /** Bounds a search that meets many entries which were left behind. */
     static final int MAX_REMOVED = 10_000;
 
-    private static final int MAX_STANDING = 1_024;
-    private static final int MIN_TIDIED = 100;
+    private static final int MAX_LIVE = 1_024;
+    private static final int MIN_PURGED = 100;
 
     private final RocksDatabase database;
 
@@ -42,9 +42,9 @@ final class RocksExpiries {
      * Removes entries that were left behind, faster than a batch of so many changes leaves others behind; after each
      * batch, since only a leader searches.
      */
-    void tidy(ReplicaState state, int changes) {
+    void purgeStale(ReplicaState state, int changes) {
         try {
-            find(state, state.meta().logTimeMillis(), MAX_STANDING, 2 * changes + MIN_TIDIED);
+            find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
         } catch (DamagedException found) {
             LOG.debug("the expiries of partition {} are tidied when its damage is mended", found.partition());
         }
@@ -56,30 +56,30 @@ final class RocksExpiries {
         byte[] begin = DataKeys.begin(partition, keyGeneration);
         byte[] end = DataKeys.end(partition, keyGeneration);
         List<Due> due = new ArrayList<>();
-        List<byte[]> leftBehind = new ArrayList<>();
+        List<byte[]> stale = new ArrayList<>();
         long nextMillis = Record.NEVER;
         try (RocksCursor cursor = database.cursor(RocksFamily.EXPIRY, begin, end, null)) {
             for (; cursor.valid(); cursor.next()) {
                 Due entry = ExpiryKeys.due(cursor.key());
-                if (entry.expiresMillis() > logTimeMillis || due.size() == limit || leftBehind.size() == maxRemoved) {
+                if (entry.expiresMillis() > logTimeMillis || due.size() == limit || stale.size() == maxRemoved) {
                     nextMillis = entry.expiresMillis();
                     break;
                 }
-                if (stands(partition, keyGeneration, entry)) {
+                if (isLive(partition, keyGeneration, entry)) {
                     due.add(entry);
                 } else {
-                    leftBehind.add(cursor.key());
+                    stale.add(cursor.key());
                 }
             }
         }
-        remove(leftBehind);
+        remove(stale);
         return new Expiries(due, nextMillis);
     }
 
     /** Whether the entry's record is there with the entry's expiry. */
-    private boolean stands(int partition, int keyGeneration, Due entry) {
-        byte[] whole = DataKeys.of(partition, keyGeneration, entry.key());
-        byte[] encoded = database.value(RocksFamily.of(entry.space()), whole);
+    private boolean isLive(int partition, int keyGeneration, Due entry) {
+        byte[] dataKey = DataKeys.of(partition, keyGeneration, entry.key());
+        byte[] encoded = database.value(RocksFamily.of(entry.space()), dataKey);
         SpaceKey at = new SpaceKey(entry.space(), entry.key());
         return encoded != null && database.decoded(partition, at, encoded).expiresMillis() == entry.expiresMillis();
     }

@@ -1,7 +1,7 @@
 package io.quorate.server.store.rocksdb;
 
 import io.quorate.server.store.StoreFormat;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ final class RocksFailure {
     private RocksFailure() {}
 
     /** Describes a failure of an open store. */
-    static UncheckedIOException broken(Path folder, String doing, RocksDBException cause) {
-        String message = "the store in " + folder + " failed while " + doing + ": " + cause.getMessage()
+    static UncheckedIOException ioFailure(Path directory, String operation, RocksDBException cause) {
+        String message = "the store in " + directory + " failed while " + operation + ": " + cause.getMessage()
                 + (is(cause, Status.Code.Corruption) ? "; " + FILES_ARE_DAMAGED : "")
                 + "; what was synced before is kept";
         return new UncheckedIOException(new IOException(message, cause));
@@ -27,7 +27,7 @@ final class RocksFailure {
      * Whether files could not be read because of what is on the disk: a checksum is wrong, a file is missing or cut
      * off, or a sector cannot be read. A process that may open no more files says nothing about the disk.
      */
-    static boolean isDamage(@Nullable Status status) {
+    static boolean isCorruption(@Nullable Status status) {
         if (status == null || status.getSubCode() == Status.SubCode.NoSpace) {
             return false;
         }
@@ -36,18 +36,19 @@ final class RocksFailure {
     }
 
     /** Describes why a store cannot be opened. */
-    static StoreRefusedException refused(Path folder, RocksDBException cause) {
-        String said = String.valueOf(cause.getMessage());
-        if (said.contains("While lock file") || said.contains("lock hold by")) {
-            return new StoreRefusedException(
-                    "the store in " + folder + " is in use by another process, or twice in this one: stop that first,"
+    static StoreOpenException openFailure(Path directory, RocksDBException cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (message.contains("While lock file") || message.contains("lock hold by")) {
+            return new StoreOpenException(
+                    "the store in " + directory
+                            + " is in use by another process, or twice in this one: stop that first,"
                             + " or choose another DATA_DIR",
                     cause);
         }
         if (is(cause, Status.Code.Corruption)) {
-            return StoreFormat.damaged(folder, "RocksDB cannot read its files", cause);
+            return StoreFormat.damaged(directory, "RocksDB cannot read its files", cause);
         }
-        return new StoreRefusedException("the store in " + folder + " cannot be opened: " + said, cause);
+        return new StoreOpenException("the store in " + directory + " cannot be opened: " + message, cause);
     }
 
     private static boolean is(RocksDBException exception, Status.Code code) {

@@ -30,7 +30,7 @@ enum RocksFamily {
     static RocksFamily of(Space space) {
         return switch (space) {
             case KEYS -> DATA;
-            case REMEMBERED -> REMEMBERED;
+            case IDEMPOTENCY -> REMEMBERED;
         };
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.server.store.rocksdb;
 
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ public final class RocksLibrary {
 
     private RocksLibrary() {}
 
-    public static synchronized void load() throws StoreRefusedException {
+    public static synchronized void load() throws StoreOpenException {
         if (loaded) {
             return;
         }
@@ -28,7 +28,7 @@ public final class RocksLibrary {
             }
             RocksDB.loadLibrary();
         } catch (IOException | UnsatisfiedLinkError e) {
-            throw new StoreRefusedException(
+            throw new StoreOpenException(
                     "RocksDB's native library cannot be unpacked to " + System.getProperty("java.io.tmpdir")
                             + " and loaded from there: " + e.getMessage()
                             + "; name a folder that has room and allows programs with -Djava.io.tmpdir=FOLDER",
@@ -37,12 +37,12 @@ public final class RocksLibrary {
         loaded = true;
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.server.store.rocksdb;
 
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
@@ -23,7 +23,7 @@ public final class RocksMemory implements AutoCloseable {
     }
 
     /** Loads RocksDB's library; the memory itself is taken as stores need it. Refused when the library does not load. */
-    public static RocksMemory allocate(RocksSettings settings) throws StoreRefusedException {
+    public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
         return new RocksMemory(settings);
     }

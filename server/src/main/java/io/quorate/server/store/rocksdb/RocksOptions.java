@@ -31,7 +31,7 @@ final class RocksOptions implements AutoCloseable {
     /** Everything that has to be released, last to first. */
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
 
-    private final CompactionWatch compactions = keep(new CompactionWatch());
+    private final CorruptionListener compactions = track(new CorruptionListener());
     private final DBOptions database;
     private final boolean damaged;
     private final BloomFilter bloom;
@@ -43,18 +43,18 @@ final class RocksOptions implements AutoCloseable {
     /** @param damaged for a database of which files are known to be damaged */
     RocksOptions(RocksMemory memory, boolean damaged) {
         this.damaged = damaged;
-        bloom = keep(new BloomFilter(BLOOM_BITS_PER_KEY, false));
+        bloom = track(new BloomFilter(BLOOM_BITS_PER_KEY, false));
         database = databaseOptions(memory);
         families = Stream.of(RocksFamily.values())
                 .map(family -> new ColumnFamilyDescriptor(family.nameBytes(), options(memory, family)))
                 .toList();
-        unlogged = keep(new WriteOptions()).setDisableWAL(true);
-        flush = keep(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
-        read = keep(new ReadOptions());
+        unlogged = track(new WriteOptions()).setDisableWAL(true);
+        flush = track(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
+        read = track(new ReadOptions());
     }
 
     private DBOptions databaseOptions(RocksMemory memory) {
-        return keep(new DBOptions())
+        return track(new DBOptions())
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setAtomicFlush(true)
@@ -91,14 +91,14 @@ final class RocksOptions implements AutoCloseable {
                 .setFilterPolicy(bloom)
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
-        return keep(new ColumnFamilyOptions())
+        return track(new ColumnFamilyOptions())
                 .setWriteBufferSize(bufferBytes)
                 .setTargetFileSizeBase(FILE_BYTES)
                 .setDisableAutoCompactions(damaged)
                 .setTableFormatConfig(table);
     }
 
-    CompactionWatch compactions() {
+    CorruptionListener compactions() {
         return compactions;
     }
 
@@ -123,7 +123,7 @@ final class RocksOptions implements AutoCloseable {
         return read;
     }
 
-    private <T extends AutoCloseable> T keep(T object) {
+    private <T extends AutoCloseable> T track(T object) {
         natives.push(object);
         return object;
     }

@@ -8,7 +8,7 @@ import io.quorate.server.store.GenerationRule;
 import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.StoreFormat;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -36,28 +36,28 @@ final class RocksReplicas {
     }
 
     /** Reads the meta family, after the format, and removes keys that belong to no replica. */
-    static RocksReplicas load(RocksDatabase database) throws StoreRefusedException {
+    static RocksReplicas load(RocksDatabase database) throws StoreOpenException {
         checkFormat(database);
         RocksReplicas replicas = new RocksReplicas(database);
         try (RocksCursor cursor = database.metaCursor(MetaKeys.REPLICA)) {
             for (; cursor.valid(); cursor.next()) {
-                replicas.take(ReplicaStateV3.decode(Bytes.wrap(cursor.value())), cursor.key());
+                replicas.register(ReplicaStateV3.decode(Bytes.wrap(cursor.value())), cursor.key());
             }
             replicas.removeUnowned();
         } catch (MalformedException | DamagedException e) {
-            throw StoreFormat.damaged(database.folder(), "the record of a replica", e);
+            throw StoreFormat.damaged(database.directory(), "the record of a replica", e);
         }
         return replicas;
     }
 
-    private static void checkFormat(RocksDatabase database) throws StoreRefusedException {
+    private static void checkFormat(RocksDatabase database) throws StoreOpenException {
         byte[] format = database.value(RocksFamily.META, MetaKeys.format());
         if (format != null) {
-            StoreFormat.check(Bytes.wrap(format), database.folder());
+            StoreFormat.check(Bytes.wrap(format), database.directory());
             return;
         }
         if (!database.isEmpty()) {
-            throw new StoreRefusedException("the folder " + database.folder()
+            throw new StoreOpenException("the folder " + database.directory()
                     + " holds a RocksDB that is not Quorate's: choose another DATA_DIR");
         }
         try (RocksBatch batch = database.batch(0)) {
@@ -67,7 +67,7 @@ final class RocksReplicas {
         database.flush();
     }
 
-    private void take(ReplicaState state, byte[] key) {
+    private void register(ReplicaState state, byte[] key) {
         if (!Bytes.wrap(MetaKeys.replica(state.meta().partition())).equals(Bytes.wrap(key))) {
             throw new MalformedException("it stands under the key of another");
         }
@@ -91,7 +91,8 @@ final class RocksReplicas {
         return states;
     }
 
-    @Nullable ReplicaState state(int partition) {
+    @Nullable
+    ReplicaState state(int partition) {
         return states.get(partition);
     }
 
@@ -110,7 +111,7 @@ final class RocksReplicas {
     }
 
     /** The state after a batch: within a generation the replica keeps its keys, else it gets fresh ones. */
-    ReplicaState following(@Nullable ReplicaState current, ReplicaMeta meta) {
+    ReplicaState nextState(@Nullable ReplicaState current, ReplicaMeta meta) {
         return current != null && current.meta().generation() == meta.generation()
                 ? new ReplicaState(meta, current.keyGeneration())
                 : new ReplicaState(meta, freshKeyGeneration());
@@ -123,11 +124,11 @@ final class RocksReplicas {
             batch.write();
             put(next);
         } else {
-            Keys gone = new Keys(current.meta().partition(), current.keyGeneration());
-            batch.markUnowned(gone.partition(), gone.keyGeneration());
+            Keys obsolete = new Keys(current.meta().partition(), current.keyGeneration());
+            batch.markUnowned(obsolete.partition(), obsolete.keyGeneration());
             batch.write();
             put(next);
-            replaced.add(gone);
+            replaced.add(obsolete);
         }
     }
 

@@ -5,8 +5,8 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.server.store.GenerationRule;
-import io.quorate.server.store.OrderedPieces;
 import io.quorate.server.store.ReplicaState;
+import io.quorate.server.store.SnapshotChunkReader;
 import io.quorate.server.store.SpaceKey;
 
 /**
@@ -21,7 +21,7 @@ final class RocksSnapshotSink implements SnapshotSink {
     private final RocksReplicas replicas;
     private final int partition;
     private final int keyGeneration;
-    private final OrderedPieces pieces = new OrderedPieces();
+    private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
 
     /** Must be called inside the database. */
@@ -37,11 +37,11 @@ final class RocksSnapshotSink implements SnapshotSink {
     }
 
     @Override
-    public void add(Bytes piece) {
+    public void add(Bytes chunk) {
         checkUnfinished();
         try (var _ = database.enter();
-                RocksBatch batch = database.batch(2 * piece.length())) {
-            for (KeyRecord pair : pieces.pairs(piece)) {
+                RocksBatch batch = database.batch(2 * chunk.length())) {
+            for (KeyRecord pair : chunks.pairs(chunk)) {
                 SpaceKey at = new SpaceKey(pair.space(), pair.key());
                 batch.putRecord(partition, keyGeneration, at, pair.record());
             }

@@ -26,7 +26,7 @@ final class RocksSnapshotSource implements SnapshotSource {
     private final byte[] end;
     private final long estimatedBytes;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
-    private final Deque<Space> left = new ArrayDeque<>(List.of(Space.values()));
+    private final Deque<Space> remaining = new ArrayDeque<>(List.of(Space.values()));
     private byte[] from;
     private boolean closed;
 
@@ -34,11 +34,11 @@ final class RocksSnapshotSource implements SnapshotSource {
     RocksSnapshotSource(RocksDatabase database, int partition, int keyGeneration) {
         this.database = database;
         this.partition = partition;
-        this.view = database.beginView();
+        this.view = database.openView();
         this.begin = DataKeys.begin(partition, keyGeneration);
         this.end = DataKeys.end(partition, keyGeneration);
         this.from = begin;
-        this.estimatedBytes = left.stream()
+        this.estimatedBytes = remaining.stream()
                 .mapToLong(space -> database.sizeBytes(RocksFamily.of(space), begin, end))
                 .sum();
     }
@@ -49,16 +49,16 @@ final class RocksSnapshotSource implements SnapshotSource {
             throw new IllegalStateException("the snapshot of partition " + partition + " is closed");
         }
         try (var _ = database.enter()) {
-            while (!left.isEmpty() && addRest(left.getFirst(), maxBytes)) {
-                left.removeFirst();
+            while (!remaining.isEmpty() && addRemaining(remaining.getFirst(), maxBytes)) {
+                remaining.removeFirst();
                 from = begin;
             }
         }
-        return packer.isEmpty() ? Optional.empty() : Optional.of(packer.take());
+        return packer.isEmpty() ? Optional.empty() : Optional.of(packer.finishChunk());
     }
 
     /** Adds what is left of the space; false when the piece is full before that. */
-    private boolean addRest(Space space, int maxBytes) {
+    private boolean addRemaining(Space space, int maxBytes) {
         try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, view)) {
             for (; cursor.valid(); cursor.next()) {
                 if (!add(space, cursor.key(), cursor.value(), maxBytes)) {
@@ -70,8 +70,8 @@ final class RocksSnapshotSource implements SnapshotSource {
         return true;
     }
 
-    private boolean add(Space space, byte[] wholeKey, byte[] encoded, int maxBytes) {
-        Bytes key = DataKeys.recordKey(wholeKey);
+    private boolean add(Space space, byte[] dataKey, byte[] encoded, int maxBytes) {
+        Bytes key = DataKeys.recordKey(dataKey);
         Record record = database.decoded(partition, new SpaceKey(space, key), encoded);
         return packer.add(space, key, record, maxBytes);
     }
@@ -84,6 +84,6 @@ final class RocksSnapshotSource implements SnapshotSource {
     @Override
     public void close() {
         closed = true;
-        database.endView(view);
+        database.closeView(view);
     }
 }

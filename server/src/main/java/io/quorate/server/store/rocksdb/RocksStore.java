@@ -11,10 +11,10 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
-import io.quorate.server.files.Folders;
+import io.quorate.server.files.Directories;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreDamagedException;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,53 +50,53 @@ public final class RocksStore implements KeyValueStore {
     public static final String FILES_ARE_DAMAGED = RocksFailure.FILES_ARE_DAMAGED;
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
-    private static final int PIECE_BYTES = 512 << 10;
-    private static final long SPARE_BYTES = 256L << 20;
+    private static final int CHUNK_BYTES = 512 << 10;
+    private static final long RESERVE_BYTES = 256L << 20;
 
-    private final Path folder;
-    private final Path folderOfNext;
+    private final Path directory;
+    private final Path nextDirectory;
     private final Path replaced;
     private final RocksMemory memory;
-    private final ReadWriteLock use = new ReentrantReadWriteLock();
+    private final ReadWriteLock swapLock = new ReentrantReadWriteLock();
     private final Set<Integer> unreadable = new HashSet<>();
     private volatile DatabaseStore first;
     private volatile @Nullable DatabaseStore second;
 
-    private RocksStore(Path folder, RocksMemory memory) throws IOException, StoreRefusedException {
-        this.folder = folder;
-        this.folderOfNext = folder.resolveSibling(folder.getFileName() + "-next");
-        this.replaced = folder.resolveSibling(folder.getFileName() + "-replaced");
+    private RocksStore(Path directory, RocksMemory memory) throws IOException, StoreOpenException {
+        this.directory = directory;
+        this.nextDirectory = directory.resolveSibling(directory.getFileName() + "-next");
+        this.replaced = directory.resolveSibling(directory.getFileName() + "-replaced");
         this.memory = memory;
-        if (Files.exists(folderOfNext) && !Files.exists(folder)) {
-            DurableFiles.move(folderOfNext, folder);
+        if (Files.exists(nextDirectory) && !Files.exists(directory)) {
+            DurableFiles.move(nextDirectory, directory);
         }
-        DurableFiles.deleteFolder(replaced);
+        DurableFiles.deleteDirectory(replaced);
         this.first = openFirst();
-        if (Files.exists(folderOfNext)) {
-            begin();
+        if (Files.exists(nextDirectory)) {
+            startMigration();
         }
     }
 
-    private DatabaseStore openFirst() throws IOException, StoreRefusedException {
-        boolean known = Files.exists(folderOfNext);
+    private DatabaseStore openFirst() throws IOException, StoreOpenException {
+        boolean known = Files.exists(nextDirectory);
         try {
-            return DatabaseStore.open(folder, memory, known);
+            return DatabaseStore.open(directory, memory, known);
         } catch (StoreDamagedException e) {
             if (known) {
                 throw e;
             }
         }
-        DatabaseStore opened = DatabaseStore.open(folder, memory, true);
-        Folders.create(folderOfNext);
+        DatabaseStore opened = DatabaseStore.open(directory, memory, true);
+        Directories.create(nextDirectory);
         return opened;
     }
 
     /** As {@link DatabaseStore#open}; goes on with what a crash interrupted. */
-    public static RocksStore open(Path folder, RocksMemory memory) throws StoreRefusedException {
+    public static RocksStore open(Path directory, RocksMemory memory) throws StoreOpenException {
         try {
-            return new RocksStore(folder, memory);
+            return new RocksStore(directory, memory);
         } catch (IOException e) {
-            throw new StoreRefusedException("the folder " + folder + " cannot be used: " + e, e);
+            throw new StoreOpenException("the folder " + directory + " cannot be used: " + e, e);
         }
     }
 
@@ -119,8 +119,8 @@ public final class RocksStore implements KeyValueStore {
     private DatabaseStore target() {
         if (second == null && first.isDamaged()) {
             try {
-                begin();
-            } catch (StoreRefusedException e) {
+                startMigration();
+            } catch (StoreOpenException e) {
                 throw new UncheckedIOException(new IOException(e));
             }
         }
@@ -128,14 +128,14 @@ public final class RocksStore implements KeyValueStore {
         return next == null ? first : next;
     }
 
-    private void begin() throws StoreRefusedException {
-        LOG.warn("Files in {} are damaged: its replicas move to {}", folder, folderOfNext);
-        second = DatabaseStore.open(folderOfNext, memory);
-        first.beginMoving();
+    private void startMigration() throws StoreOpenException {
+        LOG.warn("Files in {} are damaged: its replicas move to {}", directory, nextDirectory);
+        second = DatabaseStore.open(nextDirectory, memory);
+        first.startMigration();
     }
 
     @Override
-    public boolean upkeep() {
+    public boolean maintain() {
         DatabaseStore next = target();
         if (next == first) {
             return false;
@@ -147,26 +147,26 @@ public final class RocksStore implements KeyValueStore {
                 .filter(meta -> !unreadable.contains(meta.partition()))
                 .findFirst();
         if (left.isEmpty()) {
-            finish(next);
+            finishMigration(next);
         }
-        return movable.isPresent() && moved(movable.get(), next);
+        return movable.isPresent() && migrate(movable.get(), next);
     }
 
     /** Answers false when there is no room for it. */
-    private boolean moved(ReplicaMeta meta, DatabaseStore next) {
+    private boolean migrate(ReplicaMeta meta, DatabaseStore next) {
         if (!meta.present()) {
             next.write(meta, List.of());
             return true;
         }
         SnapshotSink sink = next.stageSnapshot(meta.partition());
         try (SnapshotSource source = first.openSnapshot(meta.partition())) {
-            if (folder.toFile().getUsableSpace() < 2 * source.estimatedBytes() + SPARE_BYTES) {
+            if (directory.toFile().getUsableSpace() < 2 * source.estimatedBytes() + RESERVE_BYTES) {
                 return false;
             }
-            for (Optional<Bytes> piece = source.next(PIECE_BYTES);
-                    piece.isPresent();
-                    piece = source.next(PIECE_BYTES)) {
-                sink.add(piece.get());
+            for (Optional<Bytes> chunk = source.next(CHUNK_BYTES);
+                    chunk.isPresent();
+                    chunk = source.next(CHUNK_BYTES)) {
+                sink.add(chunk.get());
             }
             sink.install(meta);
         } catch (DamagedException e) {
@@ -179,37 +179,38 @@ public final class RocksStore implements KeyValueStore {
         return true;
     }
 
-    private void finish(DatabaseStore next) {
-        use.writeLock().lock();
+    private void finishMigration(DatabaseStore next) {
+        swapLock.writeLock().lock();
         try {
             next.sync();
             next.close();
             first.close();
-            DurableFiles.move(folder, replaced);
-            DurableFiles.move(folderOfNext, folder);
-            DurableFiles.syncFolder(folder.resolveSibling("."));
-            first = DatabaseStore.open(folder, memory);
+            DurableFiles.move(directory, replaced);
+            DurableFiles.move(nextDirectory, directory);
+            DurableFiles.syncDirectory(directory.resolveSibling("."));
+            first = DatabaseStore.open(directory, memory);
             second = null;
             unreadable.clear();
-            DurableFiles.deleteFolder(replaced);
-        } catch (IOException | StoreRefusedException e) {
-            throw new UncheckedIOException(new IOException("the store in " + folder + " cannot be replaced: " + e, e));
+            DurableFiles.deleteDirectory(replaced);
+        } catch (IOException | StoreOpenException e) {
+            throw new UncheckedIOException(
+                    new IOException("the store in " + directory + " cannot be replaced: " + e, e));
         } finally {
-            use.writeLock().unlock();
+            swapLock.writeLock().unlock();
         }
-        LOG.info("The store in {} is free of damaged files", folder);
+        LOG.info("The store in {} is free of damaged files", directory);
     }
 
     /** Reads where the replica is, again if it moved meanwhile: what was read may then have been deleted already. */
-    private <T> T using(int partition, Function<DatabaseStore, T> reading) {
-        use.readLock().lock();
+    private <T> T readFrom(int partition, Function<DatabaseStore, T> reading) {
+        swapLock.readLock().lock();
         try {
             DatabaseStore before = of(partition);
             T result = reading.apply(before);
             DatabaseStore after = of(partition);
             return after == before ? result : reading.apply(after);
         } finally {
-            use.readLock().unlock();
+            swapLock.readLock().unlock();
         }
     }
 
@@ -239,27 +240,27 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public Optional<Record> read(int partition, Space space, Bytes key) {
-        return using(partition, store -> store.read(partition, space, key));
+        return readFrom(partition, store -> store.read(partition, space, key));
     }
 
     @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        return using(partition, store -> store.recordsFrom(partition, from, limit));
+        return readFrom(partition, store -> store.recordsFrom(partition, from, limit));
     }
 
     @Override
     public Expiries expired(int partition, long logTimeMillis, int limit) {
-        return using(partition, store -> store.expired(partition, logTimeMillis, limit));
+        return readFrom(partition, store -> store.expired(partition, logTimeMillis, limit));
     }
 
     @Override
     public long digest(int partition) {
-        return using(partition, store -> store.digest(partition));
+        return readFrom(partition, store -> store.digest(partition));
     }
 
     @Override
     public SnapshotSource openSnapshot(int partition) {
-        return using(partition, store -> store.openSnapshot(partition));
+        return readFrom(partition, store -> store.openSnapshot(partition));
     }
 
     @Override
@@ -270,16 +271,16 @@ public final class RocksStore implements KeyValueStore {
     /** What was found to be damaged is known to the next start. */
     @Override
     public void close() {
-        use.writeLock().lock();
+        swapLock.writeLock().lock();
         try {
             if (first.isDamaged()) {
-                Folders.create(folderOfNext);
+                Directories.create(nextDirectory);
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be made, so that the next start finds the damage anew", folderOfNext, e);
+            LOG.warn("{} cannot be made, so that the next start finds the damage anew", nextDirectory, e);
         } finally {
             stores().forEach(DatabaseStore::close);
-            use.writeLock().unlock();
+            swapLock.writeLock().unlock();
         }
     }
 }

@@ -5,8 +5,8 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Passwords;
 import io.quorate.core.port.ControllerService;
-import io.quorate.server.text.WrittenText;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.text.TextDecoding;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -31,26 +31,26 @@ final class AdminPassword {
         this.password = password;
     }
 
-    static AdminPassword in(Path file) throws StartRefusedException {
+    static AdminPassword read(Path file) throws StartupException {
         String password;
         try {
-            password = WrittenText.of(Bytes.wrap(Files.readAllBytes(file))).strip();
+            password = TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file))).strip();
         } catch (CharacterCodingException malformed) {
-            throw new StartRefusedException(
+            throw new StartupException(
                     "ADMIN_PASSWORD_FILE, " + file + ", is not valid UTF-8 or UTF-16. Save it as UTF-8.", malformed);
         } catch (IOException unreadable) {
-            throw new StartRefusedException(
+            throw new StartupException(
                     "ADMIN_PASSWORD_FILE cannot be read (" + unreadable + "): put a password there.", unreadable);
         }
         Optional<String> problem = Passwords.problem(password);
         if (problem.isPresent()) {
-            throw new StartRefusedException("ADMIN_PASSWORD_FILE, " + file + ", cannot be used. " + problem.get());
+            throw new StartupException("ADMIN_PASSWORD_FILE, " + file + ", cannot be used. " + problem.get());
         }
         return new AdminPassword(password);
     }
 
     /** Called now and then while this controller is active: does it once, as soon as it can be decided. */
-    void give(ControllerService service) {
+    void createAdministrator(ControllerService service) {
         if (isDone || service.access().hasAdministrator()) {
             isDone = true;
             return;
@@ -64,10 +64,10 @@ final class AdminPassword {
                                         Objects.requireNonNull(
                                                 AccessRules.NONE.roles().get(AccessRules.ADMIN)))
                                 .withUser(AccessRules.ADMIN, new User(hash, List.of(AccessRules.ADMIN))),
-                        this::given));
+                        this::completed));
     }
 
-    private void given(Optional<String> problem) {
+    private void completed(Optional<String> problem) {
         isDone = problem.isEmpty();
         if (isDone) {
             LOG.info("The user {} has the password in ADMIN_PASSWORD_FILE", AccessRules.ADMIN);

@@ -2,13 +2,13 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.cluster.Beat;
+import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerEffect;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.metadata.RatisMetadataLog;
@@ -37,15 +37,15 @@ final class ControllerLoop {
     private final Context context;
     private final ControllerCore core;
     private final Clock clock;
-    private final Consumer<String> whenEnded;
+    private final Consumer<String> onFatalError;
     private final Consumer<AccessRules> access;
-    private final Map<Long, Consumer<HeartbeatAnswer>> heartbeats = new HashMap<>();
-    private final Map<Long, Consumer<Optional<String>>> settings = new HashMap<>();
+    private final Map<Long, Consumer<HeartbeatResponse>> heartbeats = new HashMap<>();
+    private final Map<Long, Consumer<Optional<String>>> adminRequests = new HashMap<>();
     private @Nullable MetadataLog metadata;
     private @Nullable PeerLinks links;
     private Supplier<Message.Controllers> controllers = () -> new Message.Controllers(List.of());
-    private final List<ControllerInput> early = new ArrayList<>();
-    private long lastTicket;
+    private final List<ControllerInput> buffered = new ArrayList<>();
+    private long lastRequestId;
     private long timer = -1;
 
     /** The interval that the timer was set for; 0 while it is not set. */
@@ -60,13 +60,13 @@ final class ControllerLoop {
             Context context,
             ControllerCore core,
             Clock clock,
-            Consumer<String> whenEnded,
+            Consumer<String> onFatalError,
             Consumer<AccessRules> access) {
         this.vertx = vertx;
         this.context = context;
         this.core = core;
         this.clock = clock;
-        this.whenEnded = whenEnded;
+        this.onFatalError = onFatalError;
         this.access = access;
     }
 
@@ -75,20 +75,20 @@ final class ControllerLoop {
      *
      * @param addresses where the controllers are, which has a worker send a heartbeat
      */
-    void begin(RatisMetadataLog log, PeerLinks peerLinks, Supplier<Message.Controllers> addresses) {
+    void start(RatisMetadataLog log, PeerLinks peerLinks, Supplier<Message.Controllers> addresses) {
         metadata = log;
         controllers = addresses;
         links = peerLinks;
-        log.survivedMillis().map(ControllerInput.Survived::new).ifPresent(early::addFirst);
-        List<ControllerInput> held = List.copyOf(early);
-        early.clear();
+        log.recoveredAtMillis().map(ControllerInput.Recovered::new).ifPresent(buffered::addFirst);
+        List<ControllerInput> held = List.copyOf(buffered);
+        buffered.clear();
         held.forEach(this::input);
-        planTick(log);
+        scheduleTick(log);
     }
 
-    private void planTick(MetadataLog log) {
+    private void scheduleTick(MetadataLog log) {
         tickMillis = core.tickMillis();
-        timer = vertx.setTimer(Beat.untilNextMillis(now().monotonicNanos(), tickMillis), _ -> tick(log));
+        timer = vertx.setTimer(AlignedTicks.untilNextMillis(now().monotonicNanos(), tickMillis), _ -> tick(log));
     }
 
     private void tick(MetadataLog log) {
@@ -100,7 +100,7 @@ final class ControllerLoop {
         }
         input(new ControllerInput.Tick());
         if (!closed) {
-            planTick(log);
+            scheduleTick(log);
         }
     }
 
@@ -113,7 +113,7 @@ final class ControllerLoop {
     }
 
     /** Does something on the event loop. */
-    void act(Runnable step) {
+    void run(Runnable step) {
         context.runOnContext(_ -> step.run());
     }
 
@@ -128,35 +128,35 @@ final class ControllerLoop {
             return;
         }
         if (metadata == null) {
-            early.add(input);
+            buffered.add(input);
             return;
         }
         try {
-            core.handle(input, now(), this::carryOut);
+            core.handle(input, now(), this::execute);
             if (core.caughtUp()) {
                 // Older rules, which the log has as well, may let in whom those of the moment keep out.
                 access.accept(core.state().access());
             }
             if (core.tickMillis() < tickMillis && vertx.cancelTimer(timer)) {
-                planTick(metadata);
+                scheduleTick(metadata);
             }
         } catch (RuntimeException | Error e) {
             LOG.error("The controller cannot go on; its decisions are kept: start it again", e);
-            whenEnded.accept("The controller cannot go on: " + e.getMessage());
+            onFatalError.accept("The controller cannot go on: " + e.getMessage());
         }
     }
 
-    long heartbeat(Consumer<HeartbeatAnswer> whenDone) {
-        heartbeats.put(++lastTicket, whenDone);
-        return lastTicket;
+    long heartbeat(Consumer<HeartbeatResponse> callback) {
+        heartbeats.put(++lastRequestId, callback);
+        return lastRequestId;
     }
 
-    long setting(Consumer<Optional<String>> whenDone) {
-        settings.put(++lastTicket, whenDone);
-        return lastTicket;
+    long setting(Consumer<Optional<String>> callback) {
+        adminRequests.put(++lastRequestId, callback);
+        return lastRequestId;
     }
 
-    private void carryOut(ControllerEffect effect) {
+    private void execute(ControllerEffect effect) {
         switch (effect) {
             case ControllerEffect.Propose propose -> propose(propose);
             case ControllerEffect.SendOrders send -> send(send.worker(), send.orders());
@@ -164,22 +164,23 @@ final class ControllerLoop {
                 Bytes map = MessageCodecV1.encode(new Message.MapChanged(send.map()));
                 send.workers().forEach(worker -> send(worker, map));
             }
-            case ControllerEffect.CallWorkers call -> call.workers().forEach(worker -> send(worker, controllers.get()));
-            case ControllerEffect.AnswerHeartbeat answer -> {
-                Consumer<HeartbeatAnswer> waiting = heartbeats.remove(answer.ticket());
+            case ControllerEffect.RequestHeartbeats call ->
+                call.workers().forEach(worker -> send(worker, controllers.get()));
+            case ControllerEffect.HeartbeatReply answer -> {
+                Consumer<HeartbeatResponse> waiting = heartbeats.remove(answer.requestId());
                 if (waiting != null) {
                     waiting.accept(answer.answer());
                 }
             }
-            case ControllerEffect.AnswerSetting answer -> {
-                Consumer<Optional<String>> waiting = settings.remove(answer.ticket());
+            case ControllerEffect.AdminReply answer -> {
+                Consumer<Optional<String>> waiting = adminRequests.remove(answer.requestId());
                 if (waiting != null) {
                     waiting.accept(answer.problem());
                 }
             }
             case ControllerEffect.Connect connect -> connect(connect);
-            case ControllerEffect.Contradiction contradiction -> whenEnded.accept(contradiction.line());
-            case ControllerEffect.Note note -> note(note);
+            case ControllerEffect.SettingsConflict contradiction -> onFatalError.accept(contradiction.line());
+            case ControllerEffect.Log note -> log(note);
         }
     }
 
@@ -188,7 +189,7 @@ final class ControllerLoop {
         if (log != null) {
             log.propose(
                     propose.command(),
-                    outcome -> post(new ControllerInput.ProposalDecided(propose.proposal(), outcome)));
+                    outcome -> post(new ControllerInput.ProposalCompleted(propose.proposal(), outcome)));
         }
     }
 
@@ -220,8 +221,8 @@ final class ControllerLoop {
         }
     }
 
-    private static void note(ControllerEffect.Note note) {
-        switch (note.weight()) {
+    private static void log(ControllerEffect.Log note) {
+        switch (note.severity()) {
             case INFO -> LOG.info("{}", note.line());
             case WARNING -> LOG.warn("{}", note.line());
         }

@@ -13,8 +13,8 @@ import java.util.function.ToDoubleFunction;
  */
 public final class ControllerMeters {
     private final MeterRegistry registry;
-    private final List<Meter> ofTheCluster = new ArrayList<>();
-    private ControllerFigures latest = ControllerFigures.STANDBY;
+    private final List<Meter> clusterMeters = new ArrayList<>();
+    private ControllerMetrics latest = ControllerMetrics.STANDBY;
 
     public ControllerMeters(MeterRegistry registry) {
         this.registry = registry;
@@ -22,26 +22,26 @@ public final class ControllerMeters {
     }
 
     /** Takes the figures for the next scrape. */
-    public synchronized void take(ControllerFigures figures) {
-        latest = figures;
-        if (!figures.active()) {
-            ofTheCluster.forEach(registry::remove);
-            ofTheCluster.clear();
-        } else if (ofTheCluster.isEmpty()) {
-            addThoseOfTheCluster();
+    public synchronized void update(ControllerMetrics metrics) {
+        latest = metrics;
+        if (!metrics.active()) {
+            clusterMeters.forEach(registry::remove);
+            clusterMeters.clear();
+        } else if (clusterMeters.isEmpty()) {
+            addClusterMeters();
         }
     }
 
-    private void addThoseOfTheCluster() {
-        add("quorate.workers.registered", "Registered workers, up or not.", ControllerFigures::workersRegistered);
-        add("quorate.workers.up", "Workers that are heard.", ControllerFigures::workersUp);
-        add("quorate.partitions", "Partitions of the cluster.", ControllerFigures::partitions);
+    private void addClusterMeters() {
+        add("quorate.workers.registered", "Registered workers, up or not.", ControllerMetrics::workersRegistered);
+        add("quorate.workers.up", "Workers that are heard.", ControllerMetrics::workersUp);
+        add("quorate.partitions", "Partitions of the cluster.", ControllerMetrics::partitions);
         add(
                 "quorate.partitions.under.replicated",
                 "Partitions that lack replicas.",
-                ControllerFigures::underReplicated);
-        add("quorate.partitions.leaderless", "Partitions without a leader that serves.", ControllerFigures::leaderless);
-        add("quorate.partitions.moving", "Partitions of which replicas are being replaced.", ControllerFigures::moving);
+                ControllerMetrics::underReplicated);
+        add("quorate.partitions.leaderless", "Partitions without a leader that serves.", ControllerMetrics::leaderless);
+        add("quorate.partitions.moving", "Partitions of which replicas are being replaced.", ControllerMetrics::moving);
         add(
                 "quorate.backup.running",
                 "1 while the cluster backs itself up.",
@@ -65,34 +65,34 @@ public final class ControllerMeters {
         add(
                 "quorate.warnings",
                 "Conditions that last until an operator acts; 'quorate status' lists them.",
-                now -> now.upkeep().warnings().size());
-        add("quorate.controllers", "Members of the group of controllers.", ControllerFigures::controllers);
-        add("quorate.controllers.up", "Controllers that answer.", ControllerFigures::controllersUp);
+                now -> now.maintenance().warnings().size());
+        add("quorate.controllers", "Members of the group of controllers.", ControllerMetrics::controllers);
+        add("quorate.controllers.up", "Controllers that answer.", ControllerMetrics::controllersUp);
         add(
                 "quorate.workers.draining",
                 "Workers that are to leave and still hold replicas.",
-                now -> now.upkeep().draining().size());
+                now -> now.maintenance().draining().size());
         add(
                 "quorate.salvages",
                 "Losses that the cluster was told to go on after.",
-                now -> now.upkeep().salvages().size());
+                now -> now.maintenance().salvages().size());
         add(
                 "quorate.salvage.awaited",
                 "1 while a recovered controller decides nothing.",
-                now -> now.upkeep().awaitsSalvage() ? 1 : 0);
+                now -> now.maintenance().awaitsSalvage() ? 1 : 0);
     }
 
-    private void add(String name, String description, ToDoubleFunction<ControllerFigures> figure) {
-        ofTheCluster.add(gauge(name, description, figure));
+    private void add(String name, String description, ToDoubleFunction<ControllerMetrics> value) {
+        clusterMeters.add(gauge(name, description, value));
     }
 
-    private Gauge gauge(String name, String description, ToDoubleFunction<ControllerFigures> figure) {
-        return Gauge.builder(name, () -> figure.applyAsDouble(latest()))
+    private Gauge gauge(String name, String description, ToDoubleFunction<ControllerMetrics> value) {
+        return Gauge.builder(name, () -> value.applyAsDouble(latest()))
                 .description(description)
                 .register(registry);
     }
 
-    private synchronized ControllerFigures latest() {
+    private synchronized ControllerMetrics latest() {
         return latest;
     }
 }

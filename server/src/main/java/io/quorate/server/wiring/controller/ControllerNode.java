@@ -2,7 +2,7 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.cluster.Level;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.ControllerCore;
 import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.liveness.Link;
@@ -11,13 +11,13 @@ import io.quorate.core.message.Message;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.access.AuditLog;
-import io.quorate.server.access.Entrance;
+import io.quorate.server.access.Authenticator;
 import io.quorate.server.http.controller.ControllerHttp;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestMeter;
 import io.quorate.server.http.outgoing.ControllerHealth;
 import io.quorate.server.metadata.ControllerPeer;
-import io.quorate.server.metadata.MetadataLogRefused;
+import io.quorate.server.metadata.MetadataLogException;
 import io.quorate.server.metadata.MetadataLogSettings;
 import io.quorate.server.metadata.RatisMetadataLog;
 import io.quorate.server.peer.LinkState;
@@ -30,9 +30,9 @@ import io.quorate.server.peer.TcpPeerNetwork;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
-import io.quorate.server.wiring.DataFolder;
+import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.SecureLinks;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -56,41 +56,41 @@ import org.slf4j.LoggerFactory;
 public final class ControllerNode {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerNode.class);
     private static final String GROUP_NAME = "quorate";
-    private static final int MOVES_AT_ONCE = 2;
-    private static final long FIRST_ASK_MILLIS = 1_000;
-    private static final long ASK_CONTROLLERS_MILLIS = 5_000;
+    private static final int MAX_CONCURRENT_MOVES = 2;
+    private static final long FIRST_PROBE_MILLIS = 1_000;
+    private static final long PROBE_INTERVAL_MILLIS = 5_000;
     private static final Duration HTTP_GRACE = Duration.ofMillis(500);
 
     private final Vertx vertx;
     private final Context context;
     private final ControllerOptions options;
     private final Optional<AdminPassword> adminPassword;
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final ControllerLoop loop;
     private final AuditLog audit;
-    private final Entrance entrance;
+    private final Authenticator authenticator;
     private final SecureLinks secure;
     private final ControllerHealth health;
-    private final GroupDesk group;
+    private final GroupMembership group;
     private volatile @Nullable RatisMetadataLog metadata;
     private @Nullable PeerLinks links;
-    private @Nullable ControllerFrontDoor door;
+    private @Nullable LocalControllerService service;
     private @Nullable ControllerHttp http;
-    private @Nullable ControllerBackups backups;
+    private @Nullable BackupCoordinator backups;
     private String httpAddress = "";
-    private long askTimer = -1;
+    private long probeTimer = -1;
 
-    private ControllerNode(Vertx vertx, ControllerOptions options, Consumer<String> whenEnded)
-            throws StartRefusedException {
+    private ControllerNode(Vertx vertx, ControllerOptions options, Consumer<String> onFatalError)
+            throws StartupException {
         this.vertx = vertx;
         this.options = options;
         this.context = ((VertxInternal) vertx).createEventLoopContext();
         Optional<Path> password = options.adminPasswordFile();
-        this.adminPassword = password.isPresent() ? Optional.of(AdminPassword.in(password.get())) : Optional.empty();
-        this.folder = DataFolder.open(options.dataDir());
-        this.secure = secured();
-        this.audit = new AuditLog(folder.own(DataFolder.AUDIT), options.audit());
-        this.entrance = Entrance.on(vertx, context, audit, options.host());
+        this.adminPassword = password.isPresent() ? Optional.of(AdminPassword.read(password.get())) : Optional.empty();
+        this.directory = DataDirectory.open(options.dataDir());
+        this.secure = openSecureLinks();
+        this.audit = new AuditLog(directory.internal(DataDirectory.AUDIT), options.audit());
+        this.authenticator = Authenticator.on(vertx, context, audit, options.host());
         this.health = new ControllerHealth(vertx, secure.controllers(), options.requestTimeoutMillis());
         ControllerSettings settings = new ControllerSettings(
                 options.id(),
@@ -101,49 +101,49 @@ public final class ControllerNode {
                 options.heartbeatIntervalMillis(),
                 options.heartbeatTimeoutMillis(),
                 options.checkIntervalMillis(),
-                MOVES_AT_ONCE,
+                MAX_CONCURRENT_MOVES,
                 options.leaderRegion());
         this.loop = new ControllerLoop(
                 vertx,
                 context,
                 new ControllerCore(settings, UUID.randomUUID()),
                 Clock.SYSTEM,
-                whenEnded,
-                this::accessIs);
-        this.group = new GroupDesk(
+                onFatalError,
+                this::applyAccessRules);
+        this.group = new GroupMembership(
                 loop,
                 health,
                 secure::software,
-                () -> inGroup(self().orElseThrow()),
+                () -> toPeer(self().orElseThrow()),
                 () -> Optional.ofNullable(metadata));
         if (secure.isRequired()) {
-            entrance.closeUntilTold();
+            authenticator.denyUntilRulesArrive();
         }
     }
 
-    private void accessIs(AccessRules rules) {
-        if (!rules.equals(entrance.rules())) {
-            entrance.become(rules);
+    private void applyAccessRules(AccessRules rules) {
+        if (!rules.equals(authenticator.rules())) {
+            authenticator.updateRules(rules);
             secure.follow(rules);
         }
     }
 
-    private SecureLinks secured() throws StartRefusedException {
+    private SecureLinks openSecureLinks() throws StartupException {
         try {
             return SecureLinks.of(
                     options.encryption(),
                     new Subject(Subject.Kind.CONTROLLER, options.id()),
-                    folder.own(DataFolder.TLS_REQUIRED),
+                    directory.internal(DataDirectory.TLS_REQUIRED),
                     false);
-        } catch (StartRefusedException refused) {
-            closeFolder();
+        } catch (StartupException refused) {
+            closeDirectory();
             throw refused;
         }
     }
 
-    private void closeFolder() {
+    private void closeDirectory() {
         try {
-            folder.close();
+            directory.close();
         } catch (IOException e) {
             LOG.warn("The data folder's lock ends with the process", e);
         }
@@ -154,23 +154,23 @@ public final class ControllerNode {
      * port; call it off the event loop.
      *
      * @param metrics in the text format of Prometheus, with these figures
-     * @param whenEnded told, with one line, when the controller cannot go on
-     * @throws StartRefusedException when a setting, the folder or a port does not allow it
+     * @param onFatalError told, with one line, when the controller cannot go on
+     * @throws StartupException when a setting, the folder or a port does not allow it
      */
     public static ControllerNode start(
             Vertx vertx,
             ControllerOptions options,
-            Function<ControllerFigures, String> metrics,
+            Function<ControllerMetrics, String> metrics,
             RequestMeter meter,
-            Consumer<String> whenEnded)
-            throws StartRefusedException {
-        ControllerNode node = new ControllerNode(vertx, options, whenEnded);
+            Consumer<String> onFatalError)
+            throws StartupException {
+        ControllerNode node = new ControllerNode(vertx, options, onFatalError);
         BoundedWait.untilStarted(node.bind(metrics, meter), "controller", node::abort);
-        node.openMetadata(whenEnded);
+        node.openMetadata(onFatalError);
         return node;
     }
 
-    private Future<Void> bind(Function<ControllerFigures, String> metrics, RequestMeter meter) {
+    private Future<Void> bind(Function<ControllerMetrics, String> metrics, RequestMeter meter) {
         Promise<Void> bound = Promise.promise();
         context.runOnContext(
                 _ -> new TcpPeerNetwork(vertx, PeerSettings.standard(), RandomGenerator.getDefault(), secure.peers())
@@ -184,26 +184,27 @@ public final class ControllerNode {
         return bound.future();
     }
 
-    private Future<Integer> startHttp(Function<ControllerFigures, String> metrics, RequestMeter meter) {
+    private Future<Integer> startHttp(Function<ControllerMetrics, String> metrics, RequestMeter meter) {
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
                 .withRequestTimeoutMillis(options.requestTimeoutMillis())
-                .whenOpened(secure::offerHttp)
-                .withAccess(entrance, secure);
-        ControllerFrontDoor opened = new ControllerFrontDoor(loop, options, this::activeController, secure::software);
-        door = opened;
-        ControllerBackups backing = new ControllerBackups(vertx, loop, opened, options.backupSecrets());
-        backups = backing;
+                .withConnectionHook(secure::offerHttp)
+                .withAccess(authenticator, secure);
+        LocalControllerService opened =
+                new LocalControllerService(loop, options, this::activeController, secure::software);
+        service = opened;
+        BackupCoordinator coordinator = new BackupCoordinator(vertx, loop, opened, options.backupSecrets());
+        backups = coordinator;
         http = new ControllerHttp(
                 vertx,
                 context,
                 opened,
                 group,
-                backing,
-                secure.processes(),
+                coordinator,
+                secure.nodes(),
                 secure::mayReport,
                 settings,
-                () -> metrics.apply(ControllerFigures.of(opened, backing)),
+                () -> metrics.apply(ControllerMetrics.of(opened, coordinator)),
                 meter);
         return http.start();
     }
@@ -233,7 +234,7 @@ public final class ControllerNode {
                 : log.peer(id).map(ControllerPeer::http);
     }
 
-    private static ControllerPeer inGroup(ControllerOptions.Peer peer) {
+    private static ControllerPeer toPeer(ControllerOptions.Peer peer) {
         return new ControllerPeer(peer.id(), peer.http(), peer.peerHost(), peer.peerPort());
     }
 
@@ -243,39 +244,44 @@ public final class ControllerNode {
                 : metadata.activity().activeControllerId().flatMap(this::httpOf);
     }
 
-    private void openMetadata(Consumer<String> whenEnded) throws StartRefusedException {
+    private void openMetadata(Consumer<String> onFatalError) throws StartupException {
         List<ControllerPeer> peers =
-                options.group().stream().map(ControllerNode::inGroup).toList();
+                options.group().stream().map(ControllerNode::toPeer).toList();
         try {
             MetadataLogSettings settings = new MetadataLogSettings(
-                    options.id(), peers, GROUP_NAME, folder.own(DataFolder.METADATA), options.host(), options.joins());
+                    options.id(),
+                    peers,
+                    GROUP_NAME,
+                    directory.internal(DataDirectory.METADATA),
+                    options.host(),
+                    options.joins());
             RatisMetadataLog log = RatisMetadataLog.open(
                     settings,
                     secure.group(),
                     new MetadataRelay(loop::post, this::httpOf),
-                    failure -> whenEnded.accept(
-                            (failure instanceof MetadataLogRefused ? "" : "The metadata log cannot go on: ")
+                    failure -> onFatalError.accept(
+                            (failure instanceof MetadataLogException ? "" : "The metadata log cannot go on: ")
                                     + failure.getMessage()));
             metadata = log;
             context.runOnContext(_ -> {
-                loop.begin(log, java.util.Objects.requireNonNull(links), group::addresses);
-                askTimer = vertx.setPeriodic(FIRST_ASK_MILLIS, ASK_CONTROLLERS_MILLIS, _ -> {
-                    askControllers();
+                loop.start(log, java.util.Objects.requireNonNull(links), group::addresses);
+                probeTimer = vertx.setPeriodic(FIRST_PROBE_MILLIS, PROBE_INTERVAL_MILLIS, _ -> {
+                    probeControllers();
                     if (log.caughtUp()) {
                         // What the log said before is on its way to this loop.
-                        loop.act(entrance::sayIfOpen);
+                        loop.run(authenticator::warnIfOpen);
                     }
                 });
             });
             LOG.info("Controller {} answers at {}", options.id(), httpAddress);
-            sayGroup(log.members().stream().map(ControllerPeer::id).toList());
-        } catch (MetadataLogRefused | IllegalArgumentException e) {
+            logGroup(log.members().stream().map(ControllerPeer::id).toList());
+        } catch (MetadataLogException | IllegalArgumentException e) {
             abort();
-            throw new StartRefusedException(String.valueOf(e.getMessage()), e);
+            throw new StartupException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void sayGroup(List<String> members) {
+    private void logGroup(List<String> members) {
         List<String> named = options.group().stream()
                 .map(ControllerOptions.Peer::id)
                 .sorted()
@@ -290,10 +296,11 @@ public final class ControllerNode {
     }
 
     /** Asks the other controllers for their releases, which the active one has to know. */
-    private void askControllers() {
+    private void probeControllers() {
         if (loop.core().active()) {
-            adminPassword.ifPresent(password -> password.give(java.util.Objects.requireNonNull(door)));
-            group.lookAround();
+            adminPassword.ifPresent(
+                    password -> password.createAdministrator(java.util.Objects.requireNonNull(service)));
+            group.refresh();
         }
     }
 
@@ -308,12 +315,12 @@ public final class ControllerNode {
         public void received(PeerIdentity from, boolean isReply, Bytes payload) {
             try {
                 Message message = MessageCodecV1.decode(payload);
-                if (message instanceof Message.OrderAnswers answers) {
-                    loop.input(new ControllerInput.AnswersArrived(from.id(), answers.answers()));
-                } else if (message instanceof Message.Resting resting && door != null) {
-                    door.rests(from, resting);
+                if (message instanceof Message.DirectiveReplies answers) {
+                    loop.input(new ControllerInput.RepliesArrived(from.id(), answers.replies()));
+                } else if (message instanceof Message.IdleHeartbeat resting && service != null) {
+                    service.idleHeartbeat(from, resting);
                 } else if (message instanceof Message.Backup backup && backups != null) {
-                    backups.heard(from.id(), backup.content());
+                    backups.received(from.id(), backup.content());
                 }
             } catch (MalformedException e) {
                 LOG.warn("A message of {} cannot be read and is passed over: {}", from.id(), e.getMessage());
@@ -328,7 +335,7 @@ public final class ControllerNode {
                 case LinkState.Refused _ -> Link.REFUSED;
             };
             loop.input(new ControllerInput.LinkChanged(peerId, link));
-            if (link == Link.CONNECTED && loop.core().state().level() > Level.FIRST) {
+            if (link == Link.CONNECTED && loop.core().state().level() > FeatureLevel.FIRST) {
                 loop.send(peerId, group.addresses());
             }
         }
@@ -336,7 +343,7 @@ public final class ControllerNode {
 
     /** Whether whoever reaches it may do everything, from other machines too. Called on its event loop. */
     public boolean isOpen() {
-        return entrance.isOpen();
+        return authenticator.isOpen();
     }
 
     /** The address that workers and clients are told. */
@@ -359,9 +366,9 @@ public final class ControllerNode {
         Promise<Void> closed = Promise.promise();
         context.runOnContext(_ -> {
             loop.close();
-            vertx.cancelTimer(askTimer);
+            vertx.cancelTimer(probeTimer);
             health.close();
-            Optional.ofNullable(backups).ifPresent(ControllerBackups::close);
+            Optional.ofNullable(backups).ifPresent(BackupCoordinator::close);
             Future<Void> httpClosed = http == null ? Future.succeededFuture() : http.close(HTTP_GRACE);
             httpClosed
                     .eventually(() -> links == null ? Future.succeededFuture() : links.close())
@@ -372,6 +379,6 @@ public final class ControllerNode {
             metadata.close();
         }
         audit.close();
-        closeFolder();
+        closeDirectory();
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.tls.Encryption;
+import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +47,8 @@ public record ControllerOptions(
         long checkIntervalMillis,
         long requestTimeoutMillis,
         Set<String> allowedHosts,
-        Optional<Encryption> encryption,
-        AuditLog.Extent audit,
+        Optional<NodeTls> encryption,
+        AuditLog.Scope audit,
         Optional<Path> adminPasswordFile,
         BackupSecrets backupSecrets,
         String leaderRegion) {

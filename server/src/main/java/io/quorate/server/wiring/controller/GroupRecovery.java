@@ -5,10 +5,10 @@ import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.metadata.ControllerPeer;
-import io.quorate.server.metadata.MetadataLogRefused;
-import io.quorate.server.metadata.Survivor;
-import io.quorate.server.wiring.DataFolder;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.metadata.ControllerRecovery;
+import io.quorate.server.metadata.MetadataLogException;
+import io.quorate.server.wiring.DataDirectory;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -34,24 +34,24 @@ public record GroupRecovery(
      * Reads a controller's data folder.
      *
      * @param confirmed whether to make it a group of its own as well
-     * @throws StartRefusedException when the folder is in use, damaged or of no help, or another member still runs
+     * @throws StartupException when the folder is in use, damaged or of no help, or another member still runs
      */
-    public static GroupRecovery of(Path dataDir, boolean confirmed) throws StartRefusedException {
-        if (!Files.isDirectory(dataDir.resolve(".quorate").resolve(DataFolder.METADATA))) {
-            throw new StartRefusedException(dataDir + " is not the data folder of a controller: name its DATA_DIR.");
+    public static GroupRecovery of(Path dataDir, boolean confirmed) throws StartupException {
+        if (!Files.isDirectory(dataDir.resolve(".quorate").resolve(DataDirectory.METADATA))) {
+            throw new StartupException(dataDir + " is not the data folder of a controller: name its DATA_DIR.");
         }
-        try (DataFolder folder = DataFolder.open(dataDir)) {
+        try (DataDirectory directory = DataDirectory.open(dataDir)) {
             MetadataRelay read = new MetadataRelay(_ -> {}, _ -> Optional.empty());
-            Survivor survivor = Survivor.read(folder.own(DataFolder.METADATA), read);
+            ControllerRecovery survivor = ControllerRecovery.read(directory.internal(DataDirectory.METADATA), read);
             List<String> lost = lost(survivor, read.state());
             Optional<String> aside = Optional.empty();
             if (confirmed) {
-                aside = Optional.of(survivor.goOnAlone(read.snapshot(), System.currentTimeMillis())
+                aside = Optional.of(survivor.forceNewGroup(read.snapshot(), System.currentTimeMillis())
                         .toString());
-                try (AuditLog audit = new AuditLog(folder.own(DataFolder.AUDIT), AuditLog.Extent.ON)) {
-                    audit.note(
+                try (AuditLog audit = new AuditLog(directory.internal(DataDirectory.AUDIT), AuditLog.Scope.ON)) {
+                    audit.log(
                             "recovered",
-                            Caller.nobody("the command line"),
+                            Caller.anonymous("the command line"),
                             "without " + String.join(", ", lost) + ", from entry " + survivor.index(),
                             "done");
                 }
@@ -63,31 +63,30 @@ public record GroupRecovery(
                     survivor.index(),
                     List.copyOf(read.state().workers().keySet()),
                     aside);
-        } catch (MetadataLogRefused refused) {
-            throw new StartRefusedException(String.valueOf(refused.getMessage()), refused);
+        } catch (MetadataLogException refused) {
+            throw new StartupException(String.valueOf(refused.getMessage()), refused);
         } catch (IOException | MalformedException failed) {
-            throw new StartRefusedException(
+            throw new StartupException(
                     "The controller in " + dataDir + " cannot be recovered (" + failed
                             + "); its log is kept: put that right, or take the folder of another.",
                     failed);
         }
     }
 
-    private static List<String> lost(Survivor survivor, ClusterState state) throws StartRefusedException {
+    private static List<String> lost(ControllerRecovery survivor, ClusterState state) throws StartupException {
         List<ControllerPeer> others = survivor.members().stream()
                 .filter(peer -> !peer.id().equals(survivor.id()))
                 .toList();
         if (state.settings().isEmpty() || others.size() == survivor.members().size()) {
-            throw new StartRefusedException(
+            throw new StartupException(
                     "Controller " + survivor.id() + " is no member of a cluster: take the folder of another.");
         }
         if (others.isEmpty()) {
-            throw new StartRefusedException(
-                    "Controller " + survivor.id() + " is a group of its own already: start it.");
+            throw new StartupException("Controller " + survivor.id() + " is a group of its own already: start it.");
         }
         for (ControllerPeer other : others) {
             if (listens(other)) {
-                throw new StartRefusedException(
+                throw new StartupException(
                         "Controller " + other.id() + " still answers at " + other.address()
                                 + ". If a majority is left, use 'quorate controller replace'; if not, stop all controllers first.");
             }

@@ -2,7 +2,7 @@ package io.quorate.server.wiring.controller;
 
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.CatalogPage;
-import io.quorate.core.controller.backup.BackupRounds;
+import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupException;
@@ -29,7 +29,7 @@ final class RunningBackup {
     private static final long FLUSH_MILLIS = 1_000;
 
     final BackupPlan plan;
-    final BackupRounds rounds;
+    final BackupScheduler rounds;
     private final ControllerLoop loop;
     private final BackupSecrets secrets;
     private final long token;
@@ -47,15 +47,15 @@ final class RunningBackup {
         this.plan = plan;
         this.loop = loop;
         this.secrets = secrets;
-        this.rounds = new BackupRounds(plan, token, loop.core().map().partitions());
+        this.rounds = new BackupScheduler(plan, token, loop.core().map().partitions());
         write();
     }
 
     /** Brings the catalog up to what was heard, unless that is under way. */
     void write() {
         if (busy) {
-            if (writer != null && problem.isEmpty() && loop.now().isPast(busySinceNanos, SLOW_MILLIS)) {
-                note(Optional.of(plan.target() + " takes more than " + SLOW_MILLIS / 1_000 + " s to answer"));
+            if (writer != null && problem.isEmpty() && loop.now().hasElapsed(busySinceNanos, SLOW_MILLIS)) {
+                reportProblem(Optional.of(plan.target() + " takes more than " + SLOW_MILLIS / 1_000 + " s to answer"));
             }
             return;
         }
@@ -70,7 +70,7 @@ final class RunningBackup {
                     loop,
                     () -> new CatalogWriter(Archive.at(plan.target(), secrets).continuing(tokens), label),
                     this::opened,
-                    this::ended);
+                    this::writeFinished);
             return;
         }
         CatalogPage more = rounds.unwritten();
@@ -81,57 +81,57 @@ final class RunningBackup {
                     return more;
                 },
                 this::written,
-                this::ended);
+                this::writeFinished);
     }
 
     /** Writes deferred marks, and calls back on the event loop. */
-    void flush(Runnable whenDone) {
+    void flush(Runnable callback) {
         if (rounds.flush()) {
             var _ = writeEnded
                     .copy()
                     .completeOnTimeout(true, FLUSH_MILLIS, TimeUnit.MILLISECONDS)
-                    .thenRun(() -> loop.act(whenDone));
+                    .thenRun(() -> loop.run(callback));
             write();
         } else {
-            whenDone.run();
+            callback.run();
         }
     }
 
     /** Does blocking work on a thread of its own, and hands its result or its problem to the event loop. */
     static <T> void atTarget(
-            ControllerLoop loop, Supplier<T> work, Consumer<T> whenDone, Consumer<Optional<String>> whenFailed) {
+            ControllerLoop loop, Supplier<T> work, Consumer<T> callback, Consumer<Optional<String>> onFailure) {
         Thread.ofVirtual().name("backup").start(() -> {
             try {
                 T result = work.get();
-                loop.act(() -> whenDone.accept(result));
+                loop.run(() -> callback.accept(result));
             } catch (RuntimeException | LinkageError e) {
-                loop.act(() -> whenFailed.accept(Optional.of(BackupException.line(e))));
+                loop.run(() -> onFailure.accept(Optional.of(BackupException.describe(e))));
             }
         });
     }
 
     private void opened(CatalogWriter opened) {
         writer = opened;
-        rounds.opened(opened.found(), opened.restorable());
-        ended(Optional.empty());
+        rounds.opened(opened.coverage(), opened.restorable());
+        writeFinished(Optional.empty());
     }
 
     private void written(CatalogPage added) {
         rounds.written(added, loop.now());
-        ended(Optional.empty());
+        writeFinished(Optional.empty());
     }
 
-    private void ended(Optional<String> failure) {
+    private void writeFinished(Optional<String> failure) {
         if (failure.isPresent()) {
             rounds.notWritten();
         }
-        note(failure);
+        reportProblem(failure);
         busy = false;
         writeEnded.complete(true);
         writeEnded = new CompletableFuture<>();
     }
 
-    private void note(Optional<String> failure) {
+    private void reportProblem(Optional<String> failure) {
         if (!failure.equals(problem)) {
             failure.ifPresentOrElse(
                     line -> LOG.warn("The backup waits: {}", line), () -> LOG.info("The backup goes on"));

@@ -29,8 +29,8 @@ public record Identity(
     }
 
     /** The identity after another start, which a drawn number names; see {@link Incarnation}. */
-    Identity startedAgain(int drawn) {
-        return new Identity(worker, disk, Incarnation.next(incarnation, drawn), cluster, storage, stopped, confirmed);
+    Identity nextIncarnation(int random) {
+        return new Identity(worker, disk, Incarnation.next(incarnation, random), cluster, storage, stopped, confirmed);
     }
 
     /** The identity once a controller of that cluster has registered this start. */
@@ -39,7 +39,7 @@ public record Identity(
     }
 
     /** The identity once the worker has stopped in order. */
-    Identity stoppedInOrder() {
+    Identity stoppedCleanly() {
         return new Identity(worker, disk, incarnation, cluster, storage, incarnation, confirmed);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ final class IdentityFile {
     }
 
     /** What the file says; empty when there is none. */
-    Optional<Identity> read() throws StartRefusedException {
+    Optional<Identity> read() throws StartupException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -38,7 +38,7 @@ final class IdentityFile {
         }
     }
 
-    private Identity parse(List<String> lines) throws StartRefusedException {
+    private Identity parse(List<String> lines) throws StartupException {
         Map<String, String> values = new TreeMap<>();
         for (String line : lines) {
             int equals = line.indexOf('=');
@@ -48,7 +48,7 @@ final class IdentityFile {
         }
         String version = values.getOrDefault("format", "");
         if (!version.equals(VERSION)) {
-            throw new StartRefusedException("The data folder of " + file + " has format " + version
+            throw new StartupException("The data folder of " + file + " has format " + version
                     + ", this release knows format " + VERSION + ": start the release that wrote it.");
         }
         if (!checksum(lines.subList(0, lines.size() - 1)).equals(values.get("checksum"))) {
@@ -73,8 +73,8 @@ final class IdentityFile {
         return value;
     }
 
-    private StartRefusedException damaged(Exception cause) {
-        return new StartRefusedException(
+    private StartupException damaged(Exception cause) {
+        return new StartupException(
                 "The file " + file + " is damaged (" + cause.getMessage()
                         + "): move the data folder away; the worker then starts empty and is given its data again.",
                 cause);
@@ -93,7 +93,7 @@ final class IdentityFile {
         lines.add("confirmed=" + identity.confirmed());
         lines.add("checksum=" + checksum(lines));
         DurableFiles.replace(file, Bytes.utf8(String.join("\n", lines) + "\n"));
-        DurableFiles.syncFolder(file.resolveSibling("."));
+        DurableFiles.syncDirectory(file.resolveSibling("."));
     }
 
     private static String checksum(List<String> lines) {

@@ -21,15 +21,15 @@ final class LinkEvents implements PeerEvents {
 
     private final WorkerLoop loop;
     private final AccessService access;
-    private @Nullable Heartbeats heartbeats;
+    private @Nullable HeartbeatSender heartbeats;
 
     LinkEvents(WorkerLoop loop, AccessService access) {
         this.loop = loop;
         this.access = access;
     }
 
-    void begin(Heartbeats beats) {
-        heartbeats = beats;
+    void start(HeartbeatSender sender) {
+        heartbeats = sender;
     }
 
     @Override
@@ -46,37 +46,40 @@ final class LinkEvents implements PeerEvents {
             return;
         }
         switch (message) {
-            case Message.Heard heard when heartbeats != null -> heartbeats.heard(from.id(), heard);
+            case Message.HeartbeatAck heard when heartbeats != null -> heartbeats.acknowledged(from.id(), heard);
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
             case Message.Backup backup -> loop.backup(from.id(), backup.content());
-            case Message.Forward forward -> forwarded(from, Caller.nobody(from.id()), forward.request(), message);
-            case Message.ForwardFor forward ->
-                forwarded(from, Caller.vouchedFor(forward.user(), from.id()), forward.request(), message);
-            default -> take(from, message);
+            case Message.Forward forward -> forwarded(from, Caller.anonymous(from.id()), forward.request(), message);
+            case Message.ForwardAsUser forward ->
+                forwarded(from, Caller.delegated(forward.user(), from.id()), forward.request(), message);
+            default -> deliver(from, message);
         }
     }
 
     /** Whether a peer in this role, which its certificate proves, may send the message to a worker. */
     static boolean maySend(PeerRole role, Message message) {
         return switch (message) {
-            case Message.Orders _, Message.MapChanged _, Message.Heard _, Message.Controllers _, Message.Backup _ ->
-                role == PeerRole.CONTROLLER;
+            case Message.Directives _,
+                    Message.MapChanged _,
+                    Message.HeartbeatAck _,
+                    Message.Controllers _,
+                    Message.Backup _ -> role == PeerRole.CONTROLLER;
             default -> true;
         };
     }
 
-    private void take(PeerIdentity from, Message message) {
+    private void deliver(PeerIdentity from, Message message) {
         loop.input(core -> core.received(from.id(), message, loop.now()));
     }
 
     /** What another worker let through is looked at again: it may know older rules. */
     private void forwarded(PeerIdentity from, Caller caller, ForwardedRequest request, Message message) {
         if (request.request().isAllowedBy(access.of(caller))) {
-            take(from, message);
+            deliver(from, message);
         } else {
-            loop.refuse(
-                    from.id(), request, access.refuse(caller, request.request().inWords()));
+            loop.reject(
+                    from.id(), request, access.deny(caller, request.request().describe()));
         }
     }
 
@@ -92,7 +95,7 @@ final class LinkEvents implements PeerEvents {
             case LinkState.Refused _ -> {
                 loop.input(core -> core.linkDown(peerId, loop.now()));
                 if (heartbeats != null) {
-                    heartbeats.refusedConnection(peerId);
+                    heartbeats.connectionRefused(peerId);
                 }
             }
         }

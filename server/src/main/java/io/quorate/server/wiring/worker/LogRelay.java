@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class LogRelay implements LogListener {
     private volatile @Nullable WorkerLoop loop;
 
-    void begin(WorkerLoop running) {
+    void attach(WorkerLoop running) {
         loop = running;
     }
 

@@ -7,19 +7,19 @@ import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.server.log.LogListener;
-import io.quorate.server.log.LogOpening;
+import io.quorate.server.log.LogOpener;
 import io.quorate.server.log.LogSettings;
 import io.quorate.server.log.RecoveredLog;
 import io.quorate.server.log.SharedLog;
 import io.quorate.server.store.DurableFiles;
 import io.quorate.server.store.StoreDamagedException;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.json.JsonStore;
 import io.quorate.server.store.rocksdb.RocksMemory;
 import io.quorate.server.store.rocksdb.RocksSettings;
 import io.quorate.server.store.rocksdb.RocksStore;
-import io.quorate.server.wiring.DataFolder;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.DataDirectory;
+import io.quorate.server.wiring.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,9 +41,9 @@ final class WorkerDisk {
     private static final int MAX_ATTEMPTS = 2;
 
     /** What is not set aside with a disk. */
-    private static final Set<String> STAYING = Set.of("LOCK", DataFolder.TLS_REQUIRED, ".quorate");
+    private static final Set<String> NOT_QUARANTINED = Set.of("LOCK", DataDirectory.TLS_REQUIRED, ".quorate");
 
-    private final DataFolder folder;
+    private final DataDirectory directory;
     private final IdentityFile identityFile;
     private final KeyValueStore store;
     private final SharedLog log;
@@ -52,13 +52,13 @@ final class WorkerDisk {
     private Identity identity;
 
     private WorkerDisk(
-            DataFolder folder,
+            DataDirectory directory,
             IdentityFile identityFile,
             Identity identity,
             KeyValueStore store,
             RecoveredLog.Clean log,
             Recovery recovery) {
-        this.folder = folder;
+        this.directory = directory;
         this.identityFile = identityFile;
         this.identity = identity;
         this.store = store;
@@ -68,74 +68,74 @@ final class WorkerDisk {
     }
 
     /** Takes the folder, raises and syncs the incarnation, opens the store and replays the log. */
-    static WorkerDisk open(WorkerOptions options, LogListener listener) throws StartRefusedException {
-        DataFolder folder = DataFolder.open(options.dataDir());
+    static WorkerDisk open(WorkerOptions options, LogListener listener) throws StartupException {
+        DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
             for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-                Optional<WorkerDisk> disk = attempt(folder, options, listener);
+                Optional<WorkerDisk> disk = attempt(directory, options, listener);
                 if (disk.isPresent()) {
                     return disk.get();
                 }
             }
-            throw new StartRefusedException("The log in " + options.dataDir() + " is damaged and cannot be set aside.");
-        } catch (IOException | StoreRefusedException e) {
-            closeQuietly(folder);
-            throw new StartRefusedException(String.valueOf(e.getMessage()), e);
-        } catch (StartRefusedException e) {
-            closeQuietly(folder);
+            throw new StartupException("The log in " + options.dataDir() + " is damaged and cannot be set aside.");
+        } catch (IOException | StoreOpenException e) {
+            closeQuietly(directory);
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        } catch (StartupException e) {
+            closeQuietly(directory);
             throw e;
         }
     }
 
-    private static void closeQuietly(DataFolder folder) {
+    private static void closeQuietly(DataDirectory directory) {
         try {
-            folder.close();
+            directory.close();
         } catch (IOException e) {
             LOG.debug("the folder's lock ends with the process", e);
         }
     }
 
-    private static Optional<WorkerDisk> attempt(DataFolder folder, WorkerOptions options, LogListener listener)
-            throws StartRefusedException, IOException, StoreRefusedException {
-        IdentityFile file = new IdentityFile(folder.own("identity"));
-        Identity identity = identify(file, options).startedAgain(new SecureRandom().nextInt(Incarnation.DRAWS));
+    private static Optional<WorkerDisk> attempt(DataDirectory directory, WorkerOptions options, LogListener listener)
+            throws StartupException, IOException, StoreOpenException {
+        IdentityFile file = new IdentityFile(directory.internal("identity"));
+        Identity identity = identify(file, options).nextIncarnation(new SecureRandom().nextInt(Incarnation.NONCES));
         file.write(identity);
-        Files.createDirectories(folder.own("log"));
+        Files.createDirectories(directory.internal("log"));
         KeyValueStore store;
         try {
-            store = openStore(folder, options);
+            store = openStore(directory, options);
         } catch (StoreDamagedException damaged) {
-            startEmpty(folder, identity, String.valueOf(damaged.getMessage()));
+            startEmpty(directory, identity, String.valueOf(damaged.getMessage()));
             return Optional.empty();
         }
         Recovery recovery = new Recovery();
         store.replicas().values().forEach(recovery::stored);
-        RecoveredLog opened = LogOpening.open(
-                folder.own("log"),
+        RecoveredLog opened = LogOpener.open(
+                directory.internal("log"),
                 LogSettings.standard(),
                 (sequence, record) -> recovery.read(sequence, LogRecordCodecV1.decode(record)),
                 listener);
         return switch (opened) {
             case RecoveredLog.Clean clean ->
-                Optional.of(new WorkerDisk(folder, file, identity, store, clean, recovery));
-            case RecoveredLog.Refused refused -> {
+                Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery));
+            case RecoveredLog.UnsupportedVersion refused -> {
                 store.close();
-                throw new StartRefusedException(refused.reason());
+                throw new StartupException(refused.reason());
             }
             case RecoveredLog.Corrupt corrupt -> {
                 store.close();
-                startEmpty(folder, identity, corrupt.reason());
+                startEmpty(directory, identity, corrupt.reason());
                 yield Optional.empty();
             }
         };
     }
 
-    private static void startEmpty(DataFolder folder, Identity identity, String reason) throws IOException {
+    private static void startEmpty(DataDirectory directory, Identity identity, String reason) throws IOException {
         LOG.error("This worker gives its votes up and starts empty, its old files are kept: {}", reason);
-        setAside(folder, identity);
+        quarantine(directory, identity);
     }
 
-    private static Identity identify(IdentityFile file, WorkerOptions options) throws StartRefusedException {
+    private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
         Optional<Identity> known = file.read();
         if (known.isEmpty()) {
             String id = options.id()
@@ -144,26 +144,26 @@ final class WorkerDisk {
         }
         Identity identity = known.get();
         if (options.id().filter(id -> !id.equals(identity.worker())).isPresent()) {
-            throw new StartRefusedException("The data folder " + options.dataDir() + " belongs to worker "
+            throw new StartupException("The data folder " + options.dataDir() + " belongs to worker "
                     + identity.worker() + ", not " + options.id().orElseThrow()
                     + ": set ID to that, or choose another folder with --data-dir or DATA_DIR.");
         }
         if (identity.storage() != options.storage()) {
-            throw new StartRefusedException("The data folder " + options.dataDir() + " was made with STORAGE="
+            throw new StartupException("The data folder " + options.dataDir() + " was made with STORAGE="
                     + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
                     + ": start with that, or choose another folder with --data-dir or DATA_DIR.");
         }
         return identity;
     }
 
-    private static KeyValueStore openStore(DataFolder folder, WorkerOptions options) throws StoreRefusedException {
+    private static KeyValueStore openStore(DataDirectory directory, WorkerOptions options) throws StoreOpenException {
         return switch (options.storage()) {
             case ROCKSDB ->
                 RocksStore.open(
-                        folder.own("rocksdb"),
+                        directory.internal("rocksdb"),
                         RocksMemory.allocate(
                                 RocksSettings.within(options.memory().storeBytes())));
-            case JSON -> JsonStore.open(folder.root());
+            case JSON -> JsonStore.open(directory.root());
         };
     }
 
@@ -172,23 +172,25 @@ final class WorkerDisk {
      *
      * <p>The identity goes first: whatever is left behind by a crash then belongs to another disk, which votes nowhere.
      */
-    private static void setAside(DataFolder folder, Identity identity) throws IOException {
-        Path aside = folder.own("aside-" + identity.disk() + "-" + identity.incarnation());
-        Files.createDirectories(aside);
-        Files.move(folder.own("identity"), aside.resolve("identity"));
-        DurableFiles.syncFolder(aside);
-        DurableFiles.syncFolder(folder.own("."));
-        moveAll(folder.own("."), aside);
-        Path keys = aside.resolve("keys");
+    private static void quarantine(DataDirectory directory, Identity identity) throws IOException {
+        Path target = directory.internal("aside-" + identity.disk() + "-" + identity.incarnation());
+        Files.createDirectories(target);
+        Files.move(directory.internal("identity"), target.resolve("identity"));
+        DurableFiles.syncDirectory(target);
+        DurableFiles.syncDirectory(directory.internal("."));
+        moveAll(directory.internal("."), target);
+        Path keys = target.resolve("keys");
         Files.createDirectories(keys);
-        moveAll(folder.root(), keys);
+        moveAll(directory.root(), keys);
     }
 
     private static void moveAll(Path from, Path to) throws IOException {
         try (var entries = Files.list(from)) {
             for (Path entry : entries.toList()) {
                 String name = String.valueOf(entry.getFileName());
-                if (!STAYING.contains(name) && !name.startsWith("aside-") && !name.startsWith(DataFolder.AUDIT)) {
+                if (!NOT_QUARANTINED.contains(name)
+                        && !name.startsWith("aside-")
+                        && !name.startsWith(DataDirectory.AUDIT)) {
                     Files.move(entry, to.resolve(name));
                 }
             }
@@ -196,11 +198,11 @@ final class WorkerDisk {
     }
 
     /** This disk is an old copy of another one: it is set aside and the worker has to start again on a new one. */
-    void giveUp() throws IOException {
+    void closeAndQuarantine() throws IOException {
         close();
-        try (DataFolder again = DataFolder.open(folder.root())) {
-            setAside(again, identity);
-        } catch (StartRefusedException e) {
+        try (DataDirectory again = DataDirectory.open(directory.root())) {
+            quarantine(again, identity);
+        } catch (StartupException e) {
             throw new IOException(e);
         }
     }
@@ -214,8 +216,8 @@ final class WorkerDisk {
     }
 
     /** A file that belongs to the worker itself. */
-    Path own(String name) {
-        return folder.own(name);
+    Path internal(String name) {
+        return directory.internal(name);
     }
 
     KeyValueStore store() {
@@ -247,13 +249,13 @@ final class WorkerDisk {
 
     /** Remembers that nothing runs from this start any more; durable on return. */
     void stopped() throws IOException {
-        identity = identity.stoppedInOrder();
+        identity = identity.stoppedCleanly();
         identityFile.write(identity);
     }
 
     void close() throws IOException {
         log.close();
         store.close();
-        folder.close();
+        directory.close();
     }
 }

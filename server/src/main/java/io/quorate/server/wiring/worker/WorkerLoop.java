@@ -1,10 +1,10 @@
 package io.quorate.server.wiring.worker;
 
-import io.quorate.core.access.Refusal;
+import io.quorate.core.access.Denial;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.BackupMessage;
-import io.quorate.core.message.ClientAnswer;
+import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -14,7 +14,7 @@ import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.wiring.Clock;
-import io.quorate.server.wiring.Tickets;
+import io.quorate.server.wiring.RequestIds;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -30,26 +30,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Everything that arrives in one turn of the loop is one turn of the core, so batches grow with the load.
  */
-final class WorkerLoop implements StoreDesk.Core {
+final class WorkerLoop implements StoreExecutor.Core {
     private final Vertx vertx;
     private final Context context;
     private final WorkerCore core;
     private final WorkerDisk disk;
-    private final Tickets tickets;
+    private final RequestIds requestIds;
     private final Clock clock;
-    private final Consumer<Throwable> whenBroken;
-    private final Map<Long, Asked> requests = new HashMap<>();
+    private final Consumer<Throwable> onFatal;
+    private final Map<Long, PendingRequest> requests = new HashMap<>();
     private final Map<Long, Consumer<WorkerService.PullReport>> pulls = new HashMap<>();
     private final AtomicLong durable = new AtomicLong();
     private final ByteWriter writer = new ByteWriter();
-    private @Nullable MessageBundles bundles;
-    private @Nullable StoreDesk store;
+    private @Nullable MessageBatcher batcher;
+    private @Nullable StoreExecutor store;
     private @Nullable WorkerBackups backups;
     private Runnable reportNow = () -> {};
     private Consumer<ClusterMap> mapListener = _ -> {};
-    private Runnable turnListener = () -> {};
+    private Runnable iterationListener = () -> {};
     private long mapVersion;
-    private boolean turnScheduled;
+    private boolean iterationScheduled;
     private long effectCount;
     private long timer = -1;
     private long timerAtNanos = Long.MAX_VALUE;
@@ -60,28 +60,23 @@ final class WorkerLoop implements StoreDesk.Core {
      *
      * @param user for whom it is; empty for nobody
      */
-    private record Asked(String user, Consumer<ClientAnswer> whenDone) {}
+    private record PendingRequest(String user, Consumer<ClientReply> callback) {}
 
     WorkerLoop(
-            Vertx vertx,
-            Context context,
-            WorkerCore core,
-            WorkerDisk disk,
-            Clock clock,
-            Consumer<Throwable> whenBroken) {
+            Vertx vertx, Context context, WorkerCore core, WorkerDisk disk, Clock clock, Consumer<Throwable> onFatal) {
         this.vertx = vertx;
         this.context = context;
         this.core = core;
         this.disk = disk;
-        this.tickets = new Tickets(disk.identity().disk(), disk.identity().incarnation());
+        this.requestIds = new RequestIds(disk.identity().disk(), disk.identity().incarnation());
         this.clock = clock;
-        this.whenBroken = whenBroken;
+        this.onFatal = onFatal;
     }
 
     /** Completes the loop with what it needs to carry effects out, and begins. */
-    void begin(MessageBundles bundles, StoreDesk store, WorkerBackups backups, Runnable reportNow) {
+    void start(MessageBatcher batcher, StoreExecutor store, WorkerBackups backups, Runnable reportNow) {
         this.backups = backups;
-        this.bundles = bundles;
+        this.batcher = batcher;
         this.store = store;
         this.reportNow = reportNow;
         input(_ -> {});
@@ -110,15 +105,15 @@ final class WorkerLoop implements StoreDesk.Core {
         } catch (RuntimeException | Error e) {
             failed(e);
         }
-        if (!turnScheduled) {
-            turnScheduled = true;
-            context.runOnContext(_ -> endTurn());
+        if (!iterationScheduled) {
+            iterationScheduled = true;
+            context.runOnContext(_ -> endIteration());
         }
     }
 
     /** Gives the core an input from any thread. */
     @Override
-    public void act(Consumer<WorkerCore> input) {
+    public void post(Consumer<WorkerCore> input) {
         context.runOnContext(_ -> input(input));
     }
 
@@ -135,7 +130,7 @@ final class WorkerLoop implements StoreDesk.Core {
     /** The core or its surroundings are broken: the process cannot go on. */
     @Override
     public void failed(Throwable cause) {
-        whenBroken.accept(cause);
+        onFatal.accept(cause);
     }
 
     /**
@@ -143,60 +138,61 @@ final class WorkerLoop implements StoreDesk.Core {
      *
      * @param user for whom it is; empty for nobody
      */
-    void request(String user, ClientRequest request, long timeoutMillis, Consumer<ClientAnswer> whenDone) {
-        long ticket = tickets.next();
-        requests.put(ticket, new Asked(user, whenDone));
+    void request(String user, ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        long requestId = requestIds.next();
+        requests.put(requestId, new PendingRequest(user, callback));
         Now now = now();
         long deadlineNanos = now.monotonicNanos() + timeoutMillis * Now.NANOS_PER_MILLI;
-        input(running -> running.request(ticket, user, request, deadlineNanos, now));
+        input(running -> running.request(requestId, user, request, deadlineNanos, now));
     }
 
-    long pull(Consumer<WorkerService.PullReport> whenDone) {
-        long ticket = tickets.next();
-        pulls.put(ticket, whenDone);
-        return ticket;
+    long pull(Consumer<WorkerService.PullReport> callback) {
+        long requestId = requestIds.next();
+        pulls.put(requestId, callback);
+        return requestId;
     }
 
     /** Takes a controller's message about a backup or a restore. */
     void backup(String controller, BackupMessage message) {
         Optional.ofNullable(backups)
-                .ifPresent(backing -> input(running -> backing.received(controller, message, running.backup(now()))));
+                .ifPresent(workerBackups ->
+                        input(running -> workerBackups.received(controller, message, running.backup(now()))));
     }
 
     /** Told on the event loop whenever the map is another one. */
-    void whenMapChanges(Consumer<ClusterMap> listener) {
+    void onMapChange(Consumer<ClusterMap> listener) {
         mapListener = listener;
         listener.accept(core.map());
     }
 
     /** Told on the event loop after every turn. */
-    void afterTurns(Runnable listener) {
-        turnListener = listener;
+    void afterIteration(Runnable listener) {
+        iterationListener = listener;
     }
 
-    private void endTurn() {
-        turnScheduled = false;
-        if (closed || bundles == null || store == null || backups == null) {
+    private void endIteration() {
+        iterationScheduled = false;
+        if (closed || batcher == null || store == null || backups == null) {
             return;
         }
         try {
-            List<Effect> effects = core.endTurn(now());
+            List<Effect> effects = core.endIteration(now());
             effectCount += effects.size();
             for (Effect effect : effects) {
-                carryOut(effect, bundles, store, backups);
+                execute(effect, batcher, store, backups);
             }
             disk.log().write();
-            bundles.flush();
-            backups.turnEnded();
-            tellMap();
-            turnListener.run();
-            wakeInTime();
+            batcher.flush();
+            backups.iterationEnded();
+            publishMap();
+            iterationListener.run();
+            scheduleTimer();
         } catch (RuntimeException | Error e) {
             failed(e);
         }
     }
 
-    private void tellMap() {
+    private void publishMap() {
         ClusterMap map = core.map();
         if (map.version() != mapVersion) {
             mapVersion = map.version();
@@ -204,31 +200,31 @@ final class WorkerLoop implements StoreDesk.Core {
         }
     }
 
-    private void carryOut(Effect effect, MessageBundles out, StoreDesk desk, WorkerBackups backing) {
+    private void execute(Effect effect, MessageBatcher out, StoreExecutor executor, WorkerBackups workerBackups) {
         switch (effect) {
             case Effect.Persist persist -> persist(persist);
             case Effect.ReleaseLog release -> disk.log().release(release.belowSequence());
             case Effect.SendRequest send -> out.request(send.worker(), send.request());
-            case Effect.BackUp committed -> backing.shipping.add(committed.partition(), committed.entry());
-            case Effect.TellEnd end -> backing.tell(end);
+            case Effect.BackUp committed -> workerBackups.uploader.add(committed.partition(), committed.entry());
+            case Effect.ReportEnd end -> workerBackups.reportEnd(end);
             case Effect.SendReply own
-            when own.worker().equals(disk.identity().worker()) -> backing.restoring.replied(own.reply());
+            when own.worker().equals(disk.identity().worker()) -> workerBackups.restorer.replied(own.reply());
             case Effect.SendReply send -> out.reply(send.worker(), send.reply());
-            case Effect.AnswerOrder answer -> out.answer(answer.controller(), answer.answer());
+            case Effect.ReplyToController answer -> out.answer(answer.controller(), answer.answer());
             case Effect.SendForward forward -> forward(forward, out);
             case Effect.SendForwardReply reply -> out.forwardReply(reply.worker(), reply.reply());
-            case Effect.Answer done -> {
-                Asked asked = requests.remove(done.ticket());
-                answer(asked == null ? null : asked.whenDone(), done.answer());
+            case Effect.Respond done -> {
+                PendingRequest pending = requests.remove(done.requestId());
+                complete(pending == null ? null : pending.callback(), done.answer());
             }
-            case Effect.Load load -> desk.load(load);
-            case Effect.Scan scan -> desk.scan(scan);
+            case Effect.Load load -> executor.load(load);
+            case Effect.Scan scan -> executor.scan(scan);
             case Effect.ReportNow _ -> reportNow.run();
-            case Effect.StoreWork work -> desk.work(work);
-            case Effect.SyncStore sync -> desk.sync(sync);
+            case Effect.StoreWork work -> executor.work(work);
+            case Effect.SyncStore sync -> executor.sync(sync);
             case Effect.PullDone done ->
-                answer(
-                        pulls.remove(done.ticket()),
+                complete(
+                        pulls.remove(done.requestId()),
                         new WorkerService.PullReport(
                                 done.partitions(),
                                 done.behind(),
@@ -239,18 +235,18 @@ final class WorkerLoop implements StoreDesk.Core {
         }
     }
 
-    private void forward(Effect.SendForward forward, MessageBundles out) {
-        Asked asked = requests.get(forward.request().ticket());
-        out.forward(forward.worker(), asked == null ? "" : asked.user(), forward.request());
+    private void forward(Effect.SendForward forward, MessageBatcher out) {
+        PendingRequest pending = requests.get(forward.request().requestId());
+        out.forward(forward.worker(), pending == null ? "" : pending.user(), forward.request());
     }
 
     /** Refuses another worker's request for a user who may not ask for it. */
-    void refuse(String worker, ForwardedRequest request, Refusal refusal) {
-        if (bundles != null) {
-            bundles.forwardReply(
+    void reject(String worker, ForwardedRequest request, Denial rejection) {
+        if (batcher != null) {
+            batcher.forwardReply(
                     worker,
-                    new ForwardedReply.Answered(
-                            request.ticket(), request.request().refused(refusal.problem(), refusal.detail())));
+                    new ForwardedReply.Replied(
+                            request.requestId(), request.request().rejected(rejection.problem(), rejection.detail())));
         }
     }
 
@@ -264,13 +260,13 @@ final class WorkerLoop implements StoreDesk.Core {
         }
     }
 
-    private static <T> void answer(@Nullable Consumer<T> waiting, T answer) {
+    private static <T> void complete(@Nullable Consumer<T> waiting, T answer) {
         if (waiting != null) {
             waiting.accept(answer);
         }
     }
 
-    private void wakeInTime() {
+    private void scheduleTimer() {
         long wakeAt = core.wakeAtNanos();
         if (wakeAt >= timerAtNanos || wakeAt == Long.MAX_VALUE) {
             return;

@@ -5,13 +5,13 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.WorkerAddress;
-import io.quorate.core.message.HeartbeatAnswer;
+import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.server.access.AuditLog;
-import io.quorate.server.access.Entrance;
+import io.quorate.server.access.Authenticator;
 import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.quorate.server.http.outgoing.HttpAddress;
 import io.quorate.server.peer.HostPort;
@@ -23,9 +23,9 @@ import io.quorate.server.peer.TcpPeerNetwork;
 import io.quorate.server.tls.Subject;
 import io.quorate.server.wiring.BoundedWait;
 import io.quorate.server.wiring.Clock;
-import io.quorate.server.wiring.DataFolder;
+import io.quorate.server.wiring.DataDirectory;
 import io.quorate.server.wiring.SecureLinks;
-import io.quorate.server.wiring.StartRefusedException;
+import io.quorate.server.wiring.StartupException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -50,34 +50,34 @@ public final class WorkerNode {
     private static final long FLUSH_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
     /** What waits for one peer may take this part of the memory for work. */
-    private static final int QUEUE_PART = 8;
+    private static final int PEER_QUEUE_DIVISOR = 8;
 
-    private static final Duration FRONT_GRACE = Duration.ofMillis(500);
+    private static final Duration CLIENT_GRACE = Duration.ofMillis(500);
 
     private final Vertx vertx;
     private final Context context;
     private final WorkerOptions options;
-    private final Consumer<WorkerEnd> whenEnded;
-    private final WorkerCondition condition = new WorkerCondition();
+    private final Consumer<WorkerFailure> onFailure;
+    private final WorkerHealth health = new WorkerHealth();
     private final WorkerDisk disk;
     private final WorkerLoop loop;
-    private final StoreDesk store;
-    private final Housekeeper housekeeper;
+    private final StoreExecutor store;
+    private final ResourceMonitor monitor;
     private final AuditLog audit;
-    private final Entrance entrance;
+    private final Authenticator authenticator;
     private final LinkEvents events;
     private final SecureLinks secure;
     private @Nullable PeerLinks links;
-    private @Nullable Heartbeats heartbeats;
-    private volatile @Nullable WorkerFronts fronts;
+    private @Nullable HeartbeatSender heartbeats;
+    private volatile @Nullable ClientServers servers;
     private volatile @Nullable WorkerBackups backups;
     private String httpAddress = "";
     private Optional<String> redisAddress = Optional.empty();
 
-    private WorkerNode(Vertx vertx, WorkerOptions options, Consumer<WorkerEnd> whenEnded) throws StartRefusedException {
+    private WorkerNode(Vertx vertx, WorkerOptions options, Consumer<WorkerFailure> onFailure) throws StartupException {
         this.vertx = vertx;
         this.options = options;
-        this.whenEnded = whenEnded;
+        this.onFailure = onFailure;
         this.context = ((VertxInternal) vertx).createEventLoopContext();
         LogRelay relay = new LogRelay();
         this.disk = WorkerDisk.open(options, relay);
@@ -89,27 +89,27 @@ public final class WorkerNode {
                 disk.lastSequence(),
                 disk.recovery(),
                 Clock.SYSTEM.now());
-        this.loop = new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, this::broken);
-        this.store = new StoreDesk(disk.identity().worker(), disk.store(), loop, Clock.SYSTEM);
-        this.housekeeper = new Housekeeper(vertx, loop, disk, options, condition);
-        this.audit = new AuditLog(disk.own(DataFolder.AUDIT), options.audit());
-        this.entrance = Entrance.on(vertx, context, audit, options.host());
-        this.events = new LinkEvents(loop, entrance);
-        relay.begin(loop);
-        this.secure = secured();
+        this.loop = new WorkerLoop(vertx, context, core, disk, Clock.SYSTEM, this::fatal);
+        this.store = new StoreExecutor(disk.identity().worker(), disk.store(), loop, Clock.SYSTEM);
+        this.monitor = new ResourceMonitor(vertx, loop, disk, options, health);
+        this.audit = new AuditLog(disk.internal(DataDirectory.AUDIT), options.audit());
+        this.authenticator = Authenticator.on(vertx, context, audit, options.host());
+        this.events = new LinkEvents(loop, authenticator);
+        relay.attach(loop);
+        this.secure = secureLinks();
         if (secure.isRequired()) {
-            entrance.closeUntilTold();
+            authenticator.denyUntilRulesArrive();
         }
     }
 
-    private SecureLinks secured() throws StartRefusedException {
+    private SecureLinks secureLinks() throws StartupException {
         try {
             return SecureLinks.of(
                     options.encryption(),
                     new Subject(Subject.Kind.WORKER, id()),
-                    disk.own(DataFolder.TLS_REQUIRED),
+                    disk.internal(DataDirectory.TLS_REQUIRED),
                     options.controllers().stream().anyMatch(HttpAddress::isTls));
-        } catch (StartRefusedException refused) {
+        } catch (StartupException refused) {
             closeDisk();
             throw refused;
         }
@@ -119,13 +119,13 @@ public final class WorkerNode {
      * Opens the disk, binds the ports and begins to send heartbeats. Blocks until the worker answers on its ports; call
      * it off the event loop.
      *
-     * @param whenEnded told when the worker cannot go on
-     * @throws StartRefusedException when a setting, the folder or a port does not allow it
+     * @param onFailure told when the worker cannot go on
+     * @throws StartupException when a setting, the folder or a port does not allow it
      */
     public static WorkerNode start(
-            Vertx vertx, WorkerOptions options, WorkerMetering metering, Consumer<WorkerEnd> whenEnded)
-            throws StartRefusedException {
-        WorkerNode node = new WorkerNode(vertx, options, whenEnded);
+            Vertx vertx, WorkerOptions options, WorkerMetering metering, Consumer<WorkerFailure> onFailure)
+            throws StartupException {
+        WorkerNode node = new WorkerNode(vertx, options, onFailure);
         BoundedWait.untilStarted(node.bind(metering), "worker", node::closeDisk);
         return node;
     }
@@ -142,9 +142,9 @@ public final class WorkerNode {
     }
 
     private void closeStore() throws InterruptedException {
-        WorkerBackups backing = backups;
-        if (backing != null) {
-            backing.close();
+        WorkerBackups workerBackups = backups;
+        if (workerBackups != null) {
+            workerBackups.close();
         }
         store.close();
     }
@@ -156,10 +156,10 @@ public final class WorkerNode {
                 .open(Optional.of(new HostPort(options.host(), options.peerPort())), this::peerIdentity, events)
                 .compose(opened -> {
                     links = opened;
-                    return startFronts(metering);
+                    return startServers(metering);
                 })
                 .map(ports -> {
-                    begin(ports);
+                    startServices(ports);
                     return (Void) null;
                 })
                 .onComplete(bound));
@@ -169,49 +169,49 @@ public final class WorkerNode {
     private PeerSettings peerSettings() {
         PeerSettings standard = PeerSettings.standard();
         return standard.withMaxQueuedBytes(
-                Math.min(standard.maxQueuedBytes(), options.memory().workBytes() / QUEUE_PART));
+                Math.min(standard.maxQueuedBytes(), options.memory().workBytes() / PEER_QUEUE_DIVISOR));
     }
 
-    private Future<WorkerFronts.Bound> startFronts(WorkerMetering metering) {
-        WorkerFrontDoor door =
-                new WorkerFrontDoor(loop, store, disk::identity, condition, secure, entrance, Caller.NOBODY);
-        WorkerFronts made = new WorkerFronts(vertx, context, door, options, secure, metering, entrance);
-        fronts = made;
-        return made.start();
+    private Future<ClientServers.Bound> startServers(WorkerMetering metering) {
+        LocalWorkerService service =
+                new LocalWorkerService(loop, store, disk::identity, health, secure, authenticator, Caller.ANONYMOUS);
+        ClientServers created = new ClientServers(vertx, context, service, options, secure, metering, authenticator);
+        servers = created;
+        return created.start();
     }
 
-    private void begin(WorkerFronts.Bound ports) {
+    private void startServices(ClientServers.Bound ports) {
         PeerLinks opened = java.util.Objects.requireNonNull(links);
         int peerPort = opened.listeningAt().map(HostPort::port).orElse(options.peerPort());
         String host = options.host().equals("0.0.0.0") ? "127.0.0.1" : options.host();
         httpAddress = options.advertisedHttp().orElse("http://" + host + ":" + ports.http());
         WorkerAddress address =
                 new WorkerAddress(httpAddress, options.advertisedPeer().orElse(host + ":" + peerPort));
-        Heartbeats beats = new Heartbeats(
+        HeartbeatSender sender = new HeartbeatSender(
                 vertx,
                 new HeartbeatClient(vertx, secure.controllers(), options.controllers(), HEARTBEAT_TIMEOUT_MILLIS),
-                new RestingHeartbeats(
+                new CompactHeartbeats(
                         (controller, message) -> opened.reply(controller, MessageCodecV1.encode(message))),
                 loop,
                 options,
                 address,
                 disk::identity,
-                condition,
-                entrance,
+                health,
+                authenticator,
                 secure::software,
                 new Membership());
-        heartbeats = beats;
-        events.begin(beats);
-        loop.afterTurns(() -> {
-            beats.noticeNews();
-            housekeeper.noticeGrowth();
+        heartbeats = sender;
+        events.start(sender);
+        loop.afterIteration(() -> {
+            sender.checkForChanges();
+            monitor.checkGrowth();
         });
-        MessageBundles bundles =
-                new MessageBundles(opened, ticket -> loop.act(core -> core.forwardDropped(ticket, loop.now())));
+        MessageBatcher batcher =
+                new MessageBatcher(opened, requestId -> loop.post(core -> core.forwardDropped(requestId, loop.now())));
         backups = new WorkerBackups(loop, disk, store, options, opened);
-        loop.begin(bundles, store, backups, beats::now);
-        housekeeper.begin(this::mapChanged);
-        beats.begin();
+        loop.start(batcher, store, backups, sender::sendNow);
+        monitor.start(this::mapChanged);
+        sender.start();
         redisAddress = ports.redis().map(port -> host + ":" + port);
         LOG.info("Worker {} answers at {}, Redis clients at {}", id(), httpAddress, redisAddress.orElse("no port"));
     }
@@ -234,10 +234,10 @@ public final class WorkerNode {
     }
 
     /** Takes what the controller says about this worker. */
-    private final class Membership implements Heartbeats.Listener {
+    private final class Membership implements HeartbeatSender.Listener {
         @Override
         public void accessChanged(AccessRules rules) {
-            entrance.become(rules);
+            authenticator.updateRules(rules);
             secure.follow(rules);
         }
 
@@ -251,33 +251,35 @@ public final class WorkerNode {
                 }
                 return true;
             } catch (IOException e) {
-                broken(e);
+                fatal(e);
                 return false;
             }
         }
 
         @Override
-        public void refused(HeartbeatAnswer.Refused refusal) {
-            boolean oldCopy = refusal.kind() == HeartbeatAnswer.Refused.Kind.OLD_COPY;
-            whenEnded.accept(
-                    oldCopy ? new WorkerEnd.OldCopy(refusal.detail()) : new WorkerEnd.Refused(refusal.detail()));
+        public void rejected(HeartbeatResponse.Rejected rejection) {
+            boolean staleDisk = rejection.kind() == HeartbeatResponse.Rejected.Kind.OLD_COPY;
+            onFailure.accept(
+                    staleDisk
+                            ? new WorkerFailure.StaleDisk(rejection.detail())
+                            : new WorkerFailure.Rejected(rejection.detail()));
         }
     }
 
-    private void broken(Throwable cause) {
+    private void fatal(Throwable cause) {
         LOG.error("Worker {} cannot go on: what is on disk is kept; start it again", id(), cause);
-        whenEnded.accept(new WorkerEnd.Broken(String.valueOf(cause.getMessage())));
+        onFailure.accept(new WorkerFailure.Fatal(String.valueOf(cause.getMessage())));
     }
 
     /** The state of the worker in numbers. Thread-safe. */
-    public WorkerFigures figures() {
-        WorkerFronts front = fronts;
-        return front == null ? housekeeper.figures() : front.with(housekeeper.figures());
+    public WorkerStats stats() {
+        ClientServers current = servers;
+        return current == null ? monitor.stats() : current.with(monitor.stats());
     }
 
     /** Whether whoever reaches it may do everything, from other machines too. Called on its event loop. */
     public boolean isOpen() {
-        return entrance.isOpen();
+        return authenticator.isOpen();
     }
 
     public String id() {
@@ -301,14 +303,14 @@ public final class WorkerNode {
     public void stop() {
         try {
             LOG.info("Worker {} stops", id());
-            loop.act(_ -> condition.drain());
-            Heartbeats beats = heartbeats;
-            if (beats != null) {
-                beats.now();
+            loop.post(_ -> health.drain());
+            HeartbeatSender sender = heartbeats;
+            if (sender != null) {
+                sender.sendNow();
             }
-            housekeeper.awaitNoLeadership(DRAIN_NANOS);
-            housekeeper.awaitFlushed(FLUSH_NANOS);
-            closeLinks(beats);
+            monitor.awaitNoLeadership(DRAIN_NANOS);
+            monitor.awaitFlushed(FLUSH_NANOS);
+            closeLinks(sender);
             disk.stopped();
         } catch (IOException e) {
             LOG.warn("The next start is taken for one after a crash", e);
@@ -324,8 +326,8 @@ public final class WorkerNode {
         closeDisk();
     }
 
-    /** After {@link WorkerEnd.OldCopy}: ends and sets the old disk aside, so that the next start finds an empty one. */
-    public void giveDiskUp() throws IOException {
+    /** After {@link WorkerFailure.StaleDisk}: ends and sets the old disk aside, so that the next start finds an empty one. */
+    public void quarantineDisk() throws IOException {
         closeLinks(heartbeats);
         loop.close();
         try {
@@ -333,19 +335,19 @@ public final class WorkerNode {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        disk.giveUp();
+        disk.closeAndQuarantine();
     }
 
-    private void closeLinks(@Nullable Heartbeats beats) {
+    private void closeLinks(@Nullable HeartbeatSender sender) {
         io.vertx.core.Promise<Void> closed = io.vertx.core.Promise.promise();
         context.runOnContext(_ -> {
-            if (beats != null) {
-                beats.stop();
+            if (sender != null) {
+                sender.stop();
             }
-            housekeeper.stop();
-            WorkerFronts front = fronts;
-            Future<Void> frontsClosed = front == null ? Future.succeededFuture() : front.close(FRONT_GRACE);
-            frontsClosed
+            monitor.stop();
+            ClientServers current = servers;
+            Future<Void> serversClosed = current == null ? Future.succeededFuture() : current.close(CLIENT_GRACE);
+            serversClosed
                     .eventually(() -> links == null ? Future.succeededFuture() : links.close())
                     .onComplete(closed);
         });

@@ -2,8 +2,8 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.config.MemoryShare;
-import io.quorate.server.tls.Encryption;
+import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -56,13 +56,13 @@ public record WorkerOptions(
         StorageKind storage,
         long requestTimeoutMillis,
         long heartbeatIntervalMillis,
-        MemoryShare memory,
+        MemoryBudget memory,
         long logMaxBytes,
         long diskReserveBytes,
         int maxValueBytes,
         Set<String> allowedHosts,
-        Optional<Encryption> encryption,
-        AuditLog.Extent audit,
+        Optional<NodeTls> encryption,
+        AuditLog.Scope audit,
         long accessLifetimeMillis,
         BackupSecrets backupSecrets,
         long spoolBytes) {

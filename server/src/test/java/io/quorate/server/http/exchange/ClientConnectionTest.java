@@ -28,11 +28,11 @@ class ClientConnectionTest {
 
     @Test
     void furtherWritesGiveAClientThatAcceptsNothingNoMoreTime() {
-        connection.awaitAcceptance(Promise.<Void>promise().future(), 10);
+        connection.awaitDrain(Promise.<Void>promise().future(), 10);
         long written = System.nanoTime();
         later();
-        connection.awaitAcceptance(Promise.<Void>promise().future(), 10);
-        connection.cutIfOverdue(written + WRITE_NANOS + 1);
+        connection.awaitDrain(Promise.<Void>promise().future(), 10);
+        connection.abortIfTimedOut(written + WRITE_NANOS + 1);
         assertThat(cuts).hasValue(1);
     }
 
@@ -40,17 +40,17 @@ class ClientConnectionTest {
     void whatAClientAcceptsGivesItMoreTime() {
         Promise<Void> first = Promise.promise();
         Promise<Void> second = Promise.promise();
-        connection.awaitAcceptance(first.future(), 10);
+        connection.awaitDrain(first.future(), 10);
         long written = System.nanoTime();
-        connection.awaitAcceptance(second.future(), 10);
+        connection.awaitDrain(second.future(), 10);
         long accepted = later();
         first.complete();
-        connection.cutIfOverdue(written + WRITE_NANOS + 1);
+        connection.abortIfTimedOut(written + WRITE_NANOS + 1);
         assertThat(cuts).hasValue(0);
-        connection.cutIfOverdue(accepted + WRITE_NANOS + TimeUnit.SECONDS.toNanos(30));
+        connection.abortIfTimedOut(accepted + WRITE_NANOS + TimeUnit.SECONDS.toNanos(30));
         assertThat(cuts).hasValue(1);
         second.complete();
-        connection.cutIfOverdue(System.nanoTime() + IDLE_NANOS - TimeUnit.SECONDS.toNanos(30));
+        connection.abortIfTimedOut(System.nanoTime() + IDLE_NANOS - TimeUnit.SECONDS.toNanos(30));
         assertThat(cuts).hasValue(1);
     }
 }

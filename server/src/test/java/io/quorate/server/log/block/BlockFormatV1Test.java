@@ -3,7 +3,7 @@ package io.quorate.server.log.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.log.LogRig;
+import io.quorate.server.log.LogHarness;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;
@@ -41,8 +41,8 @@ class BlockFormatV1Test {
         BlockHeader header = BlockFormatV1.readHeader(block, 0);
 
         assertThat(header).isNotNull();
-        assertThat(header.use()).isEqualTo(7);
-        assertThat(header.identity()).isEqualTo(0x1122334455667788L);
+        assertThat(header.segmentId()).isEqualTo(7);
+        assertThat(header.logId()).isEqualTo(0x1122334455667788L);
         assertThat(header.number()).isEqualTo(42);
         assertThat(header.durableNumber()).isEqualTo(41);
         assertThat(header.firstSequence()).isEqualTo(1_000);
@@ -70,7 +70,7 @@ class BlockFormatV1Test {
     void aBufferThatIsUsedAgainLeavesNothingOfItsLastBlockBehind() {
         BlockBuffer buffer = new BlockBuffer(8_192);
         buffer.reset(1);
-        buffer.add(LogRig.record(1, 8_000));
+        buffer.add(LogHarness.record(1, 8_000));
         ByteBuffer first = buffer.seal(1, 2, 3, 2);
         assertThat(first.remaining()).isEqualTo(8_192);
         buffer.reset(1_000);

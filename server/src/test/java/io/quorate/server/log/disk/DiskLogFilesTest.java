@@ -2,7 +2,7 @@ package io.quorate.server.log.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.server.files.Forces;
+import io.quorate.server.files.FsyncRecorder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,18 +12,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DiskLogFilesTest {
     @ParameterizedTest
     @CsvSource({"Linux, true", "Mac OS X, false", "FreeBSD, false"})
-    void aBlockIsForcedUnlessASynchronousWriteFlushesTheDrive(String system, boolean flushes, @TempDir Path folder)
+    void aBlockIsForcedUnlessASynchronousWriteFlushesTheDrive(String system, boolean flushes, @TempDir Path directory)
             throws Throwable {
-        DiskLogFiles files = DiskLogFiles.in(folder, DirectWrites.WHEN_POSSIBLE, system);
+        DiskLogFiles files = DiskLogFiles.in(directory, DirectWrites.WHEN_POSSIBLE, system);
         files.create("segment").close();
 
         try (SegmentFile file = files.open("segment")) {
-            List<Path> forced = Forces.during(() -> {
+            List<Path> forced = FsyncRecorder.during(() -> {
                 file.write(SegmentFile.buffer(SegmentFile.ALIGNMENT_BYTES), 0);
                 file.sync();
             });
 
-            assertThat(forced.contains(folder.resolve("segment"))).isEqualTo(!(flushes && files.isDirect()));
+            assertThat(forced.contains(directory.resolve("segment"))).isEqualTo(!(flushes && files.isDirect()));
         }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
-import io.quorate.server.log.LogRig;
+import io.quorate.server.log.LogHarness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -163,7 +163,7 @@ class LogFilesContractTest {
     }
 
     private static ByteBuffer page(int seed) {
-        Bytes content = LogRig.record(seed, 4_096);
+        Bytes content = LogHarness.record(seed, 4_096);
         ByteBuffer page = SegmentFile.buffer(4_096);
         content.putTo(page);
         return page.flip();

@@ -37,7 +37,7 @@ public class FrameCodecTest {
                 .containsExactly(
                         Frame.Kind.HELLO,
                         Frame.Kind.WELCOME,
-                        Frame.Kind.REFUSAL,
+                        Frame.Kind.REJECTION,
                         Frame.Kind.PING,
                         Frame.Kind.REQUEST,
                         Frame.Kind.REPLY);

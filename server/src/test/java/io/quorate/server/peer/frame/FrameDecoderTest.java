@@ -30,10 +30,10 @@ class FrameDecoderTest {
         return stream;
     }
 
-    private static List<Decoded> decode(FrameDecoder decoder, Buffer... pieces) {
+    private static List<Decoded> decode(FrameDecoder decoder, Buffer... chunks) {
         List<Decoded> found = new ArrayList<>();
-        for (Buffer piece : pieces) {
-            decoder.add(piece);
+        for (Buffer chunk : chunks) {
+            decoder.add(chunk);
             Decoded next = decoder.next();
             while (next instanceof Decoded.Complete) {
                 found.add(next);

@@ -36,13 +36,13 @@ class GlobTest {
         "*\\**, a*b, true",
     })
     void theUsualSigns(String pattern, String key, boolean fits) {
-        assertThat(new Glob(Bytes.utf8(pattern)).fits(Bytes.utf8(key))).isEqualTo(fits);
+        assertThat(new Glob(Bytes.utf8(pattern)).matches(Bytes.utf8(key))).isEqualTo(fits);
     }
 
     @Test
     void manyStarsTakeNoLongTime() {
         Glob glob = new Glob(Bytes.utf8("*a".repeat(2_000) + "b"));
-        assertThat(glob.fits(Bytes.utf8("a".repeat(4_000)))).isFalse();
+        assertThat(glob.matches(Bytes.utf8("a".repeat(4_000)))).isFalse();
     }
 
     @Test

@@ -48,7 +48,7 @@ class CommandDecoderTest {
             decoder.add(Arrays.copyOfRange(bytes, cut, bytes.length));
             found.addAll(all(decoder));
             assertThat(found).as("cut at %d", cut).isEqualTo(expected);
-            assertThat(decoder.isAmid()).isFalse();
+            assertThat(decoder.hasPartialCommand()).isFalse();
         }
     }
 
@@ -79,28 +79,28 @@ class CommandDecoderTest {
     void whatIsNoCommandIsSaidToBeNone(String sent, String reason) {
         String text = sent.replace("#1000", "x".repeat(1_000)).replace("|", "\r\n");
         CommandDecoder decoder = whole(text);
-        assertThat(decoder.next()).isEqualTo(new Decoded.Bad("Protocol error: " + reason));
+        assertThat(decoder.next()).isEqualTo(new Decoded.Malformed("Protocol error: " + reason));
         decoder.add(bytes("PING\r\n"));
-        assertThat(decoder.next()).isInstanceOf(Decoded.Bad.class);
+        assertThat(decoder.next()).isInstanceOf(Decoded.Malformed.class);
     }
 
     @Test
     void aLineThatDoesNotEndIsNotKeptForEver() {
         assertThat(whole("x".repeat(CommandDecoder.MAX_LINE_BYTES)).next()).isInstanceOf(Decoded.NeedsMore.class);
         assertThat(whole("x".repeat(CommandDecoder.MAX_LINE_BYTES + 1)).next())
-                .isEqualTo(new Decoded.Bad("Protocol error: too big inline request"));
+                .isEqualTo(new Decoded.Malformed("Protocol error: too big inline request"));
         assertThat(whole("*" + "1".repeat(CommandDecoder.MAX_LINE_BYTES)).next())
-                .isEqualTo(new Decoded.Bad("Protocol error: too big mbulk count string"));
+                .isEqualTo(new Decoded.Malformed("Protocol error: too big mbulk count string"));
         assertThat(whole("*1\r\n$" + "1".repeat(CommandDecoder.MAX_LINE_BYTES)).next())
-                .isEqualTo(new Decoded.Bad("Protocol error: too big bulk count string"));
+                .isEqualTo(new Decoded.Malformed("Protocol error: too big bulk count string"));
     }
 
     @Test
     void whatIsKeptForAnUnfinishedCommandIsCounted() {
         CommandDecoder decoder = whole("*3\r\n$3\r\nSET\r\n$100\r\nabc");
         assertThat(decoder.next()).isInstanceOf(Decoded.NeedsMore.class);
-        assertThat(decoder.isAmid()).isTrue();
-        assertThat(decoder.keptBytes()).isEqualTo(6);
+        assertThat(decoder.hasPartialCommand()).isTrue();
+        assertThat(decoder.bufferedBytes()).isEqualTo(6);
     }
 
     private static CommandDecoder whole(String text) {

@@ -27,43 +27,43 @@ class JsonInstallTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    Path folder;
+    Path directory;
 
     private final NavigableMap<Bytes, Record> before = new TreeMap<>();
     private final NavigableMap<Bytes, Record> after = new TreeMap<>();
 
     /** A store in whose folder all of a snapshot is staged. */
-    private JsonFolders staged(String name) throws Exception {
-        JsonFolders folders = JsonFolders.in(folder.resolve(name));
+    private JsonLayout staged(String name) throws Exception {
+        JsonLayout layout = JsonLayout.in(directory.resolve(name));
         before.put(key("gone"), record(1, "old"));
         before.put(key("k0"), record(1, "old"));
         for (int i = 0; i < FILES; i++) {
             after.put(key("k" + i), record(8, "new"));
         }
-        try (JsonStore store = JsonStore.open(folders.root())) {
+        try (JsonStore store = JsonStore.open(layout.root())) {
             store.write(meta(5, 0, 1), List.of(put("gone", record(1, "old")), put("k0", record(1, "old"))));
             store.sync();
             SnapshotSink sink = store.stageSnapshot(5);
-            StoreSamples.pieces(after).forEach(sink::add);
+            StoreSamples.chunks(after).forEach(sink::add);
         }
-        return folders;
+        return layout;
     }
 
-    private static void check(JsonFolders folders, Map<Bytes, Record> content, int generation) throws Exception {
-        try (JsonStore store = JsonStore.open(folders.root())) {
+    private static void check(JsonLayout layout, Map<Bytes, Record> content, int generation) throws Exception {
+        try (JsonStore store = JsonStore.open(layout.root())) {
             assertThat(content(store, 5)).isEqualTo(content);
             assertThat(store.replicas())
                     .containsOnlyKeys(5)
                     .containsEntry(5, generation == 0 ? meta(5, 0, 1) : meta(5, 1, 9));
         }
-        for (Path left : List.of(folders.staged(), folders.installing(), folders.written())) {
+        for (Path left : List.of(layout.staged(), layout.installing(), layout.written())) {
             assertThat(left).isEmptyDirectory();
         }
-        assertThat(Files.exists(folders.root().resolve("gone"))).isEqualTo(generation == 0);
+        assertThat(Files.exists(layout.root().resolve("gone"))).isEqualTo(generation == 0);
     }
 
-    private static JsonInstall decide(JsonFolders folders) throws Exception {
-        return JsonInstall.decide(folders, DurableFiles.list(folders.staged()).getFirst(), meta(5, 1, 9));
+    private static JsonInstall decide(JsonLayout layout) throws Exception {
+        return JsonInstall.commit(layout, DurableFiles.list(layout.staged()).getFirst(), meta(5, 1, 9));
     }
 
     @Test
@@ -74,47 +74,47 @@ class JsonInstallTest {
     @Test
     void afterTheDecisionTheRestIsDoneWhereverItStopped() throws Exception {
         for (int moved = 0; moved <= FILES; moved++) {
-            JsonFolders folders = staged("store" + moved);
-            decide(folders);
+            JsonLayout layout = staged("store" + moved);
+            decide(layout);
             for (int i = 0; i < moved; i++) {
                 DurableFiles.move(
-                        folders.installing(5).resolve("k" + i), folders.root().resolve("k" + i));
+                        layout.installing(5).resolve("k" + i), layout.root().resolve("k" + i));
             }
-            check(folders, after, 1);
+            check(layout, after, 1);
         }
     }
 
     @Test
     void afterTheKeysAreMovedTheRestIsDone() throws Exception {
-        JsonFolders folders = staged("store");
-        decide(folders);
+        JsonLayout layout = staged("store");
+        decide(layout);
         for (int i = 0; i < FILES; i++) {
             DurableFiles.move(
-                    folders.installing(5).resolve("k" + i), folders.root().resolve("k" + i));
+                    layout.installing(5).resolve("k" + i), layout.root().resolve("k" + i));
         }
-        Files.delete(folders.root().resolve("gone"));
+        Files.delete(layout.root().resolve("gone"));
         DurableFiles.move(
-                folders.installing(5).resolve(JsonInstall.KEYS),
-                folders.journals().resolve("5"));
+                layout.installing(5).resolve(JsonInstall.KEYS),
+                layout.journals().resolve("5"));
         DurableFiles.move(
-                folders.installing(5).resolve(JsonInstall.REMEMBERED),
-                folders.remembered().resolve("5"));
-        check(folders, after, 1);
+                layout.installing(5).resolve(JsonInstall.REMEMBERED),
+                layout.remembered().resolve("5"));
+        check(layout, after, 1);
     }
 
     @Test
     void aSnapshotThatAnEarlierReleaseDecidedIsFinished() throws Exception {
-        JsonFolders folders = staged("store");
-        decide(folders);
-        Files.delete(folders.installing(5).resolve(JsonInstall.REMEMBERED));
-        check(folders, after, 1);
+        JsonLayout layout = staged("store");
+        decide(layout);
+        Files.delete(layout.installing(5).resolve(JsonInstall.REMEMBERED));
+        check(layout, after, 1);
     }
 
     @Test
     void aFolderThatLostItsMetaLastIsRemoved() throws Exception {
-        JsonFolders folders = staged("store");
-        decide(folders).finish();
-        Files.createDirectory(folders.installing(5));
-        check(folders, after, 1);
+        JsonLayout layout = staged("store");
+        decide(layout).finish();
+        Files.createDirectory(layout.installing(5));
+        check(layout, after, 1);
     }
 }

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 /** The store of JSON files keeps the contract. */
 class JsonStoreContractTest extends KeyValueStoreContract {
     @Override
-    protected KeyValueStore open(Path folder) throws Exception {
-        return JsonStore.open(folder);
+    protected KeyValueStore open(Path directory) throws Exception {
+        return JsonStore.open(directory);
     }
 
     @Override
-    protected KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) throws Exception {
-        StoreSamples.copy(folder, copy);
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
+        StoreSamples.copy(directory, copy);
         crashed.close();
         return JsonStore.open(copy);
     }

@@ -25,7 +25,7 @@ import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
 import io.quorate.server.store.SpaceKey;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.StoreSamples;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,7 +196,7 @@ class JsonStoreTest {
 
     @Test
     void aSecondStoreOnTheFolderIsRefused() {
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
                 .withMessageContaining("in use by another process, or twice in this one");
     }
@@ -209,11 +209,11 @@ class JsonStoreTest {
         Path format = root.resolve(".quorate/store.format");
         byte[] good = Files.readAllBytes(format);
         Files.write(format, new byte[] {3});
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
                 .withMessageContaining("has format 3, this release reads up to format 2");
         Files.delete(format);
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
                 .withMessageContaining("its format record is missing");
         Files.write(format, good);
@@ -222,7 +222,7 @@ class JsonStoreTest {
         byte[] meta = Files.readAllBytes(replica);
         meta[20] ^= 1;
         Files.write(replica, meta);
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
                 .withMessageContaining("damaged: the record of a replica");
         meta[20] ^= 1;
@@ -248,7 +248,7 @@ class JsonStoreTest {
         store.write(meta(5, 0, 2, 1), List.of(remember("i", expiring)));
         store.sync();
         reopen();
-        assertThat(store.read(5, Space.REMEMBERED, key("i"))).contains(expiring);
+        assertThat(store.read(5, Space.IDEMPOTENCY, key("i"))).contains(expiring);
         assertThat(store.expired(5, 100, 10).due()).hasSize(2);
     }
 
@@ -278,10 +278,10 @@ class JsonStoreTest {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < 1_300; i++) {
             records.put(new SpaceKey(Space.KEYS, key("k" + i)), record(1, "v"));
-            records.put(new SpaceKey(Space.REMEMBERED, key("k" + i)), record(1, "v"));
+            records.put(new SpaceKey(Space.IDEMPOTENCY, key("k" + i)), record(1, "v"));
         }
         SnapshotSink sink = store.stageSnapshot(5);
-        StoreSamples.piecesOfAll(records).forEach(sink::add);
+        StoreSamples.chunksOfAll(records).forEach(sink::add);
         sink.install(meta(5, 1, 9, 1_300));
 
         assertThat(StoreSamples.everything(store, 5)).isEqualTo(records);

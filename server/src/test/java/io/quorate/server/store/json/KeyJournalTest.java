@@ -20,14 +20,14 @@ class KeyJournalTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
-    Path folder;
+    Path directory;
 
     private KeyJournal journal() {
-        return new KeyJournal(folder, "5");
+        return new KeyJournal(directory, "5");
     }
 
     private void write(String text) throws IOException {
-        Files.writeString(folder.resolve("5"), text);
+        Files.writeString(directory.resolve("5"), text);
     }
 
     @Test
@@ -36,7 +36,7 @@ class KeyJournalTest {
         journal.append(List.of(key("a"), key("/")), List.of(), List.of());
         journal.append(List.of(), List.of(key("/")), List.of(key("/"), key("a")));
 
-        assertThat(folder.resolve("5")).hasContent(GOLDEN);
+        assertThat(directory.resolve("5")).hasContent(GOLDEN);
         assertThat(journal().read()).containsExactly(key("a"));
     }
 
@@ -79,7 +79,7 @@ class KeyJournalTest {
         }
         journal.append(List.of(key("last")), List.of(), List.of());
 
-        assertThat(Files.readAllLines(folder.resolve("5"))).hasSizeLessThan(2_500);
+        assertThat(Files.readAllLines(directory.resolve("5"))).hasSizeLessThan(2_500);
         assertThat(journal().read()).containsExactly(key("last"));
     }
 
@@ -89,6 +89,6 @@ class KeyJournalTest {
         journal().create();
         assertThat(journal().read()).isEmpty();
         journal().delete();
-        assertThat(folder.resolve("5")).doesNotExist();
+        assertThat(directory.resolve("5")).doesNotExist();
     }
 }

@@ -34,38 +34,40 @@ class DatabaseStoreContractTest extends KeyValueStoreContract {
     }
 
     @Override
-    protected KeyValueStore open(Path folder) throws Exception {
-        return DatabaseStore.open(folder, memory);
+    protected KeyValueStore open(Path directory) throws Exception {
+        return DatabaseStore.open(directory, memory);
     }
 
     /** A copy during which a compaction made files or took them away is nothing that a crash leaves: it is made anew. */
-    static void copyQuiet(Stream<DatabaseStore> stores, Path folder, Path copy) throws IOException {
+    static void copyQuiet(Stream<DatabaseStore> stores, Path directory, Path copy) throws IOException {
         List<DatabaseStore> all = stores.toList();
         for (int attempt = 1; ; attempt++) {
             all.forEach(Rocks::awaitQuiet);
-            Set<Path> before = files(folder);
+            Set<Path> before = files(directory);
             try {
-                StoreSamples.copy(folder, copy);
-                if (files(folder).equals(before)) {
+                StoreSamples.copy(directory, copy);
+                if (files(directory).equals(before)) {
                     return;
                 }
             } catch (NoSuchFileException taken) {
                 // As if it had been seen to have changed.
             }
-            assertThat(attempt).as("copies of %s that were not whole", folder).isLessThan(MAX_COPIES);
+            assertThat(attempt)
+                    .as("copies of %s that were not whole", directory)
+                    .isLessThan(MAX_COPIES);
             StoreSamples.delete(copy);
         }
     }
 
-    private static Set<Path> files(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static Set<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.collect(Collectors.toSet());
         }
     }
 
     @Override
-    protected KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) throws Exception {
-        copyQuiet(Stream.of((DatabaseStore) crashed), folder, copy);
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
+        copyQuiet(Stream.of((DatabaseStore) crashed), directory, copy);
         crashed.close();
         return DatabaseStore.open(copy, memory);
     }

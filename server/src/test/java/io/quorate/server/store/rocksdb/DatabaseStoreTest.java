@@ -19,7 +19,7 @@ import io.quorate.core.port.DamagedException;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.server.store.DurableFiles;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import io.quorate.server.store.StoreSamples;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ import org.rocksdb.RocksDB;
 @SuppressWarnings("NullAway.Init")
 class DatabaseStoreTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private RocksMemory memory;
     private DatabaseStore store;
@@ -56,7 +56,7 @@ class DatabaseStoreTest {
     @BeforeEach
     void open() throws Exception {
         memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-        store = DatabaseStore.open(folder.resolve("store"), memory);
+        store = DatabaseStore.open(directory.resolve("store"), memory);
     }
 
     @AfterEach
@@ -75,22 +75,22 @@ class DatabaseStoreTest {
             store.write(meta(5, 0, batch), List.of(put("k" + batch, record)));
             store.sync();
         }
-        assertThat(store.figure("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
+        assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
 
         store.write(meta(5, 0, 5), true, List.of(put("new", record(5, "stays"))));
         store.sync();
 
-        assertThat(store.figure("rocksdb.total-sst-files-size")).isLessThan(100_000);
+        assertThat(store.property("rocksdb.total-sst-files-size")).isLessThan(100_000);
         assertThat(content(store, 5)).isEqualTo(Map.of(key("new"), record(5, "stays")));
     }
 
     /** How many keys the families of records hold, whoever they belong to, after a crash and a start. */
     private int keysOnDisk(String copy) throws Exception {
         Rocks.awaitQuiet(store);
-        StoreSamples.copy(folder.resolve("store"), folder.resolve(copy));
-        DatabaseStore.open(folder.resolve(copy), memory).close();
+        StoreSamples.copy(directory.resolve("store"), directory.resolve(copy));
+        DatabaseStore.open(directory.resolve(copy), memory).close();
         int count = 0;
-        RocksDatabase database = RocksDatabase.open(folder.resolve(copy), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve(copy), memory);
         try (var _ = database.enter()) {
             for (RocksFamily family : RocksFamily.GENERATIONS) {
                 count += keys(database, family);
@@ -120,10 +120,10 @@ class DatabaseStoreTest {
         install(store, meta(5, 1, 9), Map.of(key("c"), record(8, "new")));
         assertThat(keysOnDisk("installed")).isEqualTo(1);
         SnapshotSink abandoned = store.stageSnapshot(5);
-        StoreSamples.pieces(Map.of(key("d"), record(9, "never"))).forEach(abandoned::add);
+        StoreSamples.chunks(Map.of(key("d"), record(9, "never"))).forEach(abandoned::add);
         abandoned.abandon();
         SnapshotSink forgotten = store.stageSnapshot(5);
-        StoreSamples.pieces(Map.of(key("e"), expiring(9, "never", 100))).forEach(forgotten::add);
+        StoreSamples.chunks(Map.of(key("e"), expiring(9, "never", 100))).forEach(forgotten::add);
         store.sync();
         assertThat(keysOnDisk("forgotten")).isEqualTo(1);
         store.write(deleted(5, 1, 9), List.of());
@@ -140,9 +140,9 @@ class DatabaseStoreTest {
         install(store, meta(5, 1, 9), before);
         store.write(meta(5, 2, 1), List.of(put("new", record(1, "begun"))));
         Rocks.awaitQuiet(store);
-        StoreSamples.copy(folder.resolve("store"), folder.resolve("copy"));
+        StoreSamples.copy(directory.resolve("store"), directory.resolve("copy"));
 
-        try (DatabaseStore crashed = DatabaseStore.open(folder.resolve("copy"), memory)) {
+        try (DatabaseStore crashed = DatabaseStore.open(directory.resolve("copy"), memory)) {
             assertThat(crashed.replicas()).isEqualTo(Map.of(5, meta(5, 1, 9)));
             assertThat(content(crashed, 5)).isEqualTo(before);
         }
@@ -158,7 +158,7 @@ class DatabaseStoreTest {
                     assertThat(store.read(5, Space.KEYS, key("a"))).isPresent();
                     assertThat(StoreSamples.keysFrom(store, 5, Bytes.EMPTY, 10)).containsExactly(key("a"), key("b"));
                     try (SnapshotSource source = store.openSnapshot(5)) {
-                        assertThat(StoreSamples.pieces(source)).hasSize(1);
+                        assertThat(StoreSamples.chunks(source)).hasSize(1);
                     }
                 }
             });
@@ -199,14 +199,14 @@ class DatabaseStoreTest {
     void aDamagedRecordIsNeitherAbsentNorCopied() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.close();
-        RocksDatabase database = RocksDatabase.open(folder.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.DATA, DataKeys.of(5, 1, key("a")), new byte[] {1, 2, 3});
             batch.write();
         }
         database.close();
-        store = DatabaseStore.open(folder.resolve("store"), memory);
+        store = DatabaseStore.open(directory.resolve("store"), memory);
 
         assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(2, "two"));
         assertDamaged(5, () -> store.read(5, Space.KEYS, key("a")));
@@ -224,15 +224,15 @@ class DatabaseStoreTest {
 
     @Test
     void aSecondStoreOnTheFolderIsRefused() {
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("store"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
                 .withMessageContaining("in use by another process, or twice in this one");
     }
 
     @Test
     void aNewerFormatIsRefused() throws Exception {
         store.close();
-        RocksDatabase database = RocksDatabase.open(folder.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.putFormat(3);
@@ -240,38 +240,38 @@ class DatabaseStoreTest {
         }
         database.close();
 
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("store"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
                 .withMessageContaining("has format 3, this release reads up to format 2");
     }
 
     @Test
     void aFamilyOfANewerReleaseIsRefused() throws Exception {
         try (Options options = new Options().setCreateIfMissing(true);
-                RocksDB db = RocksDB.open(options, folder.resolve("newer").toString())) {
+                RocksDB db = RocksDB.open(options, directory.resolve("newer").toString())) {
             db.createColumnFamily(new ColumnFamilyDescriptor("versions".getBytes(StandardCharsets.UTF_8)))
                     .close();
         }
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("newer"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("newer"), memory))
                 .withMessageContaining("has a part named versions, this release reads up to format 2");
     }
 
     @Test
     void aRocksDbOfSomethingElseIsRefused() throws Exception {
         try (Options options = new Options().setCreateIfMissing(true);
-                RocksDB db = RocksDB.open(options, folder.resolve("other").toString())) {
+                RocksDB db = RocksDB.open(options, directory.resolve("other").toString())) {
             db.put(new byte[] {1}, new byte[] {2});
         }
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("other"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("other"), memory))
                 .withMessageContaining("is not Quorate's");
     }
 
     @Test
     void aDamagedRecordOfAReplicaIsRefused() throws Exception {
         store.close();
-        RocksDatabase database = RocksDatabase.open(folder.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.META, MetaKeys.replica(5), new byte[] {1, 2, 3});
@@ -279,8 +279,8 @@ class DatabaseStoreTest {
         }
         database.close();
 
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("store"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
                 .withMessageContaining("damaged: the record of a replica");
     }
 
@@ -289,20 +289,20 @@ class DatabaseStoreTest {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         store.sync();
         store.close();
-        for (Path file : DurableFiles.list(folder.resolve("store"))) {
+        for (Path file : DurableFiles.list(directory.resolve("store"))) {
             if (file.getFileName().toString().startsWith("MANIFEST")) {
                 Files.writeString(file, "damaged");
             }
         }
 
-        assertThatExceptionOfType(StoreRefusedException.class)
-                .isThrownBy(() -> DatabaseStore.open(folder.resolve("store"), memory))
+        assertThatExceptionOfType(StoreOpenException.class)
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
                 .withMessageContaining("damaged: RocksDB cannot read its files");
     }
 
     @Test
     void severalStoresShareTheMemory() throws Exception {
-        try (DatabaseStore second = DatabaseStore.open(folder.resolve("second"), memory)) {
+        try (DatabaseStore second = DatabaseStore.open(directory.resolve("second"), memory)) {
             store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
             second.write(meta(5, 0, 1), List.of(put("a", record(1, "other"))));
             second.sync();

@@ -14,7 +14,7 @@ import io.quorate.server.store.ReplicaState;
 import io.quorate.server.store.ReplicaStateV2;
 import io.quorate.server.store.ReplicaStateV3;
 import io.quorate.server.store.StoreFormat;
-import io.quorate.server.store.StoreRefusedException;
+import io.quorate.server.store.StoreOpenException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -92,14 +92,14 @@ class ReplicaStateV2Test {
 
     @Test
     void aNewerFormatIsRefusedWhateverFollows() {
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(bytes("03ffff"), Path.of("data")))
                 .withMessage("the store in data has format 3, this release reads up to format 2; nothing was changed:"
                         + " start a release that knows it, or choose another DATA_DIR");
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(bytes("01" + "ffffffff"), Path.of("data")))
                 .withMessageContaining("damaged: its format record");
-        assertThatExceptionOfType(StoreRefusedException.class)
+        assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(Bytes.EMPTY, Path.of("data")));
     }
 
@@ -126,7 +126,7 @@ class ReplicaStateV2Test {
 
     @Test
     void theKeysOfExpiriesInRocksDbHaveTheseBytes() {
-        Due due = new Due(Space.REMEMBERED, Bytes.utf8("key"), 1_700_000_000_000L);
+        Due due = new Due(Space.IDEMPOTENCY, Bytes.utf8("key"), 1_700_000_000_000L);
         assertThat(hex(Bytes.wrap(ExpiryKeys.of(5, 17, due))))
                 .isEqualTo("00000005" + "00000011" + "8000018bcfe56800" + "02" + "6b6579");
         assertThat(ExpiryKeys.due(ExpiryKeys.of(5, 17, due))).isEqualTo(due);

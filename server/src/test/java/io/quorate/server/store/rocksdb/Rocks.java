@@ -20,7 +20,7 @@ final class Rocks {
     /** Returns when no flush or compaction runs: then the folder can be copied file by file. */
     static void awaitQuiet(DatabaseStore store) {
         long deadline = System.nanoTime() + BOUND.toNanos();
-        while (JOBS.stream().mapToLong(store::figure).sum() > 0) {
+        while (JOBS.stream().mapToLong(store::property).sum() > 0) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             Thread.onSpinWait();
         }

@@ -47,7 +47,7 @@ class RocksDamageTest {
     private static final int MOST_BATCHES = 1_000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Random random = new Random(1);
     private final Map<Integer, NavigableMap<Bytes, Record>> written = new TreeMap<>();
@@ -57,8 +57,8 @@ class RocksDamageTest {
     @BeforeEach
     void open() throws Exception {
         memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-        folder = folder.resolve("store");
-        store = RocksStore.open(folder, memory);
+        directory = directory.resolve("store");
+        store = RocksStore.open(directory, memory);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             write(partition, 1);
         }
@@ -87,7 +87,7 @@ class RocksDamageTest {
 
     private void flipABit() throws Exception {
         store.close();
-        Path largest = DurableFiles.list(folder).stream()
+        Path largest = DurableFiles.list(directory).stream()
                 .filter(file -> file.toString().endsWith(".sst"))
                 .max(Comparator.comparingLong(RocksDamageTest::size))
                 .orElseThrow();
@@ -98,7 +98,7 @@ class RocksDamageTest {
             file.seek(middle);
             file.write(changed);
         }
-        store = RocksStore.open(folder, memory);
+        store = RocksStore.open(directory, memory);
     }
 
     private static long size(Path file) {
@@ -141,7 +141,7 @@ class RocksDamageTest {
                 .withMessageContaining(RocksStore.FILES_ARE_DAMAGED);
         store.close();
 
-        store = RocksStore.open(folder, memory);
+        store = RocksStore.open(directory, memory);
         for (int index = MOST_BATCHES; index < MOST_BATCHES + 10; index++) {
             writeAll(index);
         }
@@ -161,20 +161,20 @@ class RocksDamageTest {
         for (int partition : damaged()) {
             install(store, meta(partition, 1, 20), written.getOrDefault(partition, new TreeMap<>()));
         }
-        for (int index = 2; store.upkeep(); index++) {
+        for (int index = 2; store.maintain(); index++) {
             write(0, index);
         }
         assertThat(damaged()).isEmpty();
-        assertThat(store.upkeep()).isFalse();
-        assertThat(DurableFiles.list(Objects.requireNonNull(folder.getParent())))
-                .containsExactly(folder);
+        assertThat(store.maintain()).isFalse();
+        assertThat(DurableFiles.list(Objects.requireNonNull(directory.getParent())))
+                .containsExactly(directory);
     }
 
     @Test
     void readersFindEverythingWhileReplicasMove() throws Exception {
         store.close();
-        Files.createDirectories(folder.resolveSibling("store-next"));
-        store = RocksStore.open(folder, memory);
+        Files.createDirectories(directory.resolveSibling("store-next"));
+        store = RocksStore.open(directory, memory);
         AtomicBoolean done = new AtomicBoolean();
         try (ExecutorService pool = Executors.newFixedThreadPool(1)) {
             Future<?> reader = pool.submit(() -> {
@@ -185,7 +185,7 @@ class RocksDamageTest {
                             .hasSize(3);
                 }
             });
-            while (store.upkeep() && !reader.isDone()) {
+            while (store.maintain() && !reader.isDone()) {
                 Thread.onSpinWait();
             }
             done.set(true);
@@ -197,12 +197,12 @@ class RocksDamageTest {
     @Test
     void aMissingFileIsDamage() throws Exception {
         store.close();
-        for (Path file : DurableFiles.list(folder)) {
+        for (Path file : DurableFiles.list(directory)) {
             if (file.toString().endsWith(".sst") && size(file) > 20_000) {
                 Files.delete(file);
             }
         }
-        store = RocksStore.open(folder, memory);
+        store = RocksStore.open(directory, memory);
         assertThat(damaged()).hasSize(PARTITIONS);
     }
 }

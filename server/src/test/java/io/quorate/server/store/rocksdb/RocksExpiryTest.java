@@ -34,7 +34,7 @@ class RocksExpiryTest {
     private static final Expiries NONE = new Expiries(List.of(), Record.NEVER);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private RocksMemory memory;
     private DatabaseStore store;
@@ -42,7 +42,7 @@ class RocksExpiryTest {
     @BeforeEach
     void open() throws Exception {
         memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-        store = DatabaseStore.open(folder.resolve("store"), memory);
+        store = DatabaseStore.open(directory.resolve("store"), memory);
     }
 
     @AfterEach
@@ -63,7 +63,7 @@ class RocksExpiryTest {
     private int entries() throws Exception {
         store.close();
         int count = 0;
-        RocksDatabase database = RocksDatabase.open(folder.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
                 RocksCursor cursor =
                         database.cursor(RocksFamily.EXPIRY, DataKeys.begin(5, 0), DataKeys.end(5, 100), null)) {
@@ -72,7 +72,7 @@ class RocksExpiryTest {
             }
         }
         database.close();
-        store = DatabaseStore.open(folder.resolve("store"), memory);
+        store = DatabaseStore.open(directory.resolve("store"), memory);
         return count;
     }
 
@@ -140,14 +140,14 @@ class RocksExpiryTest {
         store.write(meta(2), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.sync();
         store.close();
-        RocksDatabase database = RocksDatabase.open(folder.resolve("store"), memory);
+        RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
             batch.put(RocksFamily.DATA, DataKeys.of(5, 1, key("a")), new byte[] {1, 2, 3});
             batch.write();
         }
         database.close();
-        store = DatabaseStore.open(folder.resolve("store"), memory);
+        store = DatabaseStore.open(directory.resolve("store"), memory);
 
         assertThatExceptionOfType(DamagedException.class).isThrownBy(() -> store.expired(5, 100, 10));
     }

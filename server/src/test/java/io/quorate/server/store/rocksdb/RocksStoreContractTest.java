@@ -23,14 +23,14 @@ class RocksStoreContractTest extends KeyValueStoreContract {
     }
 
     @Override
-    protected KeyValueStore open(Path folder) throws Exception {
-        Files.createDirectories(folder.resolve("rocksdb-next"));
-        return RocksStore.open(folder.resolve("rocksdb"), memory);
+    protected KeyValueStore open(Path directory) throws Exception {
+        Files.createDirectories(directory.resolve("rocksdb-next"));
+        return RocksStore.open(directory.resolve("rocksdb"), memory);
     }
 
     @Override
-    protected KeyValueStore afterCrash(KeyValueStore crashed, Path folder, Path copy) throws Exception {
-        DatabaseStoreContractTest.copyQuiet(((RocksStore) crashed).stores(), folder, copy);
+    protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
+        DatabaseStoreContractTest.copyQuiet(((RocksStore) crashed).stores(), directory, copy);
         crashed.close();
         return RocksStore.open(copy.resolve("rocksdb"), memory);
     }

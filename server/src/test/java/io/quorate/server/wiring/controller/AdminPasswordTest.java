@@ -12,14 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AdminPasswordTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({"päss, ISO-8859-1, Save it as UTF-8", "pass, UTF-32LE, wrong encoding"})
     void aFileInAnotherEncodingIsRefusedForThatReason(String password, String encoding, String reason)
             throws IOException {
-        Path file = Files.writeString(folder.resolve("password"), password, Charset.forName(encoding));
+        Path file = Files.writeString(directory.resolve("password"), password, Charset.forName(encoding));
 
-        assertThatThrownBy(() -> AdminPassword.in(file)).hasMessageContainingAll(file.toString(), reason);
+        assertThatThrownBy(() -> AdminPassword.read(file)).hasMessageContainingAll(file.toString(), reason);
     }
 }

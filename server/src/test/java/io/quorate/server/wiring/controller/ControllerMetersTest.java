@@ -18,7 +18,7 @@ class ControllerMetersTest {
             assertThat(telemetry.scrape())
                     .contains("quorate_controller_active 0.0")
                     .doesNotContain("quorate_workers_up", "quorate_partitions");
-            meters.take(new ControllerFigures(
+            meters.update(new ControllerMetrics(
                     true,
                     4,
                     3,
@@ -29,9 +29,9 @@ class ControllerMetersTest {
                     5,
                     4,
                     1_500,
-                    new ControllerService.Upkeep(
+                    new ControllerService.Maintenance(
                             List.of("w1", "w2"), List.of(), true, List.of(), List.of(), List.of("a warning")),
-                    BackupService.Standing.NONE));
+                    BackupService.Status.NONE));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",
@@ -47,7 +47,7 @@ class ControllerMetersTest {
                             "quorate_partitions_under_replicated 16.0",
                             "quorate_partitions_leaderless 2.0",
                             "quorate_partitions_moving 1.0");
-            meters.take(ControllerFigures.STANDBY);
+            meters.update(ControllerMetrics.STANDBY);
             assertThat(telemetry.scrape()).doesNotContain("quorate_workers_up", "quorate_partitions");
         }
     }

@@ -20,11 +20,11 @@ class IdentityFileTest {
         """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theFileOfTheFirstReleaseIsRead() throws Exception {
-        Path path = Files.writeString(folder.resolve("identity"), OF_THE_FIRST_RELEASE);
+        Path path = Files.writeString(directory.resolve("identity"), OF_THE_FIRST_RELEASE);
 
         assertThat(new IdentityFile(path).read())
                 .contains(new Identity(
@@ -33,23 +33,23 @@ class IdentityFileTest {
 
     @Test
     void onlyARegistrationAdvancesTheConfirmedStart() throws Exception {
-        IdentityFile file = new IdentityFile(folder.resolve("identity"));
+        IdentityFile file = new IdentityFile(directory.resolve("identity"));
         Identity registered = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
-                .startedAgain(17)
+                .nextIncarnation(17)
                 .registered(new UUID(1, 1));
-        file.write(registered.startedAgain(18).startedAgain(19));
+        file.write(registered.nextIncarnation(18).nextIncarnation(19));
 
         assertThat(file.read().orElseThrow().confirmed()).isEqualTo(registered.incarnation());
     }
 
     @Test
     void theStartThatStoppedInOrderLastIsRememberedByTheNextOnes() throws Exception {
-        IdentityFile file = new IdentityFile(folder.resolve("identity"));
+        IdentityFile file = new IdentityFile(directory.resolve("identity"));
         Identity stopped = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
-                .startedAgain(17)
-                .stoppedInOrder();
+                .nextIncarnation(17)
+                .stoppedCleanly();
         file.write(stopped);
-        Identity afterCrash = file.read().orElseThrow().startedAgain(18).startedAgain(19);
+        Identity afterCrash = file.read().orElseThrow().nextIncarnation(18).nextIncarnation(19);
 
         assertThat(stopped.stopped()).isEqualTo(stopped.incarnation());
         assertThat(afterCrash.stopped()).isEqualTo(stopped.incarnation());

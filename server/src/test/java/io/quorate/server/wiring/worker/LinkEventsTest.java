@@ -12,9 +12,9 @@ class LinkEventsTest {
     @Test
     void aWorkerCannotSpeakForTheControllers() {
         assertThat(List.of(
-                        new Message.Orders(List.of()),
+                        new Message.Directives(List.of()),
                         new Message.MapChanged(ClusterMap.EMPTY),
-                        new Message.Heard(1, true),
+                        new Message.HeartbeatAck(1, true),
                         new Message.Controllers(List.of("https://c9:8000"))))
                 .allMatch(message -> LinkEvents.maySend(PeerRole.CONTROLLER, message))
                 .noneMatch(message -> LinkEvents.maySend(PeerRole.WORKER, message));

@@ -6,7 +6,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
-import io.quorate.server.config.MemoryShare;
+import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.log.LogListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,11 +29,11 @@ class WorkerDiskTest {
         }
     };
 
-    private static WorkerDisk open(Path folder) throws Exception {
+    private static WorkerDisk open(Path directory) throws Exception {
         return WorkerDisk.open(
                 new WorkerOptions(
                         Optional.of("w1"),
-                        folder,
+                        directory,
                         List.of("http://127.0.0.1:1"),
                         "127.0.0.1",
                         0,
@@ -48,13 +48,13 @@ class WorkerDiskTest {
                         StorageKind.ROCKSDB,
                         2_000,
                         200,
-                        new MemoryShare(16 << 20, 16 << 20, 16 << 20),
+                        new MemoryBudget(16 << 20, 16 << 20, 16 << 20),
                         64 << 20,
                         0,
                         1 << 20,
                         Set.of(),
                         Optional.empty(),
-                        AuditLog.Extent.OFF,
+                        AuditLog.Scope.OFF,
                         1_000,
                         BackupSecrets.NONE,
                         0),
@@ -62,12 +62,12 @@ class WorkerDiskTest {
     }
 
     @Test
-    void aWorkerWhoseStoreDoesNotOpenStartsEmptyAndKeepsIt(@TempDir Path folder) throws Exception {
-        WorkerDisk first = open(folder);
+    void aWorkerWhoseStoreDoesNotOpenStartsEmptyAndKeepsIt(@TempDir Path directory) throws Exception {
+        WorkerDisk first = open(directory);
         Member before = first.member();
         first.store().write(ReplicaMeta.dropped(3, 0, 7), List.of());
         first.close();
-        Path own = folder.resolve(".quorate");
+        Path own = directory.resolve(".quorate");
         try (Stream<Path> files = Files.list(own.resolve("rocksdb"))) {
             for (Path manifest :
                     files.filter(file -> file.toString().contains("MANIFEST")).toList()) {
@@ -75,7 +75,7 @@ class WorkerDiskTest {
             }
         }
 
-        WorkerDisk second = open(folder);
+        WorkerDisk second = open(directory);
 
         assertThat(second.member().worker()).isEqualTo("w1");
         assertThat(second.member()).isNotEqualTo(before);

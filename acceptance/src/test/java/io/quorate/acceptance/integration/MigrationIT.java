@@ -1,0 +1,197 @@
+package io.quorate.acceptance.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.api.Bytes;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.server.tls.CertificateAuthority;
+import io.quorate.server.tls.Subject;
+import io.quorate.test.Quorate;
+import io.quorate.test.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
+
+/** Keys come from a real Redis and from the export of a real etcd. */
+@Quorate(workers = 1)
+class MigrationIT {
+    private static final int KEYS = 10_000;
+
+    private final int port = PortBlock.free();
+
+    @Test
+    void aRedisComesWithItsBytesAndTimesToLive(TestCluster cluster) throws IOException {
+        try (Programs programs = new Programs()) {
+            programs.start(
+                    "redis",
+                    Map.of(),
+                    Programs.words("redis-server --bind 127.0.0.1 --requirepass secret --port " + port));
+            Programs.eventually(() -> assertThat(programs.printed("redis")).containsIgnoringCase("ready to accept"));
+            long endMillis = System.currentTimeMillis() + 3_600_000;
+            Map<Bytes, Bytes> wanted = fill(endMillis);
+            String verb = "quorate import redis://:secret@127.0.0.1:" + port + " --controller " + cluster.address("c1");
+
+            assertThat(programs.start("dry", Map.of(), Programs.words(verb + " --dry-run"))
+                            .onExit()
+                            .join()
+                            .exitValue())
+                    .isEqualTo(2);
+            assertThat(programs.printed("dry"))
+                    .contains("it is a hash", "Database 3 has keys")
+                    .doesNotContain("secret");
+            assertThat(values(cluster)).isEmpty();
+            programs.run(Programs.words(verb + " --as-json"));
+
+            assertThat(values(cluster)).isEqualTo(wanted);
+            assertThat(cluster.client().list(ListOptions.of(Bytes.EMPTY)).stream()
+                            .flatMapToLong(each -> each.expiresMillis().stream()))
+                    .hasSize(KEYS / 2)
+                    .allMatch(millis -> Math.abs(millis - endMillis) < 30_000);
+        }
+    }
+
+    private Map<Bytes, Bytes> fill(long endMillis) {
+        Map<Bytes, Bytes> wanted = new HashMap<>();
+        Random random = new Random(1);
+        try (Jedis redis = new Jedis("127.0.0.1", port)) {
+            redis.auth("secret");
+            try (var pipeline = redis.pipelined()) {
+                for (int i = 0; i < KEYS; i++) {
+                    byte[] key = new byte[12];
+                    byte[] value = new byte[i % 100];
+                    random.nextBytes(key);
+                    random.nextBytes(value);
+                    pipeline.set(key, value, i % 2 == 0 ? new SetParams() : new SetParams().pxAt(endMillis));
+                    wanted.put(Bytes.wrap(key), Bytes.wrap(value));
+                }
+            }
+            redis.hset("hash", "a", "ü");
+            redis.rpush("list", "b", "a");
+            redis.sadd("set", "b", "a");
+            redis.zadd("zset", 1.5, "a");
+            redis.select(3);
+            redis.set("other", "database");
+        }
+        Map.of("hash", "{'a':'ü'}", "list", "['b','a']", "set", "['a','b']", "zset", "{'a':1.5}")
+                .forEach((key, json) -> wanted.put(Bytes.utf8(key), Bytes.utf8(json.replace('\'', '"'))));
+        return wanted;
+    }
+
+    private static Map<Bytes, Bytes> values(TestCluster cluster) {
+        return cluster.client().list(ListOptions.of(Bytes.EMPTY).withValues()).stream()
+                .collect(Collectors.toMap(
+                        ListedKey::key, each -> each.value().orElseThrow().bytes()));
+    }
+
+    @Test
+    void aShardBehindMutualTlsIsReadAndCalledAShard() throws IOException, GeneralSecurityException {
+        try (Programs programs = new Programs()) {
+            writeCertificates(programs.folder);
+            Files.writeString(programs.folder.resolve("hosts"), "127.0.0.1 shop_cache_1 shop_cache_2 other\n");
+            programs.start(
+                    "redis",
+                    Map.of(),
+                    Programs.words("redis-server --bind 127.0.0.1 --port 0 --tls-port " + port
+                            + " --tls-cert-file server.pem --tls-key-file server.pem --tls-ca-cert-file ca.pem"
+                            + " --cluster-enabled yes --tls-cluster yes --cluster-port " + (port + 1)
+                            + " --user reader on >secret ~* +@read"));
+            Programs.eventually(() -> assertThat(programs.printed("redis")).containsIgnoringCase("ready to accept"));
+            String command = "quorate import --dry-run rediss://reader:secret@%s:" + port + " %s";
+            String both = "--redis-ca ca.pem --redis-cert client.pem";
+            String hosts = "-Djdk.net.hosts.file=hosts -XX:TieredStopAtLevel=1";
+
+            assertThat(printed(programs, hosts, command.formatted("shop_cache_1", both), 0))
+                    .contains("one node of a Redis Cluster");
+            for (String host : List.of("shop_cache_2", "other")) {
+                assertThat(printed(programs, hosts, command.formatted(host, both), 2))
+                        .contains("certificate is not valid for " + host);
+            }
+            assertThat(printed(programs, hosts, command.formatted("shop_cache_1", "--redis-cert client.pem"), 2))
+                    .contains("with --redis-ca");
+            assertThat(printed(programs, hosts, command.formatted("shop_cache_1", "--redis-ca ca.pem"), 2))
+                    .contains("with --redis-cert");
+        }
+    }
+
+    private static void writeCertificates(Path folder) throws IOException, GeneralSecurityException {
+        Duration life = Duration.ofDays(1);
+        CertificateAuthority authority = CertificateAuthority.create("test", life);
+        Files.writeString(
+                folder.resolve("ca.pem"),
+                pem("CERTIFICATE", authority.certificate().getEncoded()));
+        for (String name : List.of("server", "client")) {
+            CertificateAuthority.Issued issued =
+                    authority.issue(new Subject(Subject.Kind.WORKER, name), List.of("shop_cache_1"), life);
+            Files.writeString(
+                    folder.resolve(name + ".pem"),
+                    pem("CERTIFICATE", issued.certificate().getEncoded())
+                            + pem("PRIVATE KEY", issued.key().getEncoded()));
+        }
+    }
+
+    private static String pem(String label, byte[] der) {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                .formatted(label, Base64.getMimeEncoder().encodeToString(der));
+    }
+
+    private static String printed(Programs programs, String javaOptions, String command, int exitCode)
+            throws IOException {
+        String name = "run" + Integer.toHexString(command.hashCode());
+        Process process = programs.start(name, Map.of("QUORATE_JAVA_OPTS", javaOptions), Programs.words(command));
+        assertThat(process.onExit().join().exitValue())
+                .as(() -> programs.printed(name))
+                .isEqualTo(exitCode);
+        return programs.printed(name);
+    }
+
+    @Test
+    void aBatchFileMayBeLargerThanTheHeap(TestCluster cluster) throws IOException {
+        try (Programs programs = new Programs()) {
+            String item = "{\"op\":\"put\",\"key\":\"k\",\"value\":\"" + "v".repeat(1_000) + "\"}\n";
+            Files.writeString(programs.folder.resolve("items"), item.repeat(40_000) + "{}");
+
+            assertThat(printed(programs, "-Xmx32m", "quorate batch items --controller " + cluster.address("c1"), 2))
+                    .contains("Item 40000", "Nothing was sent.");
+        }
+    }
+
+    @Test
+    void anExportOfEtcdComes(TestCluster cluster) throws IOException {
+        try (Programs programs = new Programs()) {
+            String at = "http://127.0.0.1:" + port;
+            programs.start(
+                    "etcd",
+                    Map.of("ETCD_UNSUPPORTED_ARCH", "arm64"),
+                    Programs.words(
+                            "etcd --listen-client-urls %s --advertise-client-urls %1$s --listen-peer-urls http://127.0.0.1:%d"
+                                    .formatted(at, port + 1)));
+            Programs.eventually(() -> programs.run(Programs.words("etcdctl put /a/b c --endpoints " + at)));
+            Files.writeString(
+                    programs.folder.resolve("etcd.json"),
+                    programs.run(Programs.words("etcdctl get / --prefix -w json --endpoints " + at)));
+
+            programs.run(Programs.words("quorate import etcd.json --controller " + cluster.address("c1")));
+
+            Files.writeString(
+                    programs.folder.resolve("keys.json"),
+                    programs.run(Programs.words("etcdctl get / --prefix --keys-only -w json --endpoints " + at)));
+            assertThat(printed(programs, "", "quorate import keys.json --controller " + cluster.address("c1"), 2))
+                    .contains("--keys-only");
+
+            assertThat(values(cluster)).isEqualTo(Map.of(Bytes.utf8("/a/b"), Bytes.utf8("c")));
+        }
+    }
+}

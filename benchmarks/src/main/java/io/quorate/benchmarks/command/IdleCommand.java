@@ -1,0 +1,57 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.peers.IdleWatch;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Idle;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate bench idle}: what a cluster takes that has nothing to do. */
+@Command(
+        name = "idle",
+        mixinStandardHelpOptions = true,
+        description = "Starts a controller and workers as processes, leaves them idle, and reports the CPU time that"
+                + " they use.")
+public final class IdleCommand implements Callable<Integer> {
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private WorkFolder work = new WorkFolder();
+
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "How many workers, 1 to 18. Default: 4.")
+    private int workers;
+
+    @Option(
+            names = "--quiet",
+            paramLabel = "S",
+            defaultValue = "60",
+            description = "Seconds before the measurement. Default: 60.")
+    private int quiet;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            defaultValue = "60",
+            description = "Seconds that are measured. Default: 60.")
+    private int seconds;
+
+    @Override
+    public Integer call() {
+        try (Workspace workspace = new Workspace(work.make(), new Content(Content.STAMP_BYTES), 1)) {
+            Idle idle = IdleWatch.watch(workspace, workers, Duration.ofSeconds(quiet), Duration.ofSeconds(seconds));
+            output.print(idle.text(), idle);
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.peers.Machine;
+import io.quorate.benchmarks.peers.Stores;
+import io.quorate.benchmarks.peers.Subject;
+import io.quorate.benchmarks.peers.Turns;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Claim;
+import io.quorate.benchmarks.report.FirstMinute;
+import io.quorate.benchmarks.report.MarkdownReport;
+import io.quorate.benchmarks.report.Measurement;
+import io.quorate.benchmarks.report.ReportFile;
+import io.quorate.benchmarks.report.RunFacts;
+import io.quorate.benchmarks.report.Series;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate bench peers}: Quorate beside etcd and Redis. */
+@Command(
+        name = "peers",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Starts Quorate, etcd and Redis, puts the same load on each in turn, and reports the ratios.",
+            "This takes a quarter of an hour, and the machine must do nothing else meanwhile."
+        })
+public final class PeersCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private WorkFolder work = new WorkFolder();
+
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Default: 3.")
+    private int rounds;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            defaultValue = "7",
+            description = "Seconds that each load is measured in each round. Default: 7.")
+    private int seconds;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "S",
+            defaultValue = "60",
+            description = "Seconds for which Quorate is written to right after its start, before the first round."
+                    + " Default: 60.")
+    private int warmUp;
+
+    @Option(names = "--keys", paramLabel = "N", defaultValue = "100000", description = "Default: 100000.")
+    private int keys;
+
+    @Option(names = "--value-bytes", paramLabel = "N", defaultValue = "100", description = "Default: 100.")
+    private int valueBytes;
+
+    @Option(
+            names = "--only",
+            paramLabel = "NAME,…",
+            split = ",",
+            description = "Some of ${COMPLETION-CANDIDATES}. Default: all.")
+    private Set<Subject> only = EnumSet.allOf(Subject.class);
+
+    @Option(
+            names = "--load",
+            paramLabel = "LOAD,…",
+            split = ",",
+            description = "Some of put:64, put:512, get:64. Default: all.")
+    private List<String> loads = new ArrayList<>();
+
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "A Markdown page to write the figures to. Default: prints them.")
+    private @Nullable Path page;
+
+    @Override
+    public Integer call() {
+        // Those of processes apart: idle neighbours take some CPU and much memory.
+        Map<Boolean, List<Series>> series = series().stream()
+                .collect(Collectors.partitioningBy(one -> one.subject().store().isOfProcesses()));
+        int slices = Math.ceilDiv(warmUp, FirstMinute.SLICE_SECONDS);
+        try (Workspace workspace = new Workspace(work.make(), new Content(valueBytes), keys);
+                Stores stores = new Stores(workspace, slices, line -> output.event("progress", line))) {
+            List<Measurement> measurements = new ArrayList<>();
+            for (List<Series> together : series.values()) {
+                stores.replace(together.stream()
+                        .map(one -> one.subject().store())
+                        .distinct()
+                        .toList());
+                measurements.addAll(new Turns(stores, this::tell).run(together, rounds, Duration.ofSeconds(seconds)));
+            }
+            report(new MarkdownReport(
+                    facts(workspace.folder(), stores.versions()),
+                    measurements,
+                    stores.firstMinutes(),
+                    stores.commandLine()));
+            return ExitCode.OK;
+        }
+    }
+
+    private List<Series> series() {
+        if (rounds < 1 || seconds < 1 || warmUp < 1 || keys < 10_000 || valueBytes < Content.STAMP_BYTES) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--rounds, --seconds and --warm-up are at least 1, --keys at least 10000, --value-bytes at least "
+                            + Content.STAMP_BYTES + ".");
+        }
+        List<Series> series = Claim.series(one -> only.contains(one.subject())
+                && (loads.isEmpty() || loads.contains(one.load().toString())));
+        if (series.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--only and --load leave nothing to compare: try --only quorate,redis.");
+        }
+        return series;
+    }
+
+    private void tell(Measurement one) {
+        output.print(
+                "%d  %-42s %s   %.0f µs CPU"
+                        .formatted(
+                                one.round(),
+                                one.series().subject().title(),
+                                one.result().text(),
+                                one.cpuMicros()),
+                one);
+    }
+
+    private RunFacts facts(Path folder, List<String> versions) {
+        String command = "./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d --value-bytes %d"
+                        .formatted(rounds, seconds, warmUp, keys, valueBytes)
+                + words("--only", only.size() == Subject.values().length ? List.of() : only)
+                + words("--load", loads);
+        return new RunFacts(
+                LocalDate.now(ZoneOffset.UTC),
+                Machine.text(folder),
+                versions,
+                command,
+                rounds,
+                seconds,
+                keys,
+                valueBytes);
+    }
+
+    private static String words(String option, Collection<?> values) {
+        return values.isEmpty()
+                ? ""
+                : " " + option + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private void report(MarkdownReport report) {
+        Path wanted = page;
+        if (wanted == null) {
+            output.event("report", report.text());
+        } else {
+            new ReportFile(wanted).write(report);
+            output.event("report", "The figures are in " + wanted + ".");
+        }
+    }
+}

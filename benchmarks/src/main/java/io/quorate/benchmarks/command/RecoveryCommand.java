@@ -1,0 +1,88 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.cluster.Copying;
+import io.quorate.benchmarks.cluster.LostForGood;
+import io.quorate.benchmarks.cluster.LostWorkers;
+import io.quorate.benchmarks.cluster.RecoveryGoals;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate bench recovery}: what clients notice when a worker is lost. */
+@Command(
+        name = "recovery",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Kills workers of a cluster under writes, and reports how long the partitions that they led"
+                    + " accept no writes.",
+            "Then stops a worker for good, and reports how quickly its replicas are copied elsewhere and what"
+                    + " clients notice."
+        })
+public final class RecoveryCommand implements Callable<Integer> {
+    private static final int KEYS = 100_000;
+    private static final int VALUE_BYTES = 100;
+    private static final int LARGE_VALUE_BYTES = 4 << 10;
+    private static final int LARGE_VALUES_PER_MEBI = (1 << 20) / LARGE_VALUE_BYTES;
+    private static final int MAX_FILL_MEBI = 100 << 10;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private WorkFolder work = new WorkFolder();
+
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "How many leaders are killed, one after another; 0 for none. Default: 20.")
+    private int kills;
+
+    @Option(
+            names = "--fill-mib",
+            paramLabel = "N",
+            defaultValue = "1024",
+            description = "MiB of values, each with three copies on four workers, before a worker is lost; 0 skips this"
+                    + " part. Default: 1024.")
+    private int fillMebi;
+
+    @Override
+    public Integer call() {
+        if (kills < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
+            throw new ParameterException(
+                    spec.commandLine(), "--kills is at least 0, --fill-mib 0 to " + MAX_FILL_MEBI + ".");
+        }
+        List<Goal> goals = new ArrayList<>();
+        if (kills > 0) {
+            output.event("progress", "Starting and filling three workers…");
+            try (Workspace workspace = new Workspace(work.make(), new Content(VALUE_BYTES), KEYS)) {
+                goals.addAll(RecoveryGoals.of(
+                        LostWorkers.kill(workspace, kills, outage -> output.print(outage.text(), outage))));
+            }
+        }
+        if (fillMebi > 0) {
+            int keys = fillMebi * LARGE_VALUES_PER_MEBI;
+            try (Workspace workspace = new Workspace(work.make(), new Content(LARGE_VALUE_BYTES), keys)) {
+                Copying copying = LostForGood.watch(workspace, line -> output.event("progress", line));
+                output.print(copying.text(), copying);
+                goals.addAll(RecoveryGoals.of(copying));
+            }
+        }
+        output.print(Goal.table(goals), goals);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.cluster.KeysFigures;
+import io.quorate.benchmarks.cluster.ManyKeys;
+import io.quorate.benchmarks.cluster.ManyPartitions;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate bench size}: how a cluster carries many keys and many partitions. */
+@Command(
+        name = "size",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Starts clusters of three workers with few and with many keys, and reports their speed, the"
+                    + " resources they use, and how quickly they restart.",
+            "Then starts clusters with few and with many partitions, and leaves them idle."
+        })
+public final class SizeCommand implements Callable<Integer> {
+    private static final int VALUE_BYTES = 100;
+    private static final int MAX_KEYS = 50_000_000;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private WorkFolder work = new WorkFolder();
+
+    @Option(
+            names = "--keys",
+            paramLabel = "N,…",
+            split = ",",
+            defaultValue = "10000,1000000,10000000",
+            description = "How many keys, with values of 100 bytes; 0 for none. Default: 10000,1000000,10000000.")
+    private List<Integer> keys = new ArrayList<>();
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "N,…",
+            split = ",",
+            defaultValue = "64,1024,16384",
+            description = "How many partitions, each a power of two; 0 for none. Default: 64,1024,16384.")
+    private List<Integer> partitions = new ArrayList<>();
+
+    @Option(names = "--memory", paramLabel = "SIZE", description = "The setting MEMORY of the workers, such as 512MiB.")
+    private @Nullable String memory;
+
+    @Override
+    public Integer call() {
+        if (keys.stream().anyMatch(count -> count < 0 || count > MAX_KEYS)
+                || partitions.stream().anyMatch(count -> count < 0 || Integer.bitCount(count) > 1)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--keys are 0 to " + MAX_KEYS + ", --partitions 0 or powers of two.");
+        }
+        String[] flags = memory == null ? new String[0] : new String[] {"--memory=" + memory};
+        List<KeysFigures> byKeys = new ArrayList<>();
+        for (int count : keys.stream().filter(wanted -> wanted > 0).toList()) {
+            output.event("progress", "Filling three workers with %,d keys…".formatted(count));
+            try (Workspace workspace = workspace(count)) {
+                byKeys.add(ManyKeys.measure(workspace, line -> output.event("progress", line), flags));
+            }
+        }
+        List<Goal> goals = new ArrayList<>();
+        for (int count : partitions.stream().filter(wanted -> wanted > 0).toList()) {
+            output.event("progress", "Starting three workers with %,d partitions…".formatted(count));
+            try (Workspace workspace = workspace(1)) {
+                ManyPartitions figures = ManyPartitions.measure(workspace, count, flags);
+                output.print(figures.text(), figures);
+                goals.addAll(figures.goals());
+            }
+        }
+        if (!byKeys.isEmpty()) {
+            output.print(KeysFigures.table(byKeys) + "\n", byKeys);
+        }
+        if (!goals.isEmpty()) {
+            output.print(Goal.table(goals), goals);
+        }
+        return ExitCode.OK;
+    }
+
+    private Workspace workspace(int count) {
+        return new Workspace(work.make(), new Content(VALUE_BYTES), count);
+    }
+}

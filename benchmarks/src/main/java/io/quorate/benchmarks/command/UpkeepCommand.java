@@ -1,0 +1,85 @@
+package io.quorate.benchmarks.command;
+
+import io.quorate.benchmarks.cluster.Upkeep;
+import io.quorate.benchmarks.peers.Workspace;
+import io.quorate.benchmarks.report.Goal;
+import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate bench upkeep}: how fast an operator's chores are done, and what clients notice. */
+@Command(
+        name = "upkeep",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Backs a cluster up and drains a worker under writes, and reports how fast that is and what clients notice.",
+            "Then restores many small keys into a new cluster."
+        })
+public final class UpkeepCommand implements Callable<Integer> {
+    private static final int VALUE_BYTES = 4 << 10;
+    private static final int VALUES_PER_MEBI = (1 << 20) / VALUE_BYTES;
+    private static final int SMALL_VALUE_BYTES = 100;
+    private static final int MAX_FILL_MEBI = 100 << 10;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private WorkFolder work = new WorkFolder();
+
+    @Option(
+            names = "--fill-mib",
+            paramLabel = "N",
+            defaultValue = "1024",
+            description =
+                    "MiB of values, each with three copies on four workers; 0 skips backup and drain. Default: 1024.")
+    private int fillMebi;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Writes a second, of 64 clients together. Default: as many as the cluster takes.")
+    private int rate;
+
+    @Option(
+            names = "--restore-keys",
+            paramLabel = "N",
+            defaultValue = "10000000",
+            description = "How many keys of 100 bytes are restored; 0 for none. Default: 10000000.")
+    private int restoreKeys;
+
+    @Override
+    public Integer call() {
+        if (rate < 0 || restoreKeys < 0 || fillMebi < 0 || fillMebi > MAX_FILL_MEBI) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--rate and --restore-keys are at least 0, --fill-mib 0 to " + MAX_FILL_MEBI + ".");
+        }
+        List<Goal> goals = new ArrayList<>();
+        if (fillMebi > 0) {
+            try (Workspace workspace =
+                    new Workspace(work.make(), new Content(VALUE_BYTES), fillMebi * VALUES_PER_MEBI)) {
+                goals.addAll(Upkeep.measure(workspace, rate, line -> output.event("progress", line)));
+            }
+        }
+        if (restoreKeys > 0) {
+            try (Workspace workspace = new Workspace(work.make(), new Content(SMALL_VALUE_BYTES), restoreKeys)) {
+                goals.add(Upkeep.restore(workspace, line -> output.event("progress", line)));
+            }
+        }
+        output.print(Goal.table(goals), goals);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.cli;
+
+import io.quorate.cli.command.access.CertCommands;
+import io.quorate.cli.command.access.RoleCommands;
+import io.quorate.cli.command.access.TokenCommands;
+import io.quorate.cli.command.access.UserCommands;
+import io.quorate.cli.command.access.WhoAmICommand;
+import io.quorate.cli.command.admin.ConfigCommand;
+import io.quorate.cli.command.admin.DemoCommand;
+import io.quorate.cli.command.admin.DrainCommand;
+import io.quorate.cli.command.admin.EventsCommand;
+import io.quorate.cli.command.admin.ForgetCommand;
+import io.quorate.cli.command.admin.MapCommand;
+import io.quorate.cli.command.admin.SalvageCommand;
+import io.quorate.cli.command.admin.StatusCommand;
+import io.quorate.cli.command.admin.UpgradeCommand;
+import io.quorate.cli.command.backup.BackupCommands;
+import io.quorate.cli.command.backup.HistoryCommand;
+import io.quorate.cli.command.backup.RestoreCommand;
+import io.quorate.cli.command.key.BatchCommand;
+import io.quorate.cli.command.key.DeletePrefixCommand;
+import io.quorate.cli.command.key.ExportCommand;
+import io.quorate.cli.command.key.ImportCommand;
+import io.quorate.cli.command.key.KeyCommands;
+import io.quorate.cli.command.key.MirrorCommand;
+import io.quorate.cli.command.key.ScanCommand;
+import io.quorate.cli.command.key.WatchCommand;
+import io.quorate.cli.command.key.WriteCommands;
+import io.quorate.cli.command.run.ControllerCommand;
+import io.quorate.cli.command.run.Down;
+import io.quorate.cli.command.run.Lab;
+import io.quorate.cli.command.run.NodeCommands;
+import io.quorate.cli.command.run.SettingFlags;
+import io.quorate.cli.command.run.Simulate;
+import io.quorate.cli.command.run.TestHost;
+import io.quorate.cli.command.run.Up;
+import io.quorate.cli.command.run.WorkerCommand;
+import io.quorate.server.config.Role;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine;
+
+/** The verbs, in the order in which the help lists them. */
+enum Subcommand {
+    UP(Up.class),
+    DOWN(Down.class),
+    STOP(NodeCommands.Stop.class),
+    START(NodeCommands.Start.class),
+    KILL(NodeCommands.Kill.class),
+    PAUSE(NodeCommands.Pause.class),
+    RESUME(NodeCommands.Resume.class),
+    CONTROLLER(ControllerCommand.class),
+    WORKER(WorkerCommand.class),
+    PUT(WriteCommands.Put.class),
+    GET(KeyCommands.Get.class),
+    ADD(WriteCommands.Add.class),
+    EXPIRE(WriteCommands.Expire.class),
+    DEL(WriteCommands.Del.class),
+    KEYS(KeyCommands.Keys.class),
+    SCAN(ScanCommand.class),
+    DEL_PREFIX(DeletePrefixCommand.class),
+    BATCH(BatchCommand.class),
+    WATCH(WatchCommand.class),
+    EXPORT(ExportCommand.class),
+    IMPORT(ImportCommand.class),
+    MIRROR(MirrorCommand.class),
+    BACKUP(BackupCommands.class),
+    RESTORE(RestoreCommand.class),
+    HISTORY(HistoryCommand.class),
+    MAP(MapCommand.class),
+    STATUS(StatusCommand.class),
+    EVENTS(EventsCommand.class),
+    CONFIG(ConfigCommand.class),
+    DRAIN(DrainCommand.class),
+    FORGET(ForgetCommand.class),
+    SALVAGE(SalvageCommand.class),
+    UPGRADE(UpgradeCommand.class),
+    USER(UserCommands.class),
+    ROLE(RoleCommands.class),
+    TOKEN(TokenCommands.class),
+    WHOAMI(WhoAmICommand.class),
+    CERT(CertCommands.class),
+    DEMO(DemoCommand.class),
+    LAB(Lab.class),
+    SIMULATE(Simulate.class),
+    TEST_HOST(TestHost.class);
+
+    private final Class<?> command;
+
+    Subcommand(Class<?> command) {
+        this.command = command;
+    }
+
+    private String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Those that a command line needs: the one that it begins with, or all if it begins with none. */
+    static List<Subcommand> neededFor(String... arguments) {
+        if (List.of(arguments).equals(List.of("--version"))) {
+            return List.of();
+        }
+        return Arrays.stream(values())
+                .filter(command -> arguments.length > 0 && command.word().equals(arguments[0]))
+                .findFirst()
+                .map(List::of)
+                .orElseGet(() -> List.of(values()));
+    }
+
+    void addTo(CommandLine root) {
+        CommandLine verb = new CommandLine(command);
+        switch (this) {
+            case UP -> SettingFlags.addTo(verb.getCommandSpec(), Role.CLUSTER);
+            case CONTROLLER -> SettingFlags.addTo(verb.getCommandSpec(), Role.CONTROLLER);
+            case WORKER -> SettingFlags.addTo(verb.getCommandSpec(), Role.WORKER);
+            default -> {}
+        }
+        root.addSubcommand(word(), verb);
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.cli.client;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.http.Credentials;
+import io.quorate.server.config.SettingLines;
+import io.quorate.server.text.TextDecoding;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What a file of credentials says: a user and a password, or a token. It is in no text. */
+public final class CredentialsFile {
+    private static final String USER = "user";
+    private static final String PASSWORD = "password";
+    private static final String TOKEN = "token";
+    private static final Set<Set<String>> VALID_KEY_SETS = Set.of(Set.of(USER, PASSWORD), Set.of(TOKEN));
+    private static final String EXPECTED_FORMAT = "a line user=… and a line password=…, or a line token=…";
+    private static final int MAX_BYTES = 1 << 16;
+    private static final Set<PosixFilePermission> GROUP_OR_OTHER_ACCESS = EnumSet.of(
+            PosixFilePermission.GROUP_READ,
+            PosixFilePermission.GROUP_WRITE,
+            PosixFilePermission.OTHERS_READ,
+            PosixFilePermission.OTHERS_WRITE);
+
+    private final Map<String, String> values;
+
+    private CredentialsFile(Map<String, String> values) {
+        this.values = Map.copyOf(values);
+    }
+
+    /** Reads the file; refused when others may read it, or when it has something else in it. */
+    public static CredentialsFile read(Path file) throws CommandFailedException {
+        try {
+            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                    && !Collections.disjoint(Files.getPosixFilePermissions(file), GROUP_OR_OTHER_ACCESS)) {
+                throw invalid(file, "is open to others: 'chmod 600 " + file + "' keeps them out.");
+            }
+            if (Files.size(file) > MAX_BYTES) {
+                throw invalid(file, "is no file of credentials: it has to have " + EXPECTED_FORMAT + ".");
+            }
+            return new CredentialsFile(values(file, TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file)))));
+        } catch (CharacterCodingException malformed) {
+            throw invalid(file, "is not valid UTF-8 or UTF-16. Save it as UTF-8.");
+        } catch (IOException e) {
+            throw invalid(
+                    file,
+                    "cannot be read (" + e.getClass().getSimpleName() + "): name a file with " + EXPECTED_FORMAT + ".");
+        }
+    }
+
+    /** What a line says is in no refusal, as it may be the secret. */
+    private static Map<String, String> values(Path file, String text) throws CommandFailedException {
+        Map<String, String> values = new TreeMap<>();
+        try {
+            for (SettingLines.Line line : SettingLines.read(text)) {
+                if (!Set.of(USER, PASSWORD, TOKEN).contains(line.name())) {
+                    throw invalid(
+                            file, "has something else in line " + line.number() + " than " + EXPECTED_FORMAT + ".");
+                }
+                // A token that was pasted in from a file brings that file's byte-order mark along.
+                values.put(line.name(), line.name().equals(TOKEN) ? line.value().replace("\uFEFF", "") : line.value());
+            }
+        } catch (SettingLines.AmbiguousLineException ambiguous) {
+            throw invalid(file, "cannot be read: " + ambiguous.getMessage() + ".");
+        }
+        if (!VALID_KEY_SETS.contains(values.keySet()) || values.containsValue("")) {
+            throw invalid(file, "has to have " + EXPECTED_FORMAT + ".");
+        }
+        return values;
+    }
+
+    private static CommandFailedException invalid(Path file, String reason) {
+        return CommandFailedException.usage("The file of credentials " + file + " " + reason);
+    }
+
+    /** For {@link Http}. */
+    public Credentials credentials() {
+        return values.containsKey(TOKEN)
+                ? Credentials.token(value(TOKEN))
+                : Credentials.of(value(USER), value(PASSWORD));
+    }
+
+    /** For the Java client. */
+    public void addTo(QuorateClientBuilder client) {
+        if (values.containsKey(TOKEN)) {
+            client.token(value(TOKEN));
+        } else {
+            client.credentials(value(USER), value(PASSWORD));
+        }
+    }
+
+    private String value(String name) {
+        return values.getOrDefault(name, "");
+    }
+}

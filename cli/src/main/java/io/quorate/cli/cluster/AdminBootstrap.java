@@ -1,0 +1,96 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.Http;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.server.access.Secrets;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Has a secure cluster ask everybody to sign in, once there is somebody who can. */
+final class AdminBootstrap {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final int PASSWORD_CHARS = 20;
+    private static final int TOKEN_DAYS = 3_650;
+
+    private final ClusterPlan plan;
+    private final SecurityFiles directory;
+    private volatile @Nullable String password;
+    private boolean isRequired;
+
+    AdminBootstrap(ClusterPlan plan, SecurityFiles directory) {
+        this.plan = plan;
+        this.directory = directory;
+    }
+
+    /** The password, if this start has made one; it is kept nowhere else. */
+    Optional<String> password() {
+        return Optional.ofNullable(password);
+    }
+
+    /**
+     * Makes the administrator and shuts the cluster, if that is not done. Whatever ends this early, it can be done again.
+     *
+     * @return what keeps it from that; empty if nothing does
+     */
+    List<String> advance() {
+        if (!plan.secure() || directory.isAuthenticationRequired()) {
+            return List.of();
+        }
+        try (ClusterClient cluster =
+                new ClusterClient(plan.controllerAddresses(), REQUEST_TIMEOUT, directory.trust())) {
+            if (password == null) {
+                password = createAdministrator(cluster);
+            }
+            if (!isRequired) {
+                cluster.post("/admin/settings", Map.of("security", "required"));
+                isRequired = true;
+            }
+            List<String> open = unsecuredWorkers();
+            if (!open.isEmpty()) {
+                return List.of("authentication is not required yet on " + String.join(", ", open));
+            }
+            directory.markAuthenticationRequired();
+            return List.of();
+        } catch (RequestFailedException | CommandFailedException | IOException notYet) {
+            return List.of("nobody has to sign in yet (" + notYet.getMessage() + ")");
+        }
+    }
+
+    /** The workers that have not received the setting yet, which comes with the answer to a heartbeat. */
+    private List<String> unsecuredWorkers() {
+        ConnectionSecurity anonymous = ConnectionSecurity.of(
+                Optional.of(CaCertificates.trusted(directory.caCertificate())), Optional.empty(), List.of());
+        try (Http http = new Http(anonymous)) {
+            return plan.nodes().stream()
+                    .filter(NodePlan::isWorker)
+                    .filter(worker -> !(http.get(plan.http(worker), "/keys?limit=1", REQUEST_TIMEOUT)
+                                    instanceof Http.Reply.Response answer
+                            && answer.status() == Problem.UNAUTHENTICATED.httpStatus()))
+                    .map(NodePlan::id)
+                    .toList();
+        }
+    }
+
+    /** Keeps a token in the folder; answers the password. */
+    private String createAdministrator(ClusterClient cluster) throws RequestFailedException, IOException {
+        String made = Secrets.newToken().substring(0, PASSWORD_CHARS);
+        cluster.change(
+                "PUT",
+                "/admin/users/" + SecurityFiles.ADMINISTRATOR,
+                Map.of("password", made, "roles", List.of("admin")));
+        directory.saveToken(
+                cluster.post("/admin/tokens", Map.of("user", SecurityFiles.ADMINISTRATOR, "days", TOKEN_DAYS))
+                        .path("token")
+                        .asString(""));
+        return made;
+    }
+}

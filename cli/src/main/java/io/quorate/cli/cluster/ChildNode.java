@@ -1,0 +1,170 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.node.Node;
+import io.quorate.cli.node.NodeListener;
+import io.quorate.server.config.Setting;
+import io.quorate.server.text.Urls;
+import io.quorate.server.wiring.StartupException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A part as a process of its own, which goes on when the one that started it ends. */
+final class ChildNode implements Node {
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
+    private static final int CONNECT_MILLIS = 500;
+    private static final int SIGNAL_EXIT_BASE = 128;
+
+    private final ClusterPlan cluster;
+    private final NodePlan plan;
+    private final NodeDirectory directory;
+    private final NodeListener listener;
+    private @Nullable NodeProcess process;
+    private @Nullable Process child;
+    private @Nullable CompletableFuture<Void> exit;
+    private volatile boolean stopping;
+
+    ChildNode(ClusterPlan cluster, NodePlan plan, NodeDirectory directory, NodeListener listener) {
+        this.cluster = cluster;
+        this.plan = plan;
+        this.directory = directory;
+        this.listener = listener;
+    }
+
+    @Override
+    public String id() {
+        return plan.id();
+    }
+
+    @Override
+    public synchronized void start() throws StartupException {
+        stopping = false;
+        Optional<NodeProcess> existing = directory.liveProcess();
+        child = null;
+        NodeProcess running = existing.isPresent() ? existing.get() : spawn();
+        process = running;
+        boolean listening = Signals.await(() -> stopping || !running.isAlive() || acceptsConnections(), START_TIMEOUT);
+        if (!running.isAlive()) {
+            process = null;
+            String lastLine = directory.lastLine();
+            throw new StartupException(
+                    lastLine.isEmpty()
+                            ? id() + " ended at once; its log is " + directory.log() + "."
+                            : id() + ": " + lastLine);
+        }
+        if (!listening) {
+            throw new StartupException(id() + " does not answer after " + START_TIMEOUT.toSeconds() + " s; its log is "
+                    + directory.log() + ".");
+        }
+        running.handle().ifPresent(handle -> exit = handle.onExit().thenRun(() -> onExit(running)));
+    }
+
+    private NodeProcess spawn() throws StartupException {
+        List<String> command = ChildCommand.of(plan, cluster.flags(plan, directory.data()), cluster.workers());
+        try {
+            directory.create();
+            ProcessBuilder builder = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
+                    .redirectOutput(
+                            ProcessBuilder.Redirect.appendTo(directory.log().toFile()));
+            removeSettings(builder.environment());
+            Process started = builder.start();
+            child = started;
+            NodeProcess spawned = NodeProcess.of(started.toHandle(), command);
+            directory.record(spawned);
+            return spawned;
+        } catch (IOException e) {
+            throw new StartupException(id() + " cannot be started (" + e.getMessage() + ").", e);
+        }
+    }
+
+    /** What this process was told by its environment is in the flags already, where it belongs to the part. */
+    private static void removeSettings(Map<String, String> environment) {
+        for (Setting setting : Setting.values()) {
+            environment.remove(setting.variable());
+        }
+    }
+
+    private boolean acceptsConnections() {
+        try (Socket socket = new Socket()) {
+            String host = Urls.host(cluster.http(plan));
+            socket.connect(new InetSocketAddress(host, plan.httpPort()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private void onExit(NodeProcess exited) {
+        if (!stopping && clearIfCurrent(exited)) {
+            listener.exited(this, "process " + exited.pid() + describeExit());
+        }
+    }
+
+    private synchronized boolean clearIfCurrent(NodeProcess exited) {
+        boolean current = exited.equals(process);
+        if (current) {
+            process = null;
+        }
+        return current;
+    }
+
+    /** Only the parent of a process learns how it ended; unless it was killed, its log says more. */
+    private synchronized String describeExit() {
+        Process exited = child;
+        if (exited == null || exited.isAlive()) {
+            return " is gone; its log is " + directory.log() + ".";
+        }
+        int code = exited.exitValue();
+        return code > SIGNAL_EXIT_BASE
+                ? " was ended by signal " + (code - SIGNAL_EXIT_BASE) + "."
+                : " ended with exit code " + code + "; its log ends with: " + directory.lastLine();
+    }
+
+    @Override
+    public void stop() {
+        // Before the lock: a start that waits gives it up then.
+        stopping = true;
+        stopProcess();
+    }
+
+    private synchronized void stopProcess() {
+        directory.liveProcess().ifPresent(ChildNode::terminate);
+        process = null;
+        try {
+            directory.removeProcessFiles();
+        } catch (IOException e) {
+            org.slf4j.LoggerFactory.getLogger(ChildNode.class).debug("process.json of {} stays", id(), e);
+        }
+    }
+
+    /** Ends a process in order, or at once when it does not within a bounded time. */
+    static void terminate(NodeProcess process) {
+        try {
+            // A suspended one could not hear.
+            Signals.send(process, Signals.Signal.TERM);
+            Signals.send(process, Signals.Signal.CONT);
+            if (!Signals.awaitExit(process, STOP_TIMEOUT)) {
+                Signals.send(process, Signals.Signal.KILL);
+                Signals.awaitExit(process, KILL_TIMEOUT);
+            }
+        } catch (CommandFailedException exited) {
+            Signals.awaitExit(process, KILL_TIMEOUT);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return directory.liveProcess().isPresent();
+    }
+}

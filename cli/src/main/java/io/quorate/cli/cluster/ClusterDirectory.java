@@ -1,0 +1,159 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.server.files.Directories;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The folder of a cluster that was started with {@code up}: {@code cluster.json} and a folder for each part. */
+public final class ClusterDirectory {
+    private static final int FORMAT = 1;
+    private static final Set<Path> LOCKED_IN_PROCESS = ConcurrentHashMap.newKeySet();
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+
+    private final Path root;
+
+    public ClusterDirectory(Path root) {
+        this.root = root.toAbsolutePath().normalize();
+    }
+
+    /** The folder itself. */
+    public Path root() {
+        return root;
+    }
+
+    /** The folder of a part. */
+    public NodeDirectory node(String id) {
+        return new NodeDirectory(root.resolve(id), id);
+    }
+
+    /** The file through which a running {@code up} is reached. */
+    public Path controlFile() {
+        return root.resolve("control.json");
+    }
+
+    /** What is in the folder of a secure cluster. */
+    public SecurityFiles secure() {
+        return new SecurityFiles(root);
+    }
+
+    /** The log of {@code up} and of the parts that run in its process. */
+    public Path logFile() {
+        return root.resolve("log.txt");
+    }
+
+    /** The plan of the cluster in this folder; empty when there is none. */
+    public Optional<ClusterPlan> plan() throws CommandFailedException {
+        Path file = planFile();
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode document = MAPPER.readTree(Files.readString(file));
+            int format = document.path("format").asInt(0);
+            if (format != FORMAT) {
+                throw new CommandFailedException(file + " has format " + format + ", this release knows format "
+                        + FORMAT + ": use the release that wrote it, or another folder with --data.");
+            }
+            ObjectNode members = MAPPER.createObjectNode().put("secure", false);
+            members.setAll((ObjectNode) document);
+            members.remove("format");
+            return Optional.of(MAPPER.treeToValue(members, ClusterPlan.class));
+        } catch (IOException | JacksonException | ClassCastException e) {
+            throw new CommandFailedException(file + " cannot be read (" + e.getMessage()
+                    + "): restore it from a copy, or use another folder with --data.");
+        }
+    }
+
+    /** The plan of the cluster in this folder; refused when there is none. */
+    public ClusterPlan existingPlan() throws CommandFailedException {
+        return plan().orElseThrow(() -> new CommandFailedException(
+                "There is no cluster in " + root + ": start one with 'quorate up', or name its folder with --data."));
+    }
+
+    /** Keeps the plan. */
+    void save(ClusterPlan plan) throws IOException {
+        ObjectNode document = MAPPER.createObjectNode().put("format", FORMAT);
+        document.setAll((ObjectNode) MAPPER.valueToTree(plan));
+        write(planFile(), MAPPER.writeValueAsString(document) + "\n");
+    }
+
+    private Path planFile() {
+        return root.resolve("cluster.json");
+    }
+
+    /** Replaces the whole file, which is on disk on return. */
+    static void write(Path file, String content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.writeString(temporary, content);
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        Directories.sync(file.resolveSibling("."));
+    }
+
+    /** The same for a file that only its owner can read. */
+    static void writeSecret(Path file, String content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.deleteIfExists(temporary);
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(temporary, Directories.PRIVATE_FILE);
+        }
+        write(file, content);
+    }
+
+    /** Keeps a second {@code up} out until closed, within this process too. */
+    Lock lock() throws CommandFailedException {
+        // Asked before the file is opened: closing a second channel would end the first one's lock.
+        if (!LOCKED_IN_PROCESS.add(root)) {
+            throw alreadyLocked();
+        }
+        boolean locked = false;
+        try {
+            Directories.createPrivate(root);
+            FileChannel channel =
+                    FileChannel.open(root.resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (channel.tryLock() == null) {
+                channel.close();
+                throw alreadyLocked();
+            }
+            locked = true;
+            return new Lock(root, channel);
+        } catch (IOException e) {
+            throw new CommandFailedException(
+                    "Cannot use the folder " + root + " (" + e + "): choose another with --data.");
+        } finally {
+            if (!locked) {
+                LOCKED_IN_PROCESS.remove(root);
+            }
+        }
+    }
+
+    private CommandFailedException alreadyLocked() {
+        return new CommandFailedException("A cluster runs from " + root
+                + " already: end it with 'quorate down', or start another one with --data and --port.");
+    }
+
+    /** A folder that this process holds, so that no other runs a cluster from it. */
+    record Lock(Path root, FileChannel channel) implements AutoCloseable {
+        @Override
+        public void close() throws IOException {
+            channel.close();
+            LOCKED_IN_PROCESS.remove(root);
+        }
+    }
+}

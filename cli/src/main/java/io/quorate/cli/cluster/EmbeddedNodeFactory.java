@@ -1,0 +1,50 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.node.EmbeddedController;
+import io.quorate.cli.node.EmbeddedWorker;
+import io.quorate.cli.node.EventLoops;
+import io.quorate.cli.node.Node;
+import io.quorate.cli.node.NodeListener;
+import io.quorate.cli.node.NodeOptions;
+import io.quorate.cli.node.OldGeneration;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Settings;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Parts within this process; some may share an event loop. */
+final class EmbeddedNodeFactory implements NodeFactory {
+    private static final long CLOSE_SECONDS = 5;
+
+    private final Vertx vertx;
+
+    EmbeddedNodeFactory(int nodes) {
+        this.vertx = EventLoops.open(nodes);
+        OldGeneration.collectEarly();
+    }
+
+    @Override
+    public Node create(ClusterPlan cluster, NodePlan plan, NodeDirectory directory, NodeListener listener)
+            throws InvalidSettingsException {
+        Settings settings =
+                Settings.of(plan.role(), cluster.flags(plan, directory.data()), Map.of(), PropertiesFile.NONE);
+        NodeOptions options = new NodeOptions(settings, false);
+        return plan.isWorker()
+                ? new EmbeddedWorker(vertx, options.worker(cluster.workers()), listener)
+                : new EmbeddedController(vertx, options.controller(), listener);
+    }
+
+    @Override
+    public void close() {
+        try {
+            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+            org.slf4j.LoggerFactory.getLogger(EmbeddedNodeFactory.class)
+                    .debug("The event loops end with the process", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.cli.cluster;
+
+import io.quorate.cli.Pause;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Puts load on a cluster of this process, so that the JVM can note what it compiles under load: later starts compile that
+ * at once (docs/performance.md). Nobody looks at the answers.
+ */
+public final class TrainingLoad {
+    private static final int CONNECTIONS = 64;
+    private static final int KEYS = 50_000;
+    private static final String VALUE = "x".repeat(100);
+
+    /** The least answer is the {@code +OK} of a {@code SET}, the greatest a value with the headers of HTTP. */
+    private static final int RESPONSE_BUFFER_BYTES = 4 << 10;
+
+    private volatile boolean finished;
+
+    /** Who is asked, and in which words. */
+    private enum Protocol {
+        REDIS,
+        HTTP;
+
+        byte[] request(boolean writes) {
+            String key = "rehearsal:" + ThreadLocalRandom.current().nextInt(KEYS);
+            String text = switch (this) {
+                case REDIS -> writes ? command("SET", key, VALUE) : command("GET", key);
+                case HTTP ->
+                    (writes ? "PUT" : "GET") + " /kv/" + key + " HTTP/1.1\r\nHost: localhost\r\n"
+                            + (writes ? "Content-Length: " + VALUE.length() + "\r\n\r\n" + VALUE : "\r\n");
+            };
+            return text.getBytes(StandardCharsets.US_ASCII);
+        }
+
+        private static String command(String... words) {
+            StringBuilder text = new StringBuilder("*" + words.length + "\r\n");
+            for (String word : words) {
+                text.append('$')
+                        .append(word.length())
+                        .append("\r\n")
+                        .append(word)
+                        .append("\r\n");
+            }
+            return text.toString();
+        }
+    }
+
+    /** Asks all workers for so long. */
+    public static void run(ClusterPlan cluster, Duration duration) {
+        TrainingLoad load = new TrainingLoad();
+        List<NodePlan> workers =
+                cluster.nodes().stream().filter(NodePlan::isWorker).toList();
+        for (int i = 0; i < CONNECTIONS; i++) {
+            NodePlan worker = workers.get(i % workers.size());
+            Protocol protocol = worker.redisPort().isPresent() && i % 4 != 0 ? Protocol.REDIS : Protocol.HTTP;
+            int port = protocol == Protocol.REDIS ? worker.redisPort().getAsInt() : worker.httpPort();
+            Thread.ofPlatform().daemon().start(() -> load.sendRequests(protocol, port));
+        }
+        Pause.millis(duration.toMillis());
+        load.finished = true;
+    }
+
+    private void sendRequests(Protocol protocol, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            socket.setTcpNoDelay(true);
+            OutputStream out = socket.getOutputStream();
+            InputStream in = socket.getInputStream();
+            byte[] response = new byte[RESPONSE_BUFFER_BYTES];
+            for (long i = 0; !finished; i++) {
+                out.write(protocol.request(i % 3 != 0));
+                if (in.read(response) < 0) {
+                    return;
+                }
+            }
+        } catch (IOException ended) {
+            // So is the rehearsal, for this client.
+        }
+    }
+}

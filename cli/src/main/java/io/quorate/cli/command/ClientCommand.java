@@ -1,0 +1,20 @@
+package io.quorate.cli.command;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.server.config.InvalidSettingsException;
+
+/** A verb that asks the controllers of a running cluster and prints what they say. */
+public abstract class ClientCommand extends RemoteCommand {
+    /** Asks the controllers and prints the answer. */
+    protected abstract void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException;
+
+    @Override
+    protected void execute(ControllerOption controller, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try (ClusterClient client = controller.client()) {
+            run(client, out);
+        }
+    }
+}

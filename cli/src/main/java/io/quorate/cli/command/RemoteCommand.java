@@ -1,0 +1,42 @@
+package io.quorate.cli.command;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.server.config.InvalidSettingsException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+
+/** A verb that asks a running cluster, prints what it says, and ends with the exit code of that. */
+public abstract class RemoteCommand implements Callable<Integer> {
+    @Mixin
+    private Output output = new Output();
+
+    @Mixin
+    private ControllerOption controller = new ControllerOption();
+
+    /** The folder of the cluster, for a verb that needs one. */
+    public ClusterDirectory directory() {
+        return controller.directory();
+    }
+
+    /** Asks the cluster and prints the answer. */
+    protected abstract void execute(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException;
+
+    @Override
+    public Integer call() throws InvalidSettingsException, CommandFailedException {
+        try {
+            execute(controller, output);
+            return ExitCode.OK;
+        } catch (RequestFailedException refused) {
+            if (output.isJson()) {
+                output.print("", refused.json());
+            } else {
+                output.note((refused.isUnknown() ? "Unknown outcome: " : "") + refused.getMessage());
+            }
+            return refused.exitCode();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.cli.command.admin;
+
+import io.quorate.cli.Pause;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.Terminal;
+import java.time.Duration;
+import java.util.Map;
+
+/** A bar that grows while partitions get their replicas back; plain lines where no terminal shows it. */
+final class RepairProgress {
+    private static final int WIDTH = 32;
+    private static final long POLL_MILLIS = 200;
+
+    private final ClusterClient client;
+    private final Output out;
+    private int worst;
+    private int last = -1;
+
+    RepairProgress(ClusterClient client, Output out) {
+        this.client = client;
+        this.out = out;
+    }
+
+    /** Watches until no partition lacks a replica, or the limit has passed. */
+    void watch(Duration limit) throws RequestFailedException {
+        long deadlineNanos = System.nanoTime() + limit.toNanos();
+        int remaining = underReplicated();
+        show(remaining);
+        while (remaining > 0 && System.nanoTime() < deadlineNanos) {
+            Pause.millis(POLL_MILLIS);
+            remaining = underReplicated();
+            show(remaining);
+        }
+        if (Terminal.isStdout() && !out.isJson()) {
+            out.line("");
+        }
+        out.event(
+                remaining == 0 ? "healed" : "late",
+                remaining == 0
+                        ? "   Every partition has all its replicas again."
+                        : "   " + remaining + " partitions still lack a replica after " + limit.toSeconds() + " s.");
+    }
+
+    private int underReplicated() throws RequestFailedException {
+        return client.controller("/partitions")
+                .path("summary")
+                .path("underReplicated")
+                .asInt(0);
+    }
+
+    private void show(int remaining) {
+        if (remaining == last) {
+            return;
+        }
+        last = remaining;
+        worst = Math.max(worst, remaining);
+        int done = worst - remaining;
+        if (out.isJson()) {
+            out.print("", Map.of("event", "healing", "restored", done, "of", worst));
+        } else {
+            String line = "   " + bar(done, worst) + " " + done + " of " + worst + " partitions restored";
+            out.progress(line, Terminal.isStdout());
+        }
+    }
+
+    static String bar(int done, int all) {
+        int filled = all == 0 ? WIDTH : WIDTH * done / all;
+        return "[" + "#".repeat(filled) + ".".repeat(WIDTH - filled) + "]";
+    }
+}

@@ -1,0 +1,94 @@
+package io.quorate.cli.command.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.key.KeyText;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.KeyVersions;
+import io.quorate.server.backup.RestorePoints;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate history}: the versions of a key that a backup has. */
+@Command(name = "history", description = "Shows from a backup what a key was, and when it changed.")
+public final class HistoryCommand extends ClientCommand {
+    private static final int MAX_LIMIT = 100_000;
+
+    @Parameters(paramLabel = "KEY", description = "The key.")
+    private String key = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "TARGET",
+            description = BackupSecretOptions.TARGET + " Default: that of the cluster's running backup.")
+    private @Nullable String target;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "How many of its last values. Default: 100.")
+    private int limit;
+
+    @Mixin
+    private BackupSecretOptions secrets = new BackupSecretOptions();
+
+    @Override
+    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+        if (limit < 1 || limit > MAX_LIMIT) {
+            throw CommandFailedException.usage("--limit is " + limit + ": it must be from 1 to " + MAX_LIMIT + ".");
+        }
+        String from = target == null
+                ? client.controller(BackupOperations.PATH).at("/backup/target").asString("")
+                : target;
+        if (from.isEmpty()) {
+            throw CommandFailedException.usage("No backup is running: name one with --from.");
+        }
+        Catalog catalog = secrets.open(from, Catalog.Check.EXISTS);
+        RestorePoints points = new RestorePoints(catalog);
+        RestorePoints.Restorable newest = points.at(Optional.empty(), OptionalInt.empty());
+        List<KeyVersions.Version> versions = catalog.retryingWithoutLostFiles(
+                () -> KeyVersions.of(catalog, newest.point().ends().size(), Bytes.utf8(key), limit));
+        versions.forEach(version -> print(version, out));
+        if (points.spans().size() > 1 || !catalog.lost().isEmpty()) {
+            out.note("The backup has gaps, so versions may be missing.");
+        }
+        if (versions.isEmpty()) {
+            throw new CommandFailedException(
+                    Problem.KEY_NOT_FOUND.exitCode(),
+                    "The backup, which ends at " + newest.time() + ", has no version of that key.");
+        }
+    }
+
+    private static void print(KeyVersions.Version version, Output out) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("time", Instant.ofEpochMilli(version.millis()).toString());
+        json.put("revision", version.revision().toString());
+        json.put("event", version.event().name().toLowerCase(Locale.ROOT));
+        String line = String.format("%-24s  %-8s  %s", json.values().toArray());
+        Optional<Value> value = version.record().map(Record::value);
+        value.ifPresent(had -> KeyText.putValue(json, had));
+        out.print(
+                line
+                        + value.map(had -> "  " + KeyText.printable(had.bytes(), KeyText.MAX_VALUE_CHARS))
+                                .orElse(""),
+                json);
+    }
+}

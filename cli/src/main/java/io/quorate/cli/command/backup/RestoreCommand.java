@@ -1,0 +1,151 @@
+package io.quorate.cli.command.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.Sentence;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.key.ProgressMeter;
+import io.quorate.cli.transfer.ImportCounts;
+import io.quorate.cli.transfer.ImportInput;
+import io.quorate.cli.transfer.ImportOptions;
+import io.quorate.cli.transfer.Importer;
+import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.LeadersDoor;
+import io.quorate.cli.transfer.Patience;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.Replay;
+import io.quorate.server.backup.RestorePoints;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate restore}: a backup into a new cluster, or some of its keys into one that is in use. */
+@Command(
+        name = "restore",
+        description = {
+            "Restores a backup into a new cluster, with its revisions. The cluster has to run, and to have no keys.",
+            "With --prefix it writes those keys into any cluster, as new versions."
+        })
+public final class RestoreCommand extends ClientCommand {
+    @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
+    private String target = "";
+
+    @Mixin
+    private BackupSecretOptions secrets = new BackupSecretOptions();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "The last restore point before this time, such as 2026-12-20T10:15:00Z or the output of date."
+                    + " Default: the newest.")
+    private @Nullable String at;
+
+    @Option(names = "--span", paramLabel = "N", description = "Looks only in this span of 'quorate backup list'.")
+    private @Nullable Integer span;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Only the keys that begin with this, and only those that the cluster lacks.")
+    private @Nullable String prefix;
+
+    @Option(names = "--overwrite", description = "With --prefix: also replaces keys that exist. It deletes none.")
+    private boolean overwrite;
+
+    @Option(
+            names = "--prefix-with",
+            paramLabel = "TEXT",
+            description = "With --prefix: adds this in front of every key.")
+    private String keyPrefix = "";
+
+    @Option(names = "--users", description = "Also restores the users and roles that the cluster lacks; never tokens.")
+    private boolean users;
+
+    @Override
+    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+        if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
+            throw CommandFailedException.usage(
+                    "--overwrite and --prefix-with need --prefix; --prefix '' takes all keys.");
+        }
+        Optional<Instant> time =
+                at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
+        BackupOperations calls = new BackupOperations(client, out::note);
+        time.ifPresent(calls::flushFor);
+        Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
+        RestorePoints.Restorable point =
+                new RestorePoints(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
+        catalog.lost().stream().findFirst().ifPresent(lost -> out.note("Some moments may be lost: " + lost + "."));
+        if (prefix == null) {
+            calls.restore(BackupSecretOptions.absolute(target), point.location());
+            out.print("restored to " + point.time(), BackupTargetCommands.json(point));
+        } else {
+            write(catalog, point, Bytes.utf8(prefix), client, out);
+        }
+        if (users) {
+            calls.restoreUsers(BackupSecretOptions.absolute(target));
+            out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
+        }
+    }
+
+    private void write(Catalog catalog, RestorePoints.Restorable point, Bytes wanted, ClusterClient client, Output out)
+            throws CommandFailedException {
+        ProgressMeter pace = new ProgressMeter(out, " It can be run again.");
+        Importer run = new Importer(
+                new ImportOptions(keyPrefix, !overwrite, false, false, false),
+                new LeadersDoor(client),
+                Patience.USUAL,
+                System::currentTimeMillis,
+                out::note,
+                pace);
+        Importer.Result ending;
+        try {
+            ending = catalog.retryingWithoutLostFiles(() -> {
+                try (Replay replay = Replay.ofAll(catalog, point.point(), wanted)) {
+                    return run.run(new ImportInput.Records(replay.records()));
+                } catch (IOException | InvalidTransferException e) {
+                    throw new IllegalStateException("an import of records touches no file", e);
+                }
+            });
+        } finally {
+            pace.finish();
+        }
+        Map<String, Object> json = ending.counts().json();
+        json.putAll(BackupTargetCommands.json(point));
+        out.print("as of " + point.time() + ": " + ending.counts(), json);
+        if (ending.exitCode() == ExitCode.OK) {
+            hint(ending.counts(), point).ifPresent(out::note);
+        } else {
+            throw new CommandFailedException(
+                    ending.exitCode(),
+                    ending.stopped()
+                            .map(why -> "The restore stopped at " + Sentence.terminated(why) + " It can be run again.")
+                            .orElse("The cluster refused the keys that are named above."));
+        }
+    }
+
+    /** Why nothing was restored, where the counts alone look like success. */
+    private Optional<String> hint(ImportCounts counts, RestorePoints.Restorable point) {
+        if (counts.total() == 0) {
+            return Optional.of("Nothing was restored: no key began with '" + prefix + "' at " + point.time()
+                    + ". If the keys were deleted before then, choose an earlier time with --at;"
+                    + " 'quorate history KEY' shows when a key was deleted.");
+        }
+        if (counts.written() + counts.writtenOrExisting() == 0 && counts.existing() > 0) {
+            return Optional.of("Nothing was restored: the keys exist in the cluster. To replace their values, add"
+                    + " --overwrite" + (at == null ? " and choose a time before the change with --at." : "."));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,245 @@
+package io.quorate.cli.command.backup;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.api.Value;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.CredentialsFile;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.ClusterPlan;
+import io.quorate.cli.cluster.ClusterRequest;
+import io.quorate.cli.cluster.RunningCluster;
+import io.quorate.cli.cluster.SecurityFiles;
+import io.quorate.cli.command.ShutdownHook;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.server.access.Secrets;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.Replay;
+import io.quorate.server.backup.RestorePoints;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A controller and a worker in this process, restored to a moment. They hold the decrypted backup, so they require TLS
+ * and a token that exists only in their private folder. That folder is deleted when they are closed.
+ */
+public final class RestoreDrill implements AutoCloseable, RunningCluster.Events {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int MIN_PORT = 10_000;
+    private static final int MAX_PORT = 18_000;
+    private static final int PORT_ATTEMPTS = 20;
+
+    /** Keys that expire sooner than this may do so while they are compared, and are left out on both sides. */
+    private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
+
+    /** Of some keys, in any order. */
+    private record Checksum(long keys, long hashes) {
+        Checksum plus(ListedKey key, long cutoffMillis) {
+            Value value = key.value().orElseThrow();
+            long details = Objects.hash(key.revision(), key.expiresMillis(), value.contentType(), value.form());
+            return key.expiresMillis().orElse(Record.NEVER) < cutoffMillis
+                    ? this
+                    : new Checksum(
+                            keys + 1, hashes + value.bytes().hash(key.key().hash(details)));
+        }
+    }
+
+    private final RestorePoints.Restorable restorePoint;
+    private final Path directory;
+    private final ShutdownHook shutdownHook;
+    private volatile @Nullable RunningCluster cluster;
+
+    public RestoreDrill(String target, BackupSecrets secrets, RestorePoints.Restorable restorePoint)
+            throws CommandFailedException, InvalidSettingsException {
+        this.restorePoint = restorePoint;
+        try {
+            this.directory = Files.createTempDirectory("quorate-drill");
+        } catch (IOException e) {
+            throw new CommandFailedException("There is no temporary folder for the drill: " + e.getMessage());
+        }
+        this.shutdownHook = ShutdownHook.beforeExit(this::remove);
+        boolean restored = false;
+        try {
+            restore(target, secrets);
+            restored = true;
+        } finally {
+            if (!restored) {
+                close();
+            }
+        }
+    }
+
+    private void restore(String target, BackupSecrets secrets) throws CommandFailedException, InvalidSettingsException {
+        Map<Setting, String> flags = new EnumMap<>(Map.of(
+                Setting.REPLICAS,
+                "1",
+                Setting.WRITE_QUORUM,
+                "1",
+                Setting.REDIS_PORT,
+                "off",
+                Setting.REQUEST_TIMEOUT,
+                "60"));
+        flags.put(
+                Setting.PARTITIONS, Integer.toString(restorePoint.point().ends().size()));
+        secrets.keyFile().ifPresent(file -> flags.put(Setting.BACKUP_KEY_FILE, file.toString()));
+        secrets.s3File().ifPresent(file -> flags.put(Setting.BACKUP_S3_FILE, file.toString()));
+        RunningCluster started = onFreePorts(Settings.of(Role.CLUSTER, flags, Map.of(), PropertiesFile.NONE));
+        cluster = started;
+        started.start();
+        List<String> missing = started.awaitReady(TIMEOUT);
+        if (!missing.isEmpty()) {
+            throw new CommandFailedException(
+                    "The drill's cluster did not start: " + started.failure().orElse(String.join("; ", missing)) + ".");
+        }
+        try (ClusterClient client = administrator()) {
+            requireExclusive(client);
+            new BackupOperations(client, _ -> {}).restore(target, restorePoint.location());
+        } catch (RequestFailedException refused) {
+            throw new CommandFailedException("The drill failed: " + refused.getMessage());
+        }
+    }
+
+    ClusterClient administrator() throws CommandFailedException {
+        ConnectionSecurity trust = ConnectionSecurity.of(
+                Optional.of(CaCertificates.trusted(secrets().caCertificate())),
+                Optional.of(CredentialsFile.read(secrets().credentials()).credentials()),
+                List.of());
+        return new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust);
+    }
+
+    /** A new cluster is open until it has an administrator. Makes sure that nobody kept a way in from that time. */
+    static void requireExclusive(ClusterClient client) throws RequestFailedException, CommandFailedException {
+        JsonNode access = client.change(
+                "PUT", "/admin/users/" + SecurityFiles.ADMINISTRATOR, Map.of("password", Secrets.newToken()));
+        if (access.path("users").size() != 1
+                || access.path("tokens").size() != 1
+                || !access.path("security").asString("").equals("required")
+                || client.controller(BackupOperations.PATH).has("backup")) {
+            throw new CommandFailedException(
+                    "Another process changed the drill's cluster while it started. Nothing was restored.");
+        }
+    }
+
+    private RunningCluster onFreePorts(Settings settings) throws CommandFailedException {
+        for (int attempt = 1; ; attempt++) {
+            int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
+            try {
+                return RunningCluster.prepare(
+                        new ClusterDirectory(directory),
+                        new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(port), settings, true),
+                        false,
+                        this);
+            } catch (CommandFailedException taken) {
+                if (attempt == PORT_ATTEMPTS) {
+                    throw taken;
+                }
+            }
+        }
+    }
+
+    /** The nodes of the restored cluster and their ports. */
+    ClusterPlan plan() {
+        return Objects.requireNonNull(cluster).plan();
+    }
+
+    /** The cluster's CA certificate and its administrator's token. */
+    SecurityFiles secrets() {
+        return new SecurityFiles(directory);
+    }
+
+    /** Hands over every key as the restored cluster serves it. */
+    public void list(Consumer<ListedKey> each) throws CommandFailedException {
+        QuorateClientBuilder builder = QuorateClient.builder()
+                .address(plan().controllerAddresses().getFirst())
+                .certificateAuthority(secrets().caCertificate())
+                .deadline(TIMEOUT)
+                .attemptLimit(TIMEOUT);
+        CredentialsFile.read(secrets().credentials()).addTo(builder);
+        try (QuorateClient client = builder.build()) {
+            client.list(ListOptions.of(Bytes.EMPTY).withValues()).forEach(each);
+        }
+    }
+
+    /** Compares keys, values, revisions and expiries with the backup's; returns how many keys there are. */
+    long compare(Catalog catalog) throws CommandFailedException {
+        long cutoffMillis = Instant.now().plus(EXPIRY_MARGIN).toEpochMilli();
+        AtomicReference<Checksum> served = new AtomicReference<>(new Checksum(0, 0));
+        list(key -> served.updateAndGet(sum -> sum.plus(key, cutoffMillis)));
+        Checksum stored = new Checksum(0, 0);
+        try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), Bytes.EMPTY)) {
+            for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
+                stored = stored.plus(listed(records.next()), cutoffMillis);
+            }
+        }
+        if (!stored.equals(served.get())) {
+            throw new CommandFailedException(
+                    "The drill failed: the restored cluster differs from the backup's " + stored.keys() + " keys.");
+        }
+        return stored.keys();
+    }
+
+    private static ListedKey listed(KeyedRecord each) {
+        Record record = each.record();
+        return new ListedKey(
+                each.key(),
+                Optional.of(record.value()),
+                record.revision(),
+                record.expiresMillis() == Record.NEVER
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(record.expiresMillis()));
+    }
+
+    @Override
+    public void nodeExited(String id, String line) {}
+
+    @Override
+    public void changed(String line) {}
+
+    @Override
+    public void close() {
+        shutdownHook.cancel();
+        remove();
+    }
+
+    private void remove() {
+        Optional.ofNullable(cluster).ifPresent(RunningCluster::stopAll);
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

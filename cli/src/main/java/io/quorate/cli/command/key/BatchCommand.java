@@ -1,0 +1,114 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Command;
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.Output;
+import io.quorate.client.AtomicResult;
+import io.quorate.client.BatchItem;
+import io.quorate.client.BatchItemResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate batch}: several writes and reads at once. */
+@picocli.CommandLine.Command(
+        name = "batch",
+        description = {
+            "Carries out the writes and reads in a file, and prints the outcome of each.",
+            "The file holds items, one JSON object after another, or the body of a POST /batch. Items are"
+                    + " sent up to 128 at a time, and each is done on its own; with \"atomic\":true in a body, either"
+                    + " all are done or none.",
+            "The exit code is that of the first item that was not done."
+        })
+public final class BatchCommand extends KeyClientCommand {
+    /** After these there is no use in sending more. */
+    private static final Set<Integer> FATAL_EXIT_CODES =
+            Set.of(ExitCode.UNREACHABLE, ExitCode.UNKNOWN, Problem.DISK_FULL.exitCode());
+
+    private static final String CHANGED = "The file changed while it was sent; only the items above were sent.";
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "Lines such as {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}; - for the standard input. Default:"
+                            + " -.")
+    private String file = "-";
+
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "TEXT",
+            description =
+                    "Names the batch: sending it again with the same text and items returns the first outcomes and"
+                            + " changes nothing. Default: a new name.")
+    private @Nullable String idempotencyKey;
+
+    @Override
+    void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+        ValueFile.Repeatable content = new ValueFile(file).repeatable();
+        long requests = BatchInput.validate(content);
+        if (idempotencyKey != null && requests > 1) {
+            throw CommandFailedException.usage(
+                    "--idempotency-key names one batch, and " + file + " holds " + requests + ". Nothing was sent.");
+        }
+        Optional<RequestFailedException> firstFailure = Optional.empty();
+        try (BatchInput input = new BatchInput(content, CHANGED)) {
+            for (long left = requests; left > 0; left--) {
+                BatchInput.Request request = input.next().orElseThrow(() -> CommandFailedException.usage(CHANGED));
+                Optional<RequestFailedException> failure = send(client, request, out);
+                firstFailure = firstFailure.or(() -> failure);
+                if (failure.filter(why -> FATAL_EXIT_CODES.contains(why.exitCode()))
+                                .isPresent()
+                        && left > 1) {
+                    out.note("The items after these were not sent.");
+                    break;
+                }
+            }
+        }
+        if (firstFailure.isPresent()) {
+            throw firstFailure.get();
+        }
+    }
+
+    /** Sends a part of the input and answers its first failure. */
+    private Optional<RequestFailedException> send(KeyClient client, BatchInput.Request request, Output out)
+            throws RequestFailedException {
+        return switch (request) {
+            case BatchInput.Request.Independent(List<BatchItem> items) -> sendIndependent(client, items, out);
+            case BatchInput.Request.Atomic(List<Command> commands) -> sendAtomic(client, commands, out);
+        };
+    }
+
+    private Optional<RequestFailedException> sendIndependent(KeyClient client, List<BatchItem> items, Output out)
+            throws RequestFailedException {
+        List<BatchItemResult> results = client.batch(items, Optional.ofNullable(idempotencyKey));
+        Optional<RequestFailedException> firstFailure = Optional.empty();
+        for (int i = 0; i < items.size(); i++) {
+            ItemLine line = ItemLine.of(items.get(i), results.get(i));
+            out.print(line.text(), line.json());
+            firstFailure = firstFailure.or(line::failure);
+        }
+        return firstFailure;
+    }
+
+    private Optional<RequestFailedException> sendAtomic(KeyClient client, List<Command> commands, Output out) {
+        try {
+            AtomicResult.Applied applied = client.atomicBatch(commands, Optional.ofNullable(idempotencyKey));
+            for (int i = 0; i < commands.size(); i++) {
+                ItemLine line = ItemLine.of(commands.get(i), applied, i);
+                out.print(line.text(), line.json());
+            }
+            return Optional.empty();
+        } catch (RequestFailedException failure) {
+            return Optional.of(failure);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.FileFailure;
+import io.quorate.cli.Sentence;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.source.Quotes;
+import io.quorate.cli.source.RedisAddress;
+import io.quorate.cli.source.RedisSockets;
+import io.quorate.cli.transfer.ImportInput;
+import io.quorate.cli.transfer.ImportOptions;
+import io.quorate.cli.transfer.Importer;
+import io.quorate.cli.transfer.InvalidTransferException;
+import io.quorate.cli.transfer.LeadersDoor;
+import io.quorate.cli.transfer.Patience;
+import io.quorate.server.tls.InvalidCertificateException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate import}: the keys of a file or a folder into a cluster. */
+@Command(
+        name = "import",
+        description = {
+            "Reads an export, or the data folder of the Python prototype or of STORAGE=json, into the"
+                    + " cluster: values, content types and the time left until they expire.",
+            "FILE may also be redis://HOST:PORT/DATABASE, a table in CSV, or what 'etcdctl get -w json' or"
+                    + " 'consul kv export' wrote.",
+            "This is not atomic: what was written before it stopped stays written. It can be run again, which"
+                    + " writes the same values."
+        })
+public final class ImportCommand extends ClientCommand {
+    @Mixin
+    private TransferLocation location = new TransferLocation();
+
+    @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Adds this in front of every key.")
+    private String keyPrefix = "";
+
+    @Option(names = "--if-absent", description = "Writes only keys that do not exist yet.")
+    private boolean onlyAbsent;
+
+    @Option(names = "--dry-run", description = "Reads everything, shows the first keys, and writes nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--resume", description = "Continues an interrupted import, or starts one if there is none.")
+    private boolean resume;
+
+    @Option(
+            names = "--skip-bad",
+            description = "Skips what is not a record. Default: stops before the batch that contains it.")
+    private boolean skipMalformed;
+
+    @Option(
+            names = "--as-json",
+            description = "Stores hashes, lists, sets and sorted sets of a Redis as JSON. Default: refuses them.")
+    private boolean asJson;
+
+    @Option(
+            names = "--quotes",
+            paramLabel = "auto|csv|none",
+            description = "What a quote at the start of a CSV cell means. csv: it opens a quoted cell. none: it is an"
+                    + " ordinary character. Default: auto, which is csv but stops at a cell that seems to contain"
+                    + " rows.")
+    private Quotes quotes = Quotes.AUTO;
+
+    @Option(
+            names = "--redis-ca",
+            paramLabel = "FILE",
+            description = "For rediss://, the CA certificates to trust, in PEM. Default: those of the system.")
+    private @Nullable Path redisCa;
+
+    @Option(names = "--redis-cert", paramLabel = "FILE", description = "For rediss://, a client certificate in PEM.")
+    private @Nullable Path redisCertificate;
+
+    @Option(
+            names = "--redis-key",
+            paramLabel = "FILE",
+            description = "The private key of --redis-cert, in PEM. Default: the same file.")
+    private @Nullable Path redisKey;
+
+    @Override
+    protected void run(ClusterClient client, Output out) throws CommandFailedException {
+        location.validate();
+        if (dryRun && resume) {
+            throw CommandFailedException.usage("--dry-run reads all of it: leave --resume out.");
+        }
+        if (location.redis().isPresent() ? resume : asJson) {
+            throw CommandFailedException.usage("--as-json is for a Redis, --resume for files and folders.");
+        }
+        ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
+        ImportInput input = input();
+        String resumeHint = input.path().isEmpty() || dryRun ? "" : " Go on with --resume.";
+        ProgressMeter meter = new ProgressMeter(out, resumeHint);
+        Importer run = new Importer(
+                options, new LeadersDoor(client), Patience.USUAL, System::currentTimeMillis, out::note, meter);
+        Importer.Result result;
+        try {
+            result = run.run(input);
+        } catch (InvalidTransferException refused) {
+            throw CommandFailedException.usage(String.valueOf(refused.getMessage()));
+        } catch (IOException e) {
+            String shown = location.redis().map(RedisAddress::toString).orElseGet(location::displayName);
+            throw CommandFailedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");
+        } finally {
+            meter.finish();
+        }
+        if (dryRun && !out.isJson()) {
+            run.sample()
+                    .forEach(each -> out.note(KeyText.printable(each.key(), KeyText.MAX_VALUE_CHARS) + " = "
+                            + KeyText.printable(each.record().value().bytes(), KeyText.MAX_VALUE_CHARS)));
+        }
+        Map<String, Object> json = result.counts().json();
+        result.stopped().ifPresent(why -> json.put("stopped", why));
+        out.print((dryRun ? "Nothing is written; it would be: " : "") + result.counts(), json);
+        if (result.exitCode() != ExitCode.OK) {
+            throw new CommandFailedException(result.exitCode(), failureMessage(result.stopped(), resumeHint));
+        }
+    }
+
+    private ImportInput input() throws CommandFailedException {
+        Optional<RedisAddress> redis = location.redis();
+        if (redisKey != null && redisCertificate == null) {
+            throw CommandFailedException.usage("--redis-key needs --redis-cert.");
+        }
+        if ((redisCa != null || redisCertificate != null)
+                && redis.filter(RedisAddress::tls).isEmpty()) {
+            throw CommandFailedException.usage(
+                    "--redis-ca and --redis-cert need an address that begins with rediss://.");
+        }
+        if (redis.isPresent()) {
+            return new ImportInput.Redis(sockets(redis.get()), asJson);
+        }
+        if (location.isStandardStream()) {
+            return new ImportInput.StandardInput(System.in, quotes);
+        }
+        return location.isDirectory()
+                ? new ImportInput.Directory(location.path())
+                : new ImportInput.File(location.path(), quotes);
+    }
+
+    private RedisSockets sockets(RedisAddress address) throws CommandFailedException {
+        try {
+            return new RedisSockets(
+                    address,
+                    Optional.ofNullable(redisCa),
+                    Optional.ofNullable(redisCertificate),
+                    Optional.ofNullable(redisKey));
+        } catch (InvalidCertificateException unusable) {
+            throw CommandFailedException.usage(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private static String failureMessage(Optional<String> stopped, String resumeHint) {
+        return stopped.isPresent()
+                ? "The import stopped at " + Sentence.terminated(stopped.get()) + resumeHint
+                : "Some records are not fit for the cluster; they are named above.";
+    }
+}

@@ -1,0 +1,45 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
+import io.quorate.server.config.InvalidSettingsException;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+
+/** A verb that goes through the Java client. */
+abstract class KeyClientCommand extends RemoteCommand {
+    @Mixin
+    private WorkerOption worker = new WorkerOption();
+
+    /** Asks through the client and prints the answer. */
+    abstract void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException;
+
+    /** Runs the command with a client that has the default settings. */
+    void run(ControllerOption controller, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try (KeyClient client = new KeyClient(client(controller, _ -> {}))) {
+            run(client, out);
+        }
+    }
+
+    QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        return worker.client(controller, settings);
+    }
+
+    @Override
+    protected void execute(ControllerOption controller, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try {
+            run(controller, out);
+        } catch (RequestFailedException refused) {
+            throw worker.withAdvice(refused);
+        }
+    }
+}

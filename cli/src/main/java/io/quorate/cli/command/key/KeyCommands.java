@@ -1,0 +1,139 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.Output;
+import io.quorate.client.ReadResult;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code get} and {@code keys}. */
+public final class KeyCommands {
+    private KeyCommands() {}
+
+    /** {@code quorate get}. */
+    @Command(name = "get", description = "Reads a key and prints its value.")
+    public static final class Get extends SingleKeyCommand {
+        @Mixin
+        private ReadFlags flags = new ReadFlags();
+
+        @Option(
+                names = "--file",
+                paramLabel = "PATH",
+                description = "Writes the value byte for byte to this file; - for the standard output.")
+        private @Nullable String file;
+
+        @Override
+        void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException {
+            ReadResult.Found found = client.read(keyBytes(), flags.options());
+            Bytes bytes = found.value().bytes();
+            if (file == null && (out.isJson() || bytes.asUtf8().isPresent())) {
+                out.print(bytes.asUtf8().orElse(""), json(found));
+                return;
+            }
+            // Bytes that are no text would not be the same as text.
+            ValueFile target = new ValueFile(file == null ? ValueFile.STANDARD_STREAM : file);
+            target.write(bytes);
+            if (!target.isStandardStream()) {
+                out.print(bytes.length() + " bytes written to " + file, written(found));
+            }
+        }
+
+        private Map<String, Object> json(ReadResult.Found found) {
+            Bytes bytes = found.value().bytes();
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("key", key);
+            bytes.asUtf8()
+                    .ifPresentOrElse(
+                            text -> json.put("value", text),
+                            () -> json.put("valueBase64", Base64.getEncoder().encodeToString(bytes.toArray())));
+            json.put("revision", found.revision().toString());
+            found.timeToLive()
+                    .ifPresent(left -> json.put("expiresMillis", System.currentTimeMillis() + left.toMillis()));
+            return json;
+        }
+
+        private Map<String, Object> written(ReadResult.Found found) {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("key", key);
+            json.put("file", String.valueOf(file));
+            json.put("bytes", found.value().bytes().length());
+            json.put("revision", found.revision().toString());
+            return json;
+        }
+    }
+
+    /** {@code quorate keys}. */
+    @Command(
+            name = "keys",
+            description =
+                    "Lists the keys of the cluster, or those that one worker holds. Without --worker, it fails if a"
+                            + " partition is unavailable.")
+    public static final class Keys extends ClientCommand {
+        private static final int PAGE = 1_000;
+
+        @Option(names = "--worker", paramLabel = "ID", description = "Only the keys that this worker holds.")
+        private @Nullable String worker;
+
+        @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
+        private String prefix = "";
+
+        @Override
+        protected void run(ClusterClient client, Output out) throws RequestFailedException {
+            Optional<String> cursor = Optional.empty();
+            do {
+                JsonNode page = page(client, cursor);
+                page.path(worker == null ? "items" : "keys")
+                        .valueStream()
+                        .map(Keys::key)
+                        .forEach(key -> out.print(shown(key), Map.of("key", key)));
+                cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
+            } while (cursor.isPresent() && !out.isClosed());
+        }
+
+        /** The cluster's keys come from the leaders: a union of replicas can lack partitions and recent writes. */
+        private JsonNode page(ClusterClient client, Optional<String> cursor) throws RequestFailedException {
+            String query = "limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
+                    + cursor.map(from -> "&cursor=" + ClusterClient.encoded(from))
+                            .orElse("");
+            if (worker != null) {
+                return client.controller("/ui/api/keys?" + query + "&worker=" + ClusterClient.encoded(worker));
+            }
+            try {
+                return client.controller("/ui/api/kv?" + query);
+            } catch (RequestFailedException refused) {
+                throw refused.exitCode() == ExitCode.UNREACHABLE && !refused.isUnreachable()
+                        ? refused.withAdvice(
+                                "The list is incomplete. 'quorate keys --worker ID' lists the keys that one"
+                                        + " running worker holds.")
+                        : refused;
+            }
+        }
+
+        /** The key of an element of either list: a string, or an object with only {@code keyBase64}. */
+        private static JsonNode key(JsonNode listed) {
+            return listed instanceof ObjectNode item && !item.has("key")
+                    ? item.retain("keyBase64")
+                    : listed.isString() ? listed : listed.path("key");
+        }
+
+        private static String shown(JsonNode key) {
+            return key.isString()
+                    ? KeyText.printable(key.asString(""), Integer.MAX_VALUE)
+                    : "base64:" + key.path("keyBase64").asString("");
+        }
+    }
+}

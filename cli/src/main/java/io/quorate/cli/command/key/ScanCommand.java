@@ -1,0 +1,158 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.Pause;
+import io.quorate.cli.client.KeyClient;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.transfer.Patience;
+import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
+import io.quorate.client.ListingEndedException;
+import io.quorate.client.PageResult;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.Refusal;
+import io.quorate.server.config.InvalidSettingsException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate scan}: the keys of the whole cluster that begin with something. */
+@Command(
+        name = "scan",
+        description = {
+            "Lists the keys that begin with a prefix, in order, or counts them.",
+            "Control characters, such as line ends, are shown as dots, and bytes that are not UTF-8 in"
+                    + " Base64; -o json prints keys and values exactly, and 'quorate get KEY --file' writes one value"
+                    + " to a file."
+        })
+public final class ScanCommand extends KeyClientCommand {
+    /** A count goes through all keys in one request, which takes longer the more there are. */
+    private static final Duration COUNT_TIMEOUT = QuorateClientBuilder.MAX_DEADLINE;
+
+    /** The pause before each report on a count that has not finished. */
+    private static final long REPORT_MILLIS = 4_000;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Default: all keys.")
+    private String prefix = "";
+
+    @Option(names = "--values", description = "Prints the values, too.")
+    private boolean values;
+
+    @Option(
+            names = "--count",
+            description =
+                    "Prints only the number of keys; this may take up to five minutes. Not with --values, --limit,"
+                            + " --from.")
+    private boolean count;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The most keys to list. Default: all.")
+    private @Nullable Long limit;
+
+    @Option(
+            names = "--from",
+            paramLabel = "CURSOR",
+            description = "Continues a scan of the same prefix that was cut short. Default: the first key.")
+    private @Nullable String from;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    void run(ControllerOption controller, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        if (limit != null && limit < 1) {
+            throw CommandFailedException.usage("--limit is a number from 1.");
+        }
+        if (count && (values || limit != null || from != null)) {
+            throw CommandFailedException.usage(
+                    "--count counts all keys that begin with the prefix: leave --values, --limit and --from out.");
+        }
+        if (!count) {
+            super.run(controller, out);
+            return;
+        }
+        try (KeyClient counter = new KeyClient(client(controller, builder -> builder.deadline(COUNT_TIMEOUT)));
+                QuorateClient probe = client(controller, _ -> {})) {
+            Thread reports = Thread.ofVirtual().start(() -> report(probe, out));
+            try {
+                long keys = counter.count(Bytes.utf8(prefix));
+                out.print(Long.toString(keys), Map.of("count", keys));
+            } finally {
+                reports.interrupt();
+            }
+        }
+    }
+
+    /**
+     * Reports until it is interrupted. A count is one call that retries internally; a page of one key needs the same
+     * partitions, and so distinguishes a long count from a blocked one.
+     */
+    private void report(QuorateClient probe, Output out) {
+        ListOptions oneKey = new ListOptions(Bytes.utf8(prefix), 1, Optional.empty(), false);
+        String before = "";
+        while (Pause.millis(REPORT_MILLIS)) {
+            out.note("Still counting.");
+            String reason = probe.page(oneKey) instanceof PageResult.NotServed(Refusal why) ? why.detail() : "";
+            if (!reason.isEmpty()
+                    && !reason.equals(before)
+                    && !Thread.currentThread().isInterrupted()) {
+                out.note("The count is waiting: " + Patience.withAdvice(reason));
+            }
+            before = reason;
+        }
+    }
+
+    @Override
+    void run(KeyClient client, Output out) throws RequestFailedException {
+        long printed = 0;
+        try {
+            int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);
+            for (ListedKey each :
+                    client.list(new ListOptions(Bytes.utf8(prefix), pageSize, Optional.ofNullable(from), values))) {
+                out.print(line(each), json(each));
+                printed++;
+                if ((limit != null && printed == limit) || out.isClosed()) {
+                    return;
+                }
+            }
+        } catch (ListingEndedException ended) {
+            OptionalLong remaining = limit == null ? OptionalLong.empty() : OptionalLong.of(limit - printed);
+            ended.cursor().ifPresent(cursor -> printResumeCommand(cursor, remaining, out));
+            throw RequestFailedException.notApplied(ended.why());
+        }
+    }
+
+    private void printResumeCommand(String cursor, OptionalLong remaining, Output out) {
+        List<String> args = spec.root().commandLine().getParseResult().originalArgs();
+        out.note("Go on with: " + ResumeCommandLine.of(args, cursor, remaining));
+    }
+
+    private static String line(ListedKey each) {
+        String key = KeyText.onOneLine(each.key());
+        return each.value()
+                .map(value -> key + "\t" + KeyText.onOneLine(value.bytes()))
+                .orElse(key);
+    }
+
+    private static Map<String, Object> json(ListedKey each) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        KeyText.putBytes(json, "key", each.key());
+        each.value().ifPresent(value -> KeyText.putValue(json, value));
+        json.put("revision", each.revision().toString());
+        each.expiresMillis().ifPresent(millis -> json.put("expiresMillis", millis));
+        return json;
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.FileFailure;
+import io.quorate.cli.source.RedisAddress;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The file or the folder of an export or import. */
+final class TransferLocation {
+    private static final String STANDARD = "-";
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "A file with one JSON object per line; - for the standard output or input.")
+    private @Nullable String file;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Instead of FILE: a folder with one JSON file per key, like the data folder of the Python"
+                    + " prototype and of STORAGE=json.")
+    private @Nullable String directory;
+
+    /** Refuses a command line that names neither or both. */
+    void validate() throws CommandFailedException {
+        if ((file == null) == (directory == null)) {
+            throw CommandFailedException.usage(
+                    "Name either a FILE, - for the standard output or input, or a --folder.");
+        }
+    }
+
+    boolean isStandardStream() {
+        return STANDARD.equals(file);
+    }
+
+    /** The address of a Redis, if FILE is meant as one. */
+    Optional<RedisAddress> redis() throws CommandFailedException {
+        return file != null && RedisAddress.isUrl(file)
+                ? Optional.of(RedisAddress.parse(file, Optional.ofNullable(System.getenv("REDISCLI_AUTH"))))
+                : Optional.empty();
+    }
+
+    boolean isDirectory() {
+        return directory != null;
+    }
+
+    /** The place as it was given, without a password. */
+    String displayName() {
+        return isStandardStream() ? "the standard output or input" : given().replaceFirst("://.*@", "://");
+    }
+
+    private String given() {
+        return String.valueOf(directory == null ? file : directory);
+    }
+
+    Path path() throws CommandFailedException {
+        try {
+            return Path.of(given());
+        } catch (InvalidPathException e) {
+            throw CommandFailedException.usage(displayName() + " is not a path: " + FileFailure.reason(e) + ".");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.quorate.cli.command.key;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
+import io.quorate.cli.command.ShutdownHook;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Refusal;
+import io.quorate.client.Watch;
+import io.quorate.client.WatchEndedException;
+import io.quorate.client.WatchEvent;
+import io.quorate.client.WatchOptions;
+import io.quorate.server.config.InvalidSettingsException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate watch}: the changes of keys as they happen. */
+@Command(
+        name = "watch",
+        description = {
+            "Shows changes of keys that begin with a prefix as they happen, until Ctrl-C.",
+            "Prints at the end the position to continue from, so that nothing is missed or shown twice."
+        })
+public final class WatchCommand extends RemoteCommand {
+    /** How long the end waits for a line that is being printed and that nobody takes. */
+    private static final long PRINT_SECONDS = 1;
+
+    @Mixin
+    private WorkerOption worker = new WorkerOption();
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Default: all keys.")
+    private String prefix = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "POSITION",
+            description = "Continues an earlier watch of the same prefix. Default: starts now.")
+    private @Nullable String from;
+
+    @Option(names = "--no-values", description = "Leaves the values out.")
+    private boolean withoutValues;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    /** Held while a line is printed, so that the end tells of each line whether it was. */
+    private final ReentrantLock printing = new ReentrantLock();
+
+    /** The position of the last event that was printed. */
+    private volatile @Nullable String position;
+
+    @Override
+    protected void execute(ControllerOption controller, Output out)
+            throws RequestFailedException, InvalidSettingsException, CommandFailedException {
+        try (QuorateClient client = worker.client(controller)) {
+            ShutdownHook end = ShutdownHook.graceful(() -> stopOnSignal(out));
+            try (Watch watch = client.watch(options())) {
+                print(watch, out);
+                printPosition(out);
+            } catch (WatchEndedException ended) {
+                throw failure(ended, out);
+            } finally {
+                end.cancel();
+            }
+        }
+    }
+
+    private WatchOptions options() {
+        WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), true);
+        return withoutValues ? options.withoutValues() : options;
+    }
+
+    private void print(Watch watch, Output out) {
+        ZoneId zone = ZoneId.systemDefault();
+        for (WatchEvent event : watch) {
+            printing.lock();
+            try {
+                if (out.isJson()) {
+                    out.print("", WatchLines.json(event));
+                } else {
+                    WatchLines.text(event, zone).ifPresent(out::line);
+                }
+                if (out.isClosed()) {
+                    return;
+                }
+                position = event.position();
+            } finally {
+                printing.unlock();
+            }
+        }
+    }
+
+    /** Keeps the lock, so that no event is printed after the position was told. */
+    private void stopOnSignal(Output out) {
+        try {
+            boolean betweenLines = printing.tryLock(PRINT_SECONDS, TimeUnit.SECONDS);
+            printPosition(out);
+            if (!betweenLines) {
+                out.note("The line that was being printed comes again.");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void printPosition(Output out) {
+        String reached = position == null ? from : position;
+        if (reached != null) {
+            List<String> args = spec.root().commandLine().getParseResult().originalArgs();
+            out.note("Position: " + reached);
+            out.note("Go on with: " + ResumeCommandLine.of(args, reached));
+        }
+    }
+
+    private RequestFailedException failure(WatchEndedException ended, Output out) {
+        Refusal why = ended.why();
+        if (position != null && !why.is(Problem.POSITION_GONE)) {
+            printPosition(out);
+        }
+        return worker.withAdvice(RequestFailedException.notApplied(why));
+    }
+}

@@ -1,0 +1,51 @@
+package io.quorate.cli.command.run;
+
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.admin.ControllerGroupCommands;
+import io.quorate.cli.node.EmbeddedController;
+import io.quorate.cli.node.EventLoops;
+import io.quorate.cli.node.NodeOptions;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Settings;
+import io.quorate.server.wiring.StartupException;
+import io.quorate.server.wiring.controller.ControllerOptions;
+import io.vertx.core.Vertx;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate controller}: one controller as this process. */
+@Command(
+        name = "controller",
+        description = "Runs one controller in this process until it is told to stop (SIGTERM, Ctrl-C).",
+        subcommands = {
+            ControllerGroupCommands.Members.class,
+            ControllerGroupCommands.Add.class,
+            ControllerGroupCommands.Remove.class,
+            ControllerGroupCommands.Replace.class,
+            Recover.class
+        },
+        footer = "%nExample, with one worker to come:%n  WRITE_QUORUM=1 quorate controller")
+public final class ControllerCommand implements Callable<Integer> {
+    @Mixin
+    private Output output = new Output();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() throws InvalidSettingsException, StartupException {
+        Settings settings =
+                SettingFlags.settings(spec.commandLine().getParseResult(), Role.CONTROLLER, System.getenv());
+        SettingFlags.configureLogging(settings);
+        ControllerOptions options = new NodeOptions(settings, HostEnvironment.inImage()).controller();
+        Vertx vertx = EventLoops.open(1);
+        NodeRunner run = new NodeRunner(vertx, output);
+        EmbeddedController node = new EmbeddedController(vertx, options, run::exited);
+        return run.run(
+                node, () -> output.event("started", "Controller " + node.id() + " answers at " + node.httpAddress()));
+    }
+}

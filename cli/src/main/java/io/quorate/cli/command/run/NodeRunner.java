@@ -1,0 +1,67 @@
+package io.quorate.cli.command.run;
+
+import io.quorate.cli.ExitCode;
+import io.quorate.cli.command.Output;
+import io.quorate.cli.command.ShutdownHook;
+import io.quorate.cli.node.Node;
+import io.quorate.server.wiring.StartupException;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A process that is one part: runs it until a signal ends it in order or it cannot go on. */
+final class NodeRunner {
+    private static final long CLOSE_SECONDS = 2;
+
+    private final Vertx vertx;
+    private final Output output;
+    private final CountDownLatch exited = new CountDownLatch(1);
+    private final AtomicReference<String> reason = new AtomicReference<>("");
+
+    NodeRunner(Vertx vertx, Output output) {
+        this.vertx = vertx;
+        this.output = output;
+    }
+
+    /** Notes that the part ended by itself. */
+    void exited(Node node, String line) {
+        reason.set(line);
+        exited.countDown();
+    }
+
+    /** Runs the part; answers the exit code. */
+    int run(Node node, Runnable onStarted) throws StartupException {
+        ShutdownHook hook = ShutdownHook.graceful(node::stop);
+        boolean started = false;
+        try {
+            node.start();
+            started = true;
+        } finally {
+            if (!started) {
+                hook.cancel();
+                close();
+            }
+        }
+        onStarted.run();
+        try {
+            exited.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        hook.cancel();
+        output.note(reason.get());
+        close();
+        return ExitCode.FAILED;
+    }
+
+    private void close() {
+        try {
+            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+            output.note("The event loops did not close in time; they end with the process.");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.cli.command.run;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.ExitCode;
+import io.quorate.simulation.SeedRun;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongFunction;
+
+/** Runs the seeds of a range in order, some of them ahead of the others, one for each processor. */
+final class ParallelSeeds implements AutoCloseable {
+    /** A run with its report. */
+    record Result(SeedRun run, SeedRun.Report report) {}
+
+    private final ExecutorService pool;
+    private final Deque<Future<Result>> pending = new ArrayDeque<>();
+    private final int parallelism = Runtime.getRuntime().availableProcessors();
+    private final LongFunction<SeedRun> runOf;
+    private final long lastSeed;
+    private long nextSeed;
+
+    /** Runs the seeds of a range that includes both of its ends. */
+    ParallelSeeds(long firstSeed, long lastSeed, LongFunction<SeedRun> runOf) {
+        this.nextSeed = firstSeed;
+        this.lastSeed = lastSeed;
+        this.runOf = runOf;
+        this.pool = Executors.newFixedThreadPool(parallelism);
+    }
+
+    /** The next one in order, once it has ended; empty after the last. */
+    Optional<Result> next() throws CommandFailedException {
+        while (pending.size() < 2 * parallelism && nextSeed <= lastSeed) {
+            SeedRun run = runOf.apply(nextSeed++);
+            pending.addLast(pool.submit(() -> new Result(run, run.run())));
+        }
+        Future<Result> first = pending.pollFirst();
+        if (first == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(first.get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException(ExitCode.FAILED, "Interrupted.");
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+
+    @Override
+    public void close() {
+        pending.forEach(future -> future.cancel(false));
+        pool.shutdownNow();
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.cli.node;
+
+import io.quorate.server.telemetry.Telemetry;
+import io.quorate.server.wiring.Release;
+import io.quorate.server.wiring.StartupException;
+import io.quorate.server.wiring.controller.ControllerMeters;
+import io.quorate.server.wiring.controller.ControllerMetrics;
+import io.quorate.server.wiring.controller.ControllerNode;
+import io.quorate.server.wiring.controller.ControllerOptions;
+import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
+
+/** A controller in this process; one whose disk was full goes on when there is room. */
+public final class EmbeddedController implements Node {
+    private final Vertx vertx;
+    private final ControllerOptions options;
+    private final NodeListener listener;
+    private final DiskFullRestart restart;
+    private final Telemetry telemetry = new Telemetry(Release.SOFTWARE);
+    private final ControllerMeters meters = new ControllerMeters(telemetry.registry());
+    private volatile @Nullable ControllerNode node;
+
+    public EmbeddedController(Vertx vertx, ControllerOptions options, NodeListener listener) {
+        this.vertx = vertx;
+        this.options = options;
+        this.listener = listener;
+        this.restart = DiskFullRestart.on(options.dataDir());
+        options.encryption().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
+        telemetry.open(this::isOpen);
+    }
+
+    private boolean isOpen() {
+        ControllerNode running = node;
+        return running != null && running.isOpen();
+    }
+
+    private String scrape(ControllerMetrics figures) {
+        meters.update(figures);
+        return telemetry.scrape();
+    }
+
+    @Override
+    public String id() {
+        return options.id();
+    }
+
+    @Override
+    public synchronized void start() throws StartupException {
+        node = ControllerNode.start(vertx, options, this::scrape, telemetry::recordRequest, this::onFailure);
+        restart.cancel();
+    }
+
+    private synchronized void restartIfPending() throws StartupException {
+        if (restart.isPending()) {
+            start();
+        }
+    }
+
+    /** Off the event loop that says so, because ending waits for that loop. */
+    private void onFailure(String line) {
+        Thread.ofVirtual().name("end-of-" + id()).start(() -> abort(line));
+    }
+
+    private synchronized void abort(String line) {
+        ControllerNode running = node;
+        if (running != null) {
+            node = null;
+            running.abort();
+            if (restart.isDiskFull(line)) {
+                restart.schedule(id(), this::restartIfPending);
+            } else {
+                listener.exited(this, line);
+            }
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        restart.cancel();
+        ControllerNode running = node;
+        node = null;
+        if (running != null) {
+            running.stop();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return node != null || restart.isPending();
+    }
+
+    /** The address that clients are told; empty while it does not run. */
+    public String httpAddress() {
+        ControllerNode running = node;
+        return running == null ? "" : running.httpAddress();
+    }
+}

@@ -1,0 +1,164 @@
+package io.quorate.cli.node;
+
+import io.quorate.server.telemetry.Telemetry;
+import io.quorate.server.wiring.Release;
+import io.quorate.server.wiring.StartupException;
+import io.quorate.server.wiring.worker.WorkerFailure;
+import io.quorate.server.wiring.worker.WorkerMetering;
+import io.quorate.server.wiring.worker.WorkerMeters;
+import io.quorate.server.wiring.worker.WorkerNode;
+import io.quorate.server.wiring.worker.WorkerOptions;
+import io.quorate.server.wiring.worker.WorkerStats;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A worker in this process; one whose disk turns out to be an old copy goes on with an empty one, and one whose disk was
+ * full when there is room.
+ */
+public final class EmbeddedWorker implements Node {
+    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedWorker.class);
+
+    private final Vertx vertx;
+    private final WorkerOptions options;
+    private final NodeListener listener;
+    private final DiskFullRestart restart;
+    private final Telemetry telemetry = new Telemetry(Release.SOFTWARE);
+    private volatile @Nullable WorkerNode node;
+
+    public EmbeddedWorker(Vertx vertx, WorkerOptions options, NodeListener listener) {
+        this.vertx = vertx;
+        this.options = options;
+        this.listener = listener;
+        this.restart = DiskFullRestart.on(options.dataDir());
+        WorkerMeters.bind(telemetry.registry(), this::figures);
+        options.encryption().ifPresent(encryption -> telemetry.certificate(encryption::expiresAt));
+        telemetry.open(this::isOpen);
+    }
+
+    private boolean isOpen() {
+        WorkerNode running = node;
+        return running != null && running.isOpen();
+    }
+
+    private WorkerMetering metering() {
+        return new WorkerMetering(telemetry::scrape, telemetry::recordRequest, telemetry::recordCommand);
+    }
+
+    private WorkerStats figures() {
+        WorkerNode running = node;
+        return running == null ? WorkerStats.NONE : running.stats();
+    }
+
+    @Override
+    public String id() {
+        WorkerNode running = node;
+        return running == null ? options.id().orElse("worker") : running.id();
+    }
+
+    @Override
+    public synchronized void start() throws StartupException {
+        AtomicBoolean once = new AtomicBoolean();
+        node = WorkerNode.start(vertx, options, metering(), end -> {
+            if (once.compareAndSet(false, true)) {
+                // Off the event loop that says so, because ending waits for that loop.
+                Thread.ofVirtual().name("end-of-worker").start(() -> onExit(end));
+            }
+        });
+        restart.cancel();
+    }
+
+    private synchronized void restartIfPending() throws StartupException {
+        if (restart.isPending()) {
+            start();
+        }
+    }
+
+    private synchronized void onExit(WorkerFailure end) {
+        WorkerNode running = node;
+        if (running == null) {
+            return;
+        }
+        switch (end) {
+            case WorkerFailure.Rejected refused -> {
+                running.abort();
+                reportExit(refused.message());
+            }
+            case WorkerFailure.Fatal broken -> {
+                running.abort();
+                if (broken.isRestartable()) {
+                    startAgain();
+                } else if (restart.isDiskFull(broken.message())) {
+                    node = null;
+                    restart.schedule(running.id(), this::restartIfPending);
+                } else {
+                    reportExit(broken.message());
+                }
+            }
+            case WorkerFailure.StaleDisk staleDisk -> restartWithEmptyDisk(running, staleDisk);
+        }
+    }
+
+    private void startAgain() {
+        try {
+            start();
+        } catch (StartupException e) {
+            reportExit(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void reportExit(String line) {
+        node = null;
+        listener.exited(this, line);
+    }
+
+    private void restartWithEmptyDisk(WorkerNode running, WorkerFailure.StaleDisk staleDisk) {
+        LOG.warn("{} The worker sets it aside and begins anew with an empty disk", staleDisk.message());
+        try {
+            running.quarantineDisk();
+            startAgain();
+        } catch (IOException e) {
+            reportExit("The old copy in " + options.dataDir() + " could not be set aside (" + e.getMessage()
+                    + "): move the folder away and start the worker again.");
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        restart.cancel();
+        WorkerNode running = node;
+        if (running != null) {
+            running.stop();
+            node = null;
+        }
+    }
+
+    /** Ends it without handing anything over. */
+    public synchronized void abort() {
+        restart.cancel();
+        Optional.ofNullable(node).ifPresent(WorkerNode::abort);
+        node = null;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return node != null || restart.isPending();
+    }
+
+    /** The address that clients are told; empty while it does not run. */
+    public String httpAddress() {
+        WorkerNode running = node;
+        return running == null ? "" : running.httpAddress();
+    }
+
+    /** Host and port for Redis clients; empty while there is no such port. */
+    public Optional<String> redisAddress() {
+        WorkerNode running = node;
+        return running == null ? Optional.empty() : running.redisAddress();
+    }
+}

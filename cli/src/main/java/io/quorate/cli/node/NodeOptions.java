@@ -1,0 +1,247 @@
+package io.quorate.cli.node;
+
+import io.quorate.server.access.AuditLog;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.config.ControllerGroup;
+import io.quorate.server.config.InvalidSettingsException;
+import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.Settings;
+import io.quorate.server.text.Urls;
+import io.quorate.server.tls.InvalidCertificateException;
+import io.quorate.server.tls.NodeTls;
+import io.quorate.server.wiring.controller.ControllerOptions;
+import io.quorate.server.wiring.worker.StorageKind;
+import io.quorate.server.wiring.worker.WorkerOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What settings mean for a controller and for a worker. */
+public final class NodeOptions {
+    /** What REDIS_PORT says of a worker without such a port. */
+    public static final String NO_REDIS = "off";
+
+    private static final int CONTROLLER_PORT = 8_000;
+    private static final int WORKER_PORT = 8_001;
+    private static final int PEER_PORT_OFFSET = 1_000;
+    private static final int REDIS_PORT_OFFSET = 1_000;
+    private static final int MAX_PORT = 65_535;
+    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::", "[::]");
+
+    private final Settings settings;
+    private final boolean inImage;
+
+    /**
+     * @param inImage whether this is the container image, which keeps data under {@code /app/data}
+     */
+    public NodeOptions(Settings settings, boolean inImage) {
+        this.settings = settings;
+        this.inImage = inImage;
+    }
+
+    /** The host as it stands in an address: an IPv6 address in brackets, a wildcard as this machine itself. */
+    public static String reachable(String host) {
+        if (WILDCARD_HOSTS.contains(host)) {
+            return "127.0.0.1";
+        }
+        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    }
+
+    /** The options of the only worker of its process. */
+    public WorkerOptions worker() throws InvalidSettingsException {
+        return worker(1);
+    }
+
+    /** The options of one of so many workers in this process. */
+    public WorkerOptions worker(int workersInProcess) throws InvalidSettingsException {
+        int port = port(WORKER_PORT);
+        return new WorkerOptions(
+                settings.given(Setting.ID),
+                dataDir("worker-" + port),
+                settings.list(Setting.CONTROLLER_ADDRESSES).stream()
+                        .map(NodeOptions::withoutSlash)
+                        .toList(),
+                settings.text(Setting.HOST),
+                port,
+                peerPort(port),
+                redisPort(settings.given(Setting.REDIS_PORT), port),
+                settings.isYes(Setting.STRICT_MULTIKEY),
+                settings.isYes(Setting.ALLOW_FLUSH),
+                advertisedHttp(),
+                advertisedPeer(peerPort(port)),
+                settings.text(Setting.ZONE),
+                settings.givenNumber(Setting.WRITE_QUORUM),
+                StorageKind.valueOf(settings.word(Setting.STORAGE).toUpperCase(Locale.ROOT)),
+                settings.millis(Setting.REQUEST_TIMEOUT),
+                settings.millis(Setting.HEARTBEAT_INTERVAL),
+                MemoryBudget.inThisProcess(workersInProcess, settings.bytes(Setting.MEMORY)),
+                settings.bytes(Setting.LOG_MAX_BYTES),
+                settings.bytes(Setting.DISK_RESERVE),
+                Math.toIntExact(settings.bytes(Setting.MAX_VALUE_BYTES)),
+                allowedHosts(),
+                encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
+                audit(),
+                settings.millis(Setting.ACCESS_LIFETIME),
+                backupSecrets(),
+                settings.bytes(Setting.BACKUP_SPOOL));
+    }
+
+    /** A controller's options. */
+    public ControllerOptions controller() throws InvalidSettingsException {
+        String id = settings.given(Setting.ID).orElse("c1");
+        Optional<ControllerGroup> group = ControllerGroup.of(settings);
+        Optional<ControllerGroup.Member> self = group.flatMap(all -> all.member(id));
+        int port = settings.givenNumber(Setting.PORT)
+                .or(() -> self.map(ControllerGroup.Member::httpPort))
+                .orElse(port(CONTROLLER_PORT));
+        return new ControllerOptions(
+                id,
+                dataDir(id),
+                settings.text(Setting.HOST),
+                port,
+                group.map(NodeOptions::peers).orElse(List.of(singleController(id, port))),
+                settings.isYes(Setting.JOIN),
+                expectedWorkers(),
+                settings.givenNumber(Setting.PARTITIONS),
+                settings.givenNumber(Setting.REPLICAS),
+                settings.givenNumber(Setting.WRITE_QUORUM),
+                settings.millis(Setting.HEARTBEAT_INTERVAL),
+                settings.millis(Setting.HEARTBEAT_TIMEOUT),
+                settings.millis(Setting.CHECK_INTERVAL),
+                settings.millis(Setting.REQUEST_TIMEOUT),
+                allowedHosts(group),
+                encryption(Optional.of(id), Optional.empty()),
+                audit(),
+                settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of),
+                backupSecrets(),
+                settings.text(Setting.LEADER_REGION));
+    }
+
+    private BackupSecrets backupSecrets() {
+        return new BackupSecrets(
+                settings.given(Setting.BACKUP_KEY_FILE).map(Path::of),
+                settings.given(Setting.BACKUP_S3_FILE).map(Path::of));
+    }
+
+    private AuditLog.Scope audit() {
+        return AuditLog.Scope.valueOf(settings.word(Setting.AUDIT).toUpperCase(Locale.ROOT));
+    }
+
+    /**
+     * Parts that share the setting have folders of their own in that folder, or one certificate for clients.
+     *
+     * @param announcedHost the host that the node announces without ADDRESS
+     */
+    private Optional<NodeTls> encryption(Optional<String> id, Optional<String> announcedHost)
+            throws InvalidSettingsException {
+        Optional<Path> all = settings.given(Setting.TLS_DIR).map(Path::of);
+        Optional<Path> directory = all.map(
+                shared -> id.map(shared::resolve).filter(Files::isDirectory).orElse(shared));
+        Optional<String> host = settings.given(Setting.ADDRESS).map(Urls::host).or(() -> announcedHost);
+        try {
+            return directory.isEmpty() ? Optional.empty() : Optional.of(NodeTls.with(directory.get(), host));
+        } catch (InvalidCertificateException unusable) {
+            throw new InvalidSettingsException(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private static List<ControllerOptions.Peer> peers(ControllerGroup group) {
+        return group.members().stream()
+                .map(member -> new ControllerOptions.Peer(member.id(), member.http(), member.host(), member.peerPort()))
+                .toList();
+    }
+
+    private ControllerOptions.Peer singleController(String id, int port) throws InvalidSettingsException {
+        String host = reachable(settings.text(Setting.HOST));
+        String http = advertisedHttp().orElse("http://" + host + ":" + port);
+        boolean wildcard = WILDCARD_HOSTS.contains(settings.text(Setting.HOST));
+        return new ControllerOptions.Peer(id, http, wildcard ? Urls.host(http) : host, peerPort(port));
+    }
+
+    private int port(int fallback) {
+        return settings.givenNumber(Setting.PORT)
+                .or(() -> settings.given(Setting.ADDRESS)
+                        .map(address -> Urls.components(address).getPort())
+                        .filter(port -> port > 0))
+                .orElse(fallback);
+    }
+
+    private int peerPort(int port) throws InvalidSettingsException {
+        int peer = settings.givenNumber(Setting.PEER_PORT).orElse(port + PEER_PORT_OFFSET);
+        if (peer > MAX_PORT) {
+            throw new InvalidSettingsException("The port for other processes would be " + peer + ", " + PEER_PORT_OFFSET
+                    + " above PORT, and the greatest is " + MAX_PORT + ": choose one with PEER_PORT.");
+        }
+        return peer;
+    }
+
+    /**
+     * The port for Redis clients of a worker.
+     *
+     * @param given REDIS_PORT; empty if it is not set
+     * @param httpPort the worker's port for HTTP
+     */
+    public static OptionalInt redisPort(Optional<String> given, int httpPort) {
+        if (given.isPresent()) {
+            return given.get().equalsIgnoreCase(NO_REDIS)
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(Integer.parseInt(given.get()));
+        }
+        return httpPort > REDIS_PORT_OFFSET ? OptionalInt.of(httpPort - REDIS_PORT_OFFSET) : OptionalInt.empty();
+    }
+
+    private Path dataDir(String defaultName) {
+        return settings.given(Setting.DATA_DIR)
+                .map(Path::of)
+                .orElseGet(() -> inImage
+                        ? Path.of("/app/data")
+                        : Path.of("quorate-data", settings.given(Setting.ID).orElse(defaultName)));
+    }
+
+    private Optional<String> advertisedHttp() {
+        return settings.given(Setting.ADDRESS).map(NodeOptions::withoutSlash);
+    }
+
+    private static String withoutSlash(String address) {
+        return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
+    }
+
+    /** With all addresses bound, the bound one says nothing to other machines: the host that clients use does. */
+    private Optional<String> advertisedPeer(int peerPort) throws InvalidSettingsException {
+        boolean wildcard = WILDCARD_HOSTS.contains(settings.text(Setting.HOST));
+        if (settings.isGiven(Setting.ADVERTISE_PEER) || !wildcard) {
+            return settings.given(Setting.ADVERTISE_PEER);
+        }
+        String address = settings.given(Setting.ADDRESS)
+                .orElseThrow(() -> new InvalidSettingsException("HOST is " + settings.text(Setting.HOST)
+                        + ", which says nothing of where others reach this worker: set ADDRESS as well, for example"
+                        + " ADDRESS=http://this-machine:8001."));
+        return Optional.of(Urls.host(address) + ":" + peerPort);
+    }
+
+    private int expectedWorkers() {
+        String text = settings.text(Setting.WORKERS);
+        return text.matches("\\d+")
+                ? Integer.parseInt(text)
+                : settings.list(Setting.WORKERS).size();
+    }
+
+    private Set<String> allowedHosts(Optional<ControllerGroup> group) {
+        Set<String> names = allowedHosts();
+        group.ifPresent(all -> all.members().forEach(member -> names.add(member.host())));
+        return names;
+    }
+
+    private Set<String> allowedHosts() {
+        TreeSet<String> names = new TreeSet<>(settings.list(Setting.ALLOWED_HOSTS));
+        names.add(settings.text(Setting.HOST));
+        settings.given(Setting.ADDRESS).map(Urls::host).ifPresent(names::add);
+        return names;
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.cli.transfer;
+
+import io.quorate.server.store.json.RecordDirectory;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A folder with one JSON file per key, read in the order of the files' names. Not thread-safe. */
+public final class DirectorySource implements RecordSource {
+    private final RecordDirectory directory;
+    private final List<String> names;
+    private int next;
+
+    public DirectorySource(RecordDirectory directory) throws IOException {
+        this.directory = directory;
+        this.names = directory.names();
+    }
+
+    @Override
+    public Optional<Entry> next() throws IOException {
+        if (next == names.size()) {
+            return Optional.empty();
+        }
+        String name = names.get(next++);
+        return Optional.of(new Entry("file " + name, parse(name)));
+    }
+
+    private ParseResult parse(String name) throws IOException {
+        return switch (directory.read(name)) {
+            case RecordDirectory.Content.Found(var record) -> new ParseResult.Parsed(record);
+            case RecordDirectory.Content.NoKey _ -> new ParseResult.Blank();
+            case RecordDirectory.Content.Malformed(String why) -> new ParseResult.Malformed(why);
+        };
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,78 @@
+package io.quorate.cli.transfer;
+
+import io.quorate.api.KeyedRecord;
+import io.quorate.server.files.Directories;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A file with one JSON object per line, which is whole or not there. Not thread-safe. */
+public final class JsonLinesTarget implements ExportTarget {
+    private final PartialExport export;
+    private @Nullable FileChannel file;
+    private long bytes;
+
+    /** The file, which is replaced if it is there. */
+    public JsonLinesTarget(Path destination) throws InvalidTransferException {
+        this.export = PartialExport.of(destination);
+        if (Files.exists(export.destination()) && !Files.isRegularFile(export.destination())) {
+            throw new InvalidTransferException(
+                    destination + " is not a file: name one, - for the standard output, or a folder with --folder.");
+        }
+    }
+
+    @Override
+    public ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException {
+        ExportProgress start = export.open(prefix, resume);
+        FileChannel opened = FileChannel.open(
+                export.part(), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), Directories.PRIVATE_FILE);
+        file = opened;
+        if (opened.size() < start.bytes()) {
+            throw new InvalidTransferException(export.part() + " is shorter than it was: begin without --resume.");
+        }
+        opened.truncate(start.bytes());
+        opened.position(start.bytes());
+        bytes = start.bytes();
+        return start;
+    }
+
+    @Override
+    public long write(List<KeyedRecord> page) throws IOException {
+        bytes += RecordLine.write(page, new BufferedOutputStream(Channels.newOutputStream(opened()), 1 << 16));
+        return bytes;
+    }
+
+    @Override
+    public void saveProgress(ExportProgress progress) throws IOException {
+        opened().force(true);
+        export.saveProgress(progress);
+    }
+
+    @Override
+    public void finish() throws IOException {
+        opened().force(true);
+        opened().close();
+        export.finish();
+    }
+
+    private FileChannel opened() throws IOException {
+        if (file == null) {
+            throw new IOException("not begun");
+        }
+        return file;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.quorate.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.cli.client.Http;
+import io.quorate.client.http.ConnectionSecurity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class ReadinessCheckTest {
+    private static final byte[] HEALTHY = """
+        {"active":true,"workers":[{"id":"w1","status":"up"}],"summary":{"partitions":1}}
+        """.getBytes(StandardCharsets.UTF_8);
+
+    @Test
+    void securingContinuesOnceTheControllerRefusesAnonymousRequests() throws IOException {
+        AtomicBoolean required = new AtomicBoolean();
+        HttpServer controller = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        controller.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(required.get() ? 401 : 200, HEALTHY.length);
+            exchange.getResponseBody().write(HEALTHY);
+            exchange.close();
+        });
+        controller.start();
+        ClusterPlan plan =
+                new ClusterPlan(1, 1, controller.getAddress().getPort(), 1, 1, 1, "json", false, Map.of(), false);
+        try (Http http = new Http(ConnectionSecurity.DEFAULT)) {
+            ReadinessCheck readiness =
+                    new ReadinessCheck(http, plan, () -> required.getAndSet(true) ? List.of() : List.of("w1"));
+
+            assertThat(readiness.unmetConditions()).containsExactly("w1");
+            assertThat(readiness.unmetConditions()).isEmpty();
+        } finally {
+            controller.stop(0);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.quorate.cli.command.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.NullNode;
+
+class StatusCommandTest {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private static String text(String health, String workers, String summary) {
+        return text(health, workers, summary, "[]", "off");
+    }
+
+    private static String text(String health, String workers, String summary, String partitions, String security) {
+        JsonNode[] read = {JSON.readTree(health), JSON.readTree(workers), JSON.readTree(summary)};
+        return StatusCommand.text(new StatusCommand.Report(
+                read[0],
+                read[1],
+                read[2],
+                NullNode.getInstance(),
+                Map.of(),
+                UnhealthyPartitions.group(JSON.readTree(partitions)),
+                security,
+                List.of()));
+    }
+
+    @Test
+    void aClusterWithoutWorkersIsNeitherHealthyNorUpgraded() {
+        String text = text(
+                "{\"id\":\"c1\",\"clusterLevel\":0,\"controllers\":[{\"id\":\"c1\",\"version\":\"0.2.0\",\"level\":1}]}",
+                "[]",
+                "{\"partitions\":0,\"replicas\":3,\"writeQuorum\":2}");
+
+        assertThat(text).contains("no partitions yet").doesNotContain("healthy").doesNotContain("upgrade");
+    }
+
+    @Test
+    void aClusterThatOthersReachWithoutSigningInSaysSo() {
+        String summary = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
+
+        assertThat(text("{\"id\":\"c1\",\"open\":true}", "[]", summary)).contains("nobody has to sign in");
+        assertThat(text("{\"id\":\"c1\",\"open\":false}", "[]", summary)).doesNotContain("sign in");
+    }
+
+    @Test
+    void whoHoldsAnUpgradeBackIsNamed() {
+        String text = text(
+                "{\"id\":\"c1\",\"clusterLevel\":0,\"controllers\":[{\"id\":\"c1\",\"version\":\"0.2.0\",\"level\":1}]}",
+                "[{\"id\":\"w1\",\"version\":\"0.1.0\",\"level\":0}]",
+                "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}");
+
+        assertThat(text).contains("all healthy").contains("upgraded, or forgotten: w1 (0.1.0, level 0)");
+    }
+
+    @Test
+    void aControllerThatNeverAnsweredIsNoUpgrade() {
+        String text = text("""
+            {"clusterLevel":0,"controllers":[{"id":"c1","version":"0.3.0","level":4},{"id":"c3","version":""}]}
+            """, "[]", "{}");
+
+        assertThat(text)
+                .contains("controller c3 does not answer", "'quorate controller remove ID'")
+                .doesNotContain("upgrade");
+    }
+
+    @Test
+    void unhealthyPartitionsAreGroupedByReasonWithTheWorstFirst() {
+        String text = text("{}", "[]", "{\"partitions\":4,\"underReplicated\":3}", """
+            [{"partition":0,"state":"under-replicated","detail":"start w2"},
+             {"partition":1,"state":"healthy","detail":""},
+             {"partition":2,"state":"stuck","detail":"salvage"},
+             {"partition":3,"state":"under-replicated","detail":"start w2"}]
+            """, "off");
+
+        assertThat(text.lines().filter(line -> line.startsWith("  ")))
+                .containsExactly("  partition 2 (stuck): salvage", "  partitions 0, 3 (under-replicated): start w2");
+    }
+
+    @Test
+    void securityIsReportedUnlessItIsOff() {
+        assertThat(text("{\"certified\":true}", "[]", "{}", "[]", "required")).contains("security is on", "use TLS");
+        assertThat(text("{}", "[]", "{}", "[]", "required"))
+                .contains("security is on")
+                .doesNotContain("TLS");
+        assertThat(text("{}", "[]", "{}", "[]", "optional")).contains("security is optional");
+        assertThat(text("{}", "[]", "{}", "[]", "off")).doesNotContain("security");
+    }
+
+    @Test
+    void clockWarningsFollowThePartitions() {
+        JsonNode none = NullNode.getInstance();
+        StatusCommand.Report seen =
+                new StatusCommand.Report(none, none, none, none, Map.of(), List.of(), "off", List.of("w1 is ahead"));
+
+        assertThat(StatusCommand.text(seen).lines()).element(3).isEqualTo("w1 is ahead");
+    }
+}

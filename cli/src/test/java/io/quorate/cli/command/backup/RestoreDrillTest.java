@@ -1,0 +1,109 @@
+package io.quorate.cli.command.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.cli.CommandFailedException;
+import io.quorate.cli.client.ClusterClient;
+import io.quorate.cli.client.Http;
+import io.quorate.cli.cluster.ClusterDirectory;
+import io.quorate.cli.cluster.ClusterRequest;
+import io.quorate.cli.cluster.RunningCluster;
+import io.quorate.client.http.CaCertificates;
+import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.Catalog;
+import io.quorate.server.backup.RestorePoints;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Settings;
+import io.quorate.server.fault.InjectedFaults;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestoreDrillTest implements RunningCluster.Events {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int PORT = 19_400;
+
+    @TempDir
+    Path root;
+
+    @Test
+    void theRestoredClusterServesNobodyButTheDrill() throws Exception {
+        String target = backupUnderAFastClock();
+        Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
+        RestorePoints.Restorable newest = new RestorePoints(catalog).at(Optional.empty(), OptionalInt.empty());
+
+        try (RestoreDrill drill = new RestoreDrill(target, BackupSecrets.NONE, newest)) {
+            String controller = drill.plan().controllerAddresses().getFirst();
+            String worker = drill.plan().http(drill.plan().node("w1").orElseThrow());
+            assertThat(status(ConnectionSecurity.DEFAULT, worker.replace("https:", "http:"), "/kv/k"))
+                    .isEqualTo(400);
+            ConnectionSecurity anonymous = ConnectionSecurity.of(
+                    Optional.of(CaCertificates.trusted(drill.secrets().caCertificate())), Optional.empty(), List.of());
+            assertThat(status(anonymous, worker, "/kv/k")).isEqualTo(401);
+            assertThat(status(anonymous, controller, "/ui/api/kv/k")).isEqualTo(401);
+            assertThat(drill.compare(catalog)).isEqualTo(1);
+
+            try (ClusterClient client = drill.administrator()) {
+                client.post("/admin/tokens", Map.of("user", "admin"));
+                assertThatThrownBy(() -> RestoreDrill.requireExclusive(client))
+                        .isInstanceOf(CommandFailedException.class)
+                        .hasMessageContaining("Another process changed");
+            }
+        }
+    }
+
+    private static int status(ConnectionSecurity trust, String address, String target) {
+        try (Http http = new Http(trust)) {
+            return ((Http.Reply.Response) http.get(address, target, LIMIT)).status();
+        }
+    }
+
+    /** The drill compares expiry times, which must not depend on the clock of the cluster that was backed up. */
+    private String backupUnderAFastClock() throws Exception {
+        InjectedFaults.advanceClocks(Duration.ofHours(1).toMillis());
+        try {
+            return backupOfOneKey();
+        } finally {
+            InjectedFaults.advanceClocks(0);
+        }
+    }
+
+    private String backupOfOneKey() throws Exception {
+        Map<String, String> variables =
+                Map.of("PARTITIONS", "1", "REPLICAS", "1", "WRITE_QUORUM", "1", "REDIS_PORT", "off");
+        Settings settings = Settings.of(Role.CLUSTER, Map.of(), variables, PropertiesFile.NONE);
+        RunningCluster cluster = RunningCluster.prepare(
+                new ClusterDirectory(root.resolve("source")),
+                new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(PORT), settings),
+                false,
+                this);
+        cluster.start();
+        try (ClusterClient client =
+                new ClusterClient(cluster.plan().controllerAddresses(), LIMIT, ConnectionSecurity.DEFAULT)) {
+            assertThat(cluster.awaitReady(LIMIT)).isEmpty();
+            client.worker(
+                    client.workersFor("k"),
+                    new Http.Request("PUT", "/kv/k?ttl=10h", Optional.of(ClusterClient.valueBody("v"))));
+            String target = root.resolve("backup").toString();
+            new BackupOperations(client, _ -> {}).start(Map.of("target", target));
+            return target;
+        } finally {
+            cluster.stopAll();
+        }
+    }
+
+    @Override
+    public void nodeExited(String id, String line) {}
+
+    @Override
+    public void changed(String line) {}
+}

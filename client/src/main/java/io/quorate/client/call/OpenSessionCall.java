@@ -1,0 +1,88 @@
+package io.quorate.client.call;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.api.Session;
+import io.quorate.client.Refusal;
+import io.quorate.client.http.UriEncoding;
+import io.quorate.client.http.WireReply;
+import io.quorate.client.http.WireRequest;
+import io.quorate.client.json.Json;
+import io.quorate.client.json.JsonReader;
+import io.quorate.client.protocol.ProblemBody;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The opening of a session. Any attempt may be repeated, as each opens a session of its own. */
+final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
+    /** What asking for a session came to. */
+    sealed interface Result {
+        /** A session, and how long it lasts without a write. */
+        record Opened(String session, long idleMillis) implements Result {}
+
+        /** No session was opened. */
+        record Rejected(Refusal why) implements Result {}
+    }
+
+    private final WireRequest request;
+    private @Nullable Refusal last;
+
+    OpenSessionCall(Bytes key) {
+        this.request = new WireRequest("POST", "/sessions?key=" + UriEncoding.encode(key), Map.of(), Optional.empty());
+    }
+
+    @Override
+    public WireRequest request() {
+        return request;
+    }
+
+    @Override
+    public Optional<Result> onReply(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            return response.isSuccess() ? opened(response) : rejected(response);
+        }
+        if (reply instanceof WireReply.TooLarge tooLarge) {
+            return Optional.of(new Result.Rejected(Refusal.of(
+                    Problem.INTERNAL, "The answer with a session has more than " + tooLarge.limitBytes() + " bytes.")));
+        }
+        if (reply instanceof WireReply.NotSent notSent) {
+            return retry(last == null ? Refusal.unreached(notSent.detail()) : last);
+        }
+        // The deadline usually cuts the last attempt short, so the reason that a worker gave is kept.
+        return last == null || last.type().equals(Refusal.UNREACHED)
+                ? retry(Refusal.unreached(((WireReply.Lost) reply).detail()))
+                : Optional.empty();
+    }
+
+    private Optional<Result> opened(WireReply.Response response) {
+        Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
+        Optional<String> session =
+                body.text("session").filter(text -> Session.parse(text).isPresent());
+        long idleMillis = body.number("idleMillis").orElse(Session.IDLE_MILLIS);
+        return session.isPresent()
+                ? Optional.of(new Result.Opened(session.get(), idleMillis))
+                : retry(Refusal.unreached("The answer has no session."));
+    }
+
+    private Optional<Result> rejected(WireReply.Response response) {
+        ProblemBody body = ProblemBody.of(response);
+        boolean repeatable = body.refusal().retryable() || !body.outcome().equals(ProblemBody.NOT_APPLIED);
+        return repeatable ? retry(body.refusal()) : Optional.of(new Result.Rejected(body.refusal()));
+    }
+
+    private Optional<Result> retry(Refusal why) {
+        last = why;
+        return Optional.empty();
+    }
+
+    @Override
+    public Result finalResult() {
+        return rejected(last == null ? Refusal.unreached("There was no time left to ask a worker.") : last);
+    }
+
+    @Override
+    public Result rejected(Refusal why) {
+        return new Result.Rejected(why);
+    }
+}

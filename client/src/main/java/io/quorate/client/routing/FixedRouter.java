@@ -1,0 +1,26 @@
+package io.quorate.client.routing;
+
+import io.quorate.api.Bytes;
+import io.quorate.client.timing.Deadline;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** The workers that the caller named, whatever the key is. */
+record FixedRouter(List<KnownWorker> workers) implements Router {
+    FixedRouter {
+        workers = List.copyOf(workers);
+    }
+
+    @Override
+    public Candidates candidates(Bytes key, Deadline deadline) {
+        return new Candidates.Known(workers);
+    }
+
+    @Override
+    public OptionalInt partition(Bytes key, Deadline deadline) {
+        return OptionalInt.empty();
+    }
+
+    @Override
+    public void invalidate() {}
+}

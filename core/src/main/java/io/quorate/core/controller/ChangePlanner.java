@@ -1,0 +1,158 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Zones;
+import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.placement.PartitionIndex;
+import io.quorate.core.controller.placement.Replacement;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.controller.state.MetadataBatch;
+import io.quorate.core.controller.state.MetadataCommand;
+import io.quorate.core.controller.state.MetadataRecord;
+import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
+import io.quorate.core.controller.state.Move;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ChangePlan.Change;
+import io.quorate.core.port.ControllerService.SettingChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Says what a change would lead to, by making it in a copy of the state and asking the rules that would carry it out. */
+final class ChangePlanner {
+    private final ClusterState hypothetical = new ClusterState();
+    private final PartitionIndex index = new PartitionIndex();
+    private final Change question;
+    private final PartitionReconciler partitions;
+    private final Drains drains;
+    private final Workers workers;
+    private final Replacement replacement;
+
+    ChangePlanner(ClusterState state, ActiveController active, Change question, Now now) {
+        hypothetical.replaceWith(state);
+        index.rebuild(hypothetical);
+        this.question = question;
+        this.partitions = active.partitions();
+        this.drains = active.drains();
+        this.workers = active.workers()
+                .whatIf(
+                        hypothetical,
+                        worker -> question instanceof Change.LoseZone(String lost) && Zones.isIn(worker.zone(), lost),
+                        now);
+        this.replacement = new Replacement(hypothetical, workers, index, ControllerRules.STANDARD);
+    }
+
+    ChangePlan plan() {
+        Optional<String> problem = applyChange();
+        return new ChangePlan(
+                problem,
+                problem.isPresent()
+                        ? List.of()
+                        : hypothetical.partitions().values().stream()
+                                .flatMap(partition -> step(partition).stream())
+                                .toList());
+    }
+
+    /** Makes the change, or says what speaks against it. */
+    private Optional<String> applyChange() {
+        return switch (question) {
+            case Change.Drain(List<String> ids) -> {
+                WorkersDrained drained = new WorkersDrained(ids, true);
+                yield drains.problem(drained).or(() -> apply(drained));
+            }
+            case Change.Configure(SettingChange change) -> {
+                SettingRequests requests = new SettingRequests(hypothetical);
+                yield requests.problem(change).or(() -> apply(requests.record(change)));
+            }
+            case Change.LoseZone(String zone) ->
+                hypothetical.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), zone))
+                        ? Optional.empty()
+                        : Optional.of("no worker is in zone " + zone);
+        };
+    }
+
+    private Optional<String> apply(MetadataRecord record) {
+        hypothetical.apply(new MetadataCommand(0, List.of(record)), 0);
+        return Optional.empty();
+    }
+
+    private Optional<ChangePlan.Step> step(PartitionState partition) {
+        PartitionTracker watch = partitions.tracker(partition.partition());
+        boolean recoverable = new SurvivingReplicas(
+                        partition.partition(), hypothetical, watch, workers, false, Map.of())
+                .isLossless();
+        Configuration current = partition.effectiveConfiguration();
+        Configuration goal = recoverable ? goal(partition) : current;
+        List<Member> receivers = without(goal, current);
+        int missing = Math.max(
+                0,
+                hypothetical.settings().orElseThrow().replicas()
+                        - (int) goal.members().stream()
+                                .filter(member -> !workers.lost(member) && !workers.drained(member))
+                                .count());
+        ChangePlan.Writes writes = recoverable ? writes(current, goal) : ChangePlan.Writes.WAIT_FOR_RETURN;
+        if (goal.equals(current) && missing == 0 && writes == ChangePlan.Writes.GO_ON) {
+            return Optional.empty();
+        }
+        return Optional.of(new ChangePlan.Step(
+                partition.partition(),
+                without(current, goal).stream().map(Member::worker).toList(),
+                receivers.stream().map(Member::worker).toList(),
+                receivers.stream()
+                        .mapToLong(receiver -> bytesLeft(partition, watch, receiver))
+                        .sum(),
+                writes,
+                missing));
+    }
+
+    /** The configuration after the move under way and the next one. It counts as load for the partitions that follow. */
+    private Configuration goal(PartitionState partition) {
+        Configuration next = partition.move().map(Move::target).orElse(partition.configuration());
+        Configuration goal =
+                replacement.desired(with(partition, next), new MetadataBatch()).orElse(next);
+        index.update(with(partition, goal));
+        return goal;
+    }
+
+    /** The partition with that configuration, after a leader that is to go has gone. */
+    private PartitionState with(PartitionState partition, Configuration configuration) {
+        return new PartitionState(
+                partition.partition(),
+                partition.term(),
+                configuration,
+                partition.elected().filter(elected -> workers.healthy(elected.leader())),
+                partition.term(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+    }
+
+    private ChangePlan.Writes writes(Configuration current, Configuration goal) {
+        if (workers.canCommit(current)) {
+            return ChangePlan.Writes.GO_ON;
+        }
+        return workers.canCommit(goal) ? ChangePlan.Writes.WAIT_FOR_COPY : ChangePlan.Writes.WAIT_FOR_WORKERS;
+    }
+
+    private static long bytesLeft(PartitionState partition, PartitionTracker watch, Member receiver) {
+        long size = watch.reports.values().stream()
+                .mapToLong(PartitionReport::sizeBytes)
+                .reduce(0, Math::max);
+        int percent = watch.leaderReport(partition).stream()
+                .flatMap(report -> report.peers().stream())
+                .filter(peer -> peer.member().equals(receiver))
+                .mapToInt(peer -> peer.close() ? 100 : peer.snapshotPercent())
+                .reduce(0, Math::max);
+        return partition.configuration().contains(receiver) ? 0 : size * (100 - percent) / 100;
+    }
+
+    private static List<Member> without(Configuration all, Configuration some) {
+        return all.members().stream().filter(member -> !some.contains(member)).toList();
+    }
+}

@@ -1,0 +1,35 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.ControllerEffect.Log;
+import io.quorate.core.controller.ControllerEffect.Log.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Says why partitions are arranged anew: each reason at once, and then only so often, for all partitions together. */
+final class ChangeReasonLogger {
+    private static final long INTERVAL_MILLIS = 10_000;
+
+    private final SortedMap<String, Integer> pending = new TreeMap<>();
+    private final Map<String, Long> loggedNanos = new TreeMap<>();
+
+    /** Takes reasons with the number of partitions of each. */
+    void add(Map<String, Integer> reasons) {
+        reasons.forEach((reason, count) -> pending.merge(reason, count, Integer::sum));
+    }
+
+    /** Says the reasons whose time has come. */
+    void log(Now now, Consumer<ControllerEffect> effects) {
+        loggedNanos.values().removeIf(then -> now.hasElapsed(then, INTERVAL_MILLIS));
+        for (Map.Entry<String, Integer> each : List.copyOf(pending.entrySet())) {
+            if (loggedNanos.putIfAbsent(each.getKey(), now.monotonicNanos()) == null) {
+                pending.remove(each.getKey());
+                String partitions = each.getValue() == 1 ? " partition: " : " partitions: ";
+                effects.accept(new Log(Severity.INFO, each.getValue() + partitions + each.getKey()));
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Collects orders so that a worker gets those of all its partitions in one message. */
+final class DirectiveOutbox {
+    /** The most orders in one message. */
+    private static final int MAX_DIRECTIVES_PER_MESSAGE = 16_384;
+
+    private final SortedMap<String, List<Directive>> directives = new TreeMap<>();
+
+    void add(String worker, Directive directive) {
+        directives.computeIfAbsent(worker, id -> new ArrayList<>()).add(directive);
+    }
+
+    void flush(Consumer<ControllerEffect> effects) {
+        directives.forEach((worker, all) -> {
+            for (int from = 0; from < all.size(); from += MAX_DIRECTIVES_PER_MESSAGE) {
+                int to = Math.min(all.size(), from + MAX_DIRECTIVES_PER_MESSAGE);
+                effects.accept(new ControllerEffect.SendOrders(worker, new Message.Directives(all.subList(from, to))));
+            }
+        });
+        directives.clear();
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.Members;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * What a partition's workers have to be told so that they come to be as decided: always derived from what was decided
+ * and heard, so that a lost order is given again and one that is obeyed is not.
+ */
+final class DirectivePlanner {
+    private final Workers workers;
+
+    DirectivePlanner(Workers workers) {
+        this.workers = workers;
+    }
+
+    /** Gives the orders with the workers they are for, for each worker in the order in which it is to obey. */
+    void plan(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+        if (partition.elected().isEmpty()) {
+            fence(partition, tracker, sink);
+        } else {
+            createMissing(partition, tracker, sink);
+            lead(partition, partition.elected().get(), tracker, sink);
+        }
+        createLearners(partition, tracker, sink);
+        drop(partition, tracker, sink);
+    }
+
+    private void fence(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+        for (Member member : partition.fenceTargets()) {
+            if (tracker.fenced.containsKey(member) || !workers.hasCurrentDisk(member)) {
+                continue;
+            }
+            boolean fresh = !partition.isRetained(member) && !holds(member, tracker);
+            if (fresh || isMissing(member, tracker)) {
+                sink.accept(member.worker(), create(partition, member));
+            }
+            sink.accept(
+                    member.worker(),
+                    new Directive.Fence(partition.partition(), partition.term(), tracker.releasedTerm));
+        }
+    }
+
+    private void lead(
+            PartitionState partition,
+            ElectedLeader elected,
+            PartitionTracker tracker,
+            BiConsumer<String, Directive> sink) {
+        String leader = elected.leader().worker();
+        Optional<PartitionReport> leads = tracker.leaderReport(partition);
+        if (!workers.is(elected)) {
+            return;
+        }
+        if (leads.isEmpty()) {
+            sink.accept(
+                    leader,
+                    new Directive.Lead(
+                            partition.partition(),
+                            partition.term(),
+                            partition.configuration(),
+                            partition.learners(),
+                            elected.incarnation()));
+        } else if (!reportedLearners(leads.get()).equals(sorted(partition.learners()))) {
+            sink.accept(
+                    leader, new Directive.SetLearners(partition.partition(), partition.term(), partition.learners()));
+        }
+    }
+
+    private static Set<Member> reportedLearners(PartitionReport report) {
+        return sorted(report.peers().stream()
+                .filter(PeerProgress::learner)
+                .map(PeerProgress::member)
+                .toList());
+    }
+
+    private static SortedSet<Member> sorted(List<Member> members) {
+        SortedSet<Member> sorted = new TreeSet<>(Members.ORDER);
+        sorted.addAll(members);
+        return sorted;
+    }
+
+    /**
+     * A member that holds no replica on its disk lost it to an order to drop it that came late, or never had one: in
+     * both cases it acknowledged nothing as this member, and an empty replica is the truth.
+     */
+    private void createMissing(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+        for (Member member : partition.configuration().members()) {
+            if (isMissing(member, tracker)) {
+                sink.accept(member.worker(), create(partition, member));
+            }
+        }
+    }
+
+    private void createLearners(
+            PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+        for (Member learner : partition.learners()) {
+            if (workers.hasCurrentDisk(learner) && !holds(learner, tracker)) {
+                sink.accept(learner.worker(), create(partition, learner));
+            }
+        }
+    }
+
+    /**
+     * A replica goes when nothing may need it: neither a kept configuration nor the present one.
+     * Action {@code OrderDrop}.
+     */
+    private void drop(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
+        for (String holder : tracker.reports.keySet()) {
+            workers.memberOf(holder)
+                    .filter(member -> !partition.needs(member))
+                    .ifPresent(
+                            member -> sink.accept(holder, new Directive.Drop(partition.partition(), partition.term())));
+        }
+    }
+
+    private boolean isMissing(Member member, PartitionTracker tracker) {
+        return workers.hasCurrentDisk(member)
+                && !holds(member, tracker)
+                && (tracker.missing.contains(member) || workers.reportedFully(member));
+    }
+
+    private static boolean holds(Member member, PartitionTracker tracker) {
+        return tracker.reports.containsKey(member.worker());
+    }
+
+    private static Directive create(PartitionState partition, Member member) {
+        return new Directive.Create(partition.partition(), partition.term(), member);
+    }
+}

@@ -1,0 +1,200 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.leadership.Election;
+import io.quorate.core.controller.leadership.LeaderMonitor;
+import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.placement.PartitionIndex;
+import io.quorate.core.controller.placement.Replacement;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.controller.state.ElectedLeader;
+import io.quorate.core.controller.state.MetadataBatch;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.StateChanges;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Walks the partitions that something happened to, and only those: what is wanted of their workers is ordered at once,
+ * what is to be decided about them waits for the decision before to be made.
+ */
+final class PartitionReconciler {
+    private static final long RECHECK_MILLIS = 50;
+    private static final long RECENT_TERM_MILLIS = 3_000;
+    private static final int OLD_TERM_SLOWDOWN = 10;
+    private static final int UNSETTLED_PER_EXTRA_MILLI = 32;
+
+    private final ClusterState state;
+    private final Workers workers;
+    private final PartitionIndex index = new PartitionIndex();
+    private final SortedMap<Integer, PartitionTracker> trackers = new TreeMap<>();
+    private final Election election;
+    private final LeaderMonitor leadership;
+    private final Replacement replacement;
+    private final DirectivePlanner planner;
+
+    /** Something happened to them since they were looked at. */
+    private final BitSet dirty = new BitSet();
+
+    /** They were looked at, but nothing could be decided at that time. */
+    private final BitSet awaitingProposal = new BitSet();
+
+    /** They are looked at again and again until they are as they should be. */
+    private final BitSet unsettled = new BitSet();
+
+    private int unsettledCount;
+
+    PartitionReconciler(ClusterState state, Workers workers, ControllerRules rules, Now now) {
+        this.state = state;
+        this.workers = workers;
+        this.election = new Election(state, workers, rules);
+        this.leadership = new LeaderMonitor(state, workers, election);
+        this.replacement = new Replacement(state, workers, index, rules);
+        this.planner = new DirectivePlanner(workers);
+        index.rebuild(state);
+        int unestablished = index.unestablished().cardinality();
+        state.partitions().values().forEach(partition -> track(partition, unestablished, now));
+    }
+
+    PartitionIndex index() {
+        return index;
+    }
+
+    Replacement replacement() {
+        return replacement;
+    }
+
+    PartitionTracker tracker(int partition) {
+        return trackers.computeIfAbsent(partition, PartitionTracker::new);
+    }
+
+    /** Marks a partition to be looked at, as something was heard of it. */
+    void markDirty(int partition) {
+        dirty.set(partition);
+    }
+
+    /** Marks all partitions of a worker; orders that it did not obey are given again at once. */
+    void markWorkerDirty(String worker) {
+        BitSet all = index.of(worker);
+        dirty.or(all);
+        all.stream().forEach(partition -> tracker(partition).backoff.reset());
+    }
+
+    /** Marks the partitions that wait for a worker or for their turn to be repaired. */
+    void markPendingRepairsDirty() {
+        dirty.or(replacement.pendingRepairs());
+    }
+
+    void markAllDirty() {
+        state.partitions().keySet().forEach(dirty::set);
+    }
+
+    /** Takes in what committed decisions changed. */
+    void applied(StateChanges changes, Now now) {
+        changes.partitions().stream().forEach(number -> state.partition(number).ifPresent(this::index));
+        int unestablished = index.unestablished().cardinality();
+        changes.partitions().stream()
+                .forEach(
+                        number -> state.partition(number).ifPresent(partition -> track(partition, unestablished, now)));
+    }
+
+    private void index(PartitionState partition) {
+        int number = partition.partition();
+        boolean moved = index.repairs().get(number) || index.balances().get(number);
+        index.update(partition);
+        if (moved && partition.move().isEmpty()) {
+            markPendingRepairsDirty();
+        }
+    }
+
+    private void track(PartitionState partition, int unestablished, Now now) {
+        tracker(partition.partition()).update(partition, unestablished, now);
+        dirty.set(partition.partition());
+    }
+
+    /** Looks again at those whose time has come. */
+    void markDueDirty(Now now) {
+        for (int p = unsettled.nextSetBit(0); p >= 0; p = unsettled.nextSetBit(p + 1)) {
+            if (now.monotonicNanos() - tracker(p).recheckAtNanos >= 0) {
+                dirty.set(p);
+            }
+        }
+    }
+
+    /** Whether there are partitions, and all of them as they should be. */
+    boolean isQuiescent() {
+        return !trackers.isEmpty()
+                && unsettledCount == 0
+                && dirty.isEmpty()
+                && awaitingProposal.isEmpty()
+                && replacement.pendingRepairs().isEmpty();
+    }
+
+    /** Orders what is wanted of the workers of partitions that something happened to. */
+    void sendDirectives(Now now, DirectiveOutbox outbox) {
+        for (int p = dirty.nextSetBit(0); p >= 0; p = dirty.nextSetBit(p + 1)) {
+            int number = p;
+            state.partition(number).ifPresent(partition -> sendDirectives(partition, tracker(number), now, outbox));
+        }
+        awaitingProposal.or(dirty);
+        dirty.clear();
+    }
+
+    private void sendDirectives(PartitionState partition, PartitionTracker tracker, Now now, DirectiveOutbox outbox) {
+        boolean[] wanted = new boolean[1];
+        boolean due = tracker.backoff.due(now);
+        planner.plan(partition, tracker, (worker, directive) -> {
+            wanted[0] = true;
+            if (due) {
+                outbox.add(worker, directive);
+            }
+        });
+        if (wanted[0] && due) {
+            tracker.backoff.sent(now);
+        }
+        boolean settled = !wanted[0] && settled(partition, tracker);
+        if (unsettled.get(partition.partition()) == settled) {
+            unsettled.flip(partition.partition());
+            unsettledCount += settled ? -1 : 1;
+        }
+        tracker.recheckAtNanos = now.monotonicNanos() + recheckDelayMillis(tracker, now) * Now.NANOS_PER_MILLI;
+    }
+
+    private boolean settled(PartitionState partition, PartitionTracker tracker) {
+        return partition.established()
+                && partition.move().isEmpty()
+                && partition
+                        .elected()
+                        .map(ElectedLeader::leader)
+                        .filter(leader -> workers.healthy(leader) && !tracker.isDamaged(leader))
+                        .isPresent();
+    }
+
+    private long recheckDelayMillis(PartitionTracker tracker, Now now) {
+        boolean recent = !now.hasElapsed(tracker.termSinceNanos, RECENT_TERM_MILLIS);
+        long extraMillis = unsettledCount / UNSETTLED_PER_EXTRA_MILLI;
+        return (RECHECK_MILLIS + extraMillis) * (recent ? 1 : OLD_TERM_SLOWDOWN);
+    }
+
+    /** Decides about every partition that was looked at since the last time. */
+    void propose(Now now, MetadataBatch batch) {
+        for (int p = awaitingProposal.nextSetBit(0); p >= 0; p = awaitingProposal.nextSetBit(p + 1)) {
+            int number = p;
+            state.partition(number).ifPresent(partition -> propose(partition, tracker(number), now, batch));
+        }
+        awaitingProposal.clear();
+    }
+
+    private void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
+        Optional<ElectedLeader> elected = partition.elected();
+        if (elected.isEmpty()) {
+            election.propose(partition, tracker, now, batch);
+        } else if (!leadership.propose(partition, elected.get(), tracker, now, batch)) {
+            replacement.propose(partition, tracker, now, batch);
+        }
+    }
+}

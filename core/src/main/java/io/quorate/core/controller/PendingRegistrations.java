@@ -1,0 +1,103 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.liveness.Admission;
+import io.quorate.core.controller.liveness.Admission.Verdict;
+import io.quorate.core.controller.state.ClusterSettings;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.MetadataBatch;
+import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
+import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.HeartbeatResponse.NotActive;
+import io.quorate.core.message.HeartbeatResponse.NotReady;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Heartbeats of processes that are to be registered first; each is answered when that is decided. */
+final class PendingRegistrations {
+    private record Waiting(long requestId, Heartbeat heartbeat) {}
+
+    private final ClusterState state;
+    private final Admission admission;
+    private final SortedMap<String, Waiting> waiting = new TreeMap<>();
+
+    PendingRegistrations(ClusterState state, Admission admission) {
+        this.state = state;
+        this.admission = admission;
+    }
+
+    void add(long requestId, Heartbeat heartbeat, Consumer<ControllerEffect> effects) {
+        Waiting before = waiting.put(heartbeat.worker(), new Waiting(requestId, heartbeat));
+        if (before != null) {
+            respond(before.requestId, new NotReady("it is being registered"), effects);
+        }
+        if (waiting.size() > SettingRequests.MAX_WAITING) {
+            respond(waiting.pollLastEntry().getValue().requestId, new NotReady("too many workers register"), effects);
+        }
+    }
+
+    /** Puts those that can be registered into the batch and answers those that cannot. */
+    void propose(Now now, MetadataBatch batch, Consumer<ControllerEffect> effects) {
+        boolean quorumUnset =
+                state.settings().flatMap(ClusterSettings::writeQuorum).isEmpty();
+        Optional<Integer> proposedQuorum = Optional.empty();
+        List<Waiting> all = new ArrayList<>(waiting.values());
+        for (Waiting each : all) {
+            Optional<Integer> wanted = each.heartbeat.writeQuorum();
+            if (quorumUnset && proposedQuorum.isPresent() && wanted.isPresent() && !proposedQuorum.equals(wanted)) {
+                continue;
+            }
+            switch (admission.evaluate(each.heartbeat, now)) {
+                case Verdict.Register register -> {
+                    batch.add(new WorkerRegistered(register.worker()));
+                    proposedQuorum = proposedQuorum.or(() -> wanted);
+                }
+                case Verdict.Known known -> drop(each, new NotReady("try again"), effects);
+                case Verdict.Wait wait -> drop(each, new NotReady(wait.reason()), effects);
+                case Verdict.Reject reject -> drop(each, reject.answer(), effects);
+            }
+        }
+        if (quorumUnset) {
+            proposedQuorum.ifPresent(quorum ->
+                    batch.add(new SettingsChanged(state.settings().orElseThrow().replicas(), quorum)));
+        }
+    }
+
+    private void drop(Waiting each, HeartbeatResponse response, Consumer<ControllerEffect> effects) {
+        waiting.remove(each.heartbeat.worker());
+        respond(each.requestId, response, effects);
+    }
+
+    /** Registrations were committed: hands over the heartbeats of those that are registered now. */
+    void applied(BiConsumer<Long, Heartbeat> registered) {
+        for (Waiting each : new ArrayList<>(waiting.values())) {
+            Heartbeat heartbeat = each.heartbeat;
+            boolean done = state.worker(heartbeat.worker())
+                    .filter(worker -> worker.disk().equals(heartbeat.disk())
+                            && worker.incarnation() == heartbeat.incarnation()
+                            && worker.address().equals(heartbeat.address()))
+                    .isPresent();
+            if (done) {
+                waiting.remove(heartbeat.worker());
+                registered.accept(each.requestId, heartbeat);
+            }
+        }
+    }
+
+    /** Answers everybody who waits, as this controller is not active any more. */
+    void close(Optional<String> activeController, Consumer<ControllerEffect> effects) {
+        waiting.values().forEach(each -> respond(each.requestId, new NotActive(activeController), effects));
+        waiting.clear();
+    }
+
+    private static void respond(long requestId, HeartbeatResponse response, Consumer<ControllerEffect> effects) {
+        effects.accept(new ControllerEffect.HeartbeatReply(requestId, response));
+    }
+}

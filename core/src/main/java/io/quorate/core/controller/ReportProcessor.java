@@ -1,0 +1,196 @@
+package io.quorate.core.controller;
+
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.leadership.PartitionTracker;
+import io.quorate.core.controller.liveness.Admission;
+import io.quorate.core.controller.liveness.WorkerTracker;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RetainedConfiguration;
+import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Takes in what workers say of themselves and of their replicas. */
+final class ReportProcessor {
+    private final ClusterState state;
+    private final Workers workers;
+    private final PartitionReconciler partitions;
+    private final Admission admission;
+
+    ReportProcessor(ClusterState state, Workers workers, PartitionReconciler partitions, Admission admission) {
+        this.state = state;
+        this.workers = workers;
+        this.partitions = partitions;
+        this.admission = admission;
+    }
+
+    /**
+     * A heartbeat of a registered process.
+     *
+     * @return whether it reports trouble that it did not report before
+     */
+    boolean heartbeat(Heartbeat heartbeat, Now now) {
+        WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
+        boolean drainingBefore = tracker.draining;
+        boolean goodBefore = tracker.healthy();
+        tracker.heartbeatReceived(heartbeat, now);
+        boolean newEvidence = recordFailureEvidence(tracker, heartbeat);
+        boolean changed = !workers.heartbeatReceived(tracker, now).isEmpty() || drainingBefore != tracker.draining;
+        recordReplicas(tracker, heartbeat);
+        if (changed || goodBefore != tracker.healthy()) {
+            partitions.markWorkerDirty(tracker.id);
+            partitions.markPendingRepairsDirty();
+        }
+        return newEvidence;
+    }
+
+    private boolean recordFailureEvidence(WorkerTracker tracker, Heartbeat heartbeat) {
+        SortedSet<String> unreachable = new TreeSet<>(heartbeat.unreachable());
+        boolean changed = !unreachable.equals(tracker.unreachable);
+        tracker.unreachable = unreachable;
+        BitSet stalled = new BitSet();
+        heartbeat.stalled().stream().filter(partition -> partition >= 0).forEach(stalled::set);
+        tracker.stalled = stalled;
+        stalled.stream().forEach(partitions::markDirty);
+        return changed || !stalled.isEmpty();
+    }
+
+    private void recordReplicas(WorkerTracker tracker, Heartbeat heartbeat) {
+        BitSet reported = new BitSet();
+        for (PartitionReport report : heartbeat.reports()) {
+            if (!exists(report.partition())) {
+                continue;
+            }
+            reported.set(report.partition());
+            tracker.held.set(report.partition());
+            PartitionTracker partition = partitions.tracker(report.partition());
+            PartitionReport before = partition.reports.put(tracker.id, report);
+            partition.missing.removeIf(member -> member.worker().equals(tracker.id));
+            if (before == null || needsReconciling(before, report)) {
+                partitions.markDirty(report.partition());
+            }
+        }
+        if (heartbeat.full()) {
+            BitSet gone = (BitSet) tracker.held.clone();
+            gone.andNot(reported);
+            gone.stream().forEach(partition -> notHeld(tracker, partition));
+            if (!tracker.fullReport) {
+                tracker.fullReport = true;
+                partitions.markWorkerDirty(tracker.id);
+            }
+        }
+    }
+
+    private boolean exists(int partition) {
+        return partition >= 0
+                && state.settings().map(all -> partition < all.partitions()).orElse(false);
+    }
+
+    /** Whether something may be to be decided or ordered because of it; progress of writes alone is not. */
+    private static boolean needsReconciling(PartitionReport before, PartitionReport after) {
+        return before.term() != after.term()
+                || before.role() != after.role()
+                || before.established() != after.established()
+                || before.damaged() != after.damaged()
+                || !learners(before).equals(learners(after));
+    }
+
+    private static List<PeerProgress> learners(PartitionReport report) {
+        return report.peers().stream().filter(PeerProgress::learner).toList();
+    }
+
+    private void notHeld(WorkerTracker tracker, int partition) {
+        tracker.held.clear(partition);
+        partitions.tracker(partition).reports.remove(tracker.id);
+        partitions.markDirty(partition);
+    }
+
+    /** Takes in the answer to an order. */
+    void handleReply(DirectiveReply reply) {
+        Member from = reply.from();
+        if (!exists(reply.partition()) || !workers.hasCurrentDisk(from)) {
+            return;
+        }
+        PartitionTracker tracker = partitions.tracker(reply.partition());
+        Optional<PartitionState> partition = state.partition(reply.partition());
+        if (partition.isEmpty()) {
+            return;
+        }
+        switch (reply) {
+            case DirectiveReply.Fenced fenced -> fenced(fenced, partition.get(), tracker);
+            case DirectiveReply.LeaseReleased released -> released(from, released.term(), partition.get(), tracker);
+            case DirectiveReply.TermTooOld tooOld -> tracker.termOnDisk = Math.max(tracker.termOnDisk, tooOld.term());
+            case DirectiveReply.NotHeld notHeld -> {
+                workers.find(from.worker()).ifPresent(worker -> notHeld(worker, notHeld.partition()));
+                tracker.missing.add(from);
+            }
+        }
+        partitions.markDirty(reply.partition());
+    }
+
+    /**
+     * An answer to a fence counts only in the greatest term, from the disk that was asked, and from the registered
+     * process.
+     */
+    private void fenced(DirectiveReply.Fenced reply, PartitionState partition, PartitionTracker tracker) {
+        Member from = reply.from();
+        boolean registered =
+                state.incarnationOf(from) == reply.incarnation() && !admission.isDisputed(from, reply.incarnation());
+        boolean expected = partition.term() == reply.term()
+                && partition.elected().isEmpty()
+                && partition.fenceTargets().contains(from);
+        if (!registered || !expected) {
+            return;
+        }
+        LogPosition last = reply.last();
+        tracker.fenced.put(from, last);
+        tracker.missing.remove(from);
+        lastLeader(partition)
+                .filter(retained -> retained.elected().leader().equals(from))
+                .ifPresent(retained -> released(from, retained.term(), partition, tracker));
+    }
+
+    /**
+     * Notes that the last leader serves nobody any more, so that the others need not wait for the lease they granted.
+     */
+    private void released(Member from, long term, PartitionState partition, PartitionTracker tracker) {
+        lastLeader(partition)
+                .filter(retained -> retained.elected().leader().equals(from) && retained.term() <= term)
+                .filter(retained -> partition.elected().isEmpty() && tracker.releasedTerm < retained.term())
+                .ifPresent(retained -> {
+                    tracker.releasedTerm = retained.term();
+                    tracker.backoff.reset();
+                });
+    }
+
+    private static Optional<RetainedConfiguration> lastLeader(PartitionState partition) {
+        return partition.retained().isEmpty()
+                ? Optional.empty()
+                : Optional.of(partition.retained().getLast());
+    }
+
+    /** Forgets what a worker said, as its process was started anew. */
+    void restarted(String worker, Now now) {
+        WorkerTracker tracker = workers.tracker(worker, now);
+        tracker.held.stream().forEach(partition -> {
+            partitions.tracker(partition).forget(worker);
+            partitions.markDirty(partition);
+        });
+        BitSet concerned = partitions.index().of(worker);
+        concerned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
+        tracker.restarted(now);
+        workers.all().forEach(other -> other.unreachable.remove(worker));
+        partitions.markWorkerDirty(worker);
+        partitions.markPendingRepairsDirty();
+    }
+}

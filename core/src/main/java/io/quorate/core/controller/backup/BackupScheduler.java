@@ -1,0 +1,288 @@
+package io.quorate.core.controller.backup;
+
+import io.quorate.core.backup.BackupFile;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.backup.CatalogPage;
+import io.quorate.core.backup.Coverage;
+import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.message.BackupMessage.CommitPositions;
+import io.quorate.core.message.BackupMessage.Round;
+import io.quorate.core.message.BackupMessage.Stored;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A running backup, as the active controller sees it: it takes marks, gathers the files that workers have stored, and
+ * orders a full copy where the last one is old or the increments have a gap. Not thread-safe.
+ */
+public final class BackupScheduler {
+    public static final long ROUND_MILLIS = 1_000;
+
+    /** Entries that have not reached the target after so long, with nothing in their way, are taken for lost. */
+    static final long GAP_MILLIS = 6_000;
+
+    /** How many of the last marks are watched for becoming restorable. */
+    private static final int TRACKED_POINTS = 16;
+
+    private static final int MAX_WRITTEN_FILES = 1_024;
+
+    /** A partition that has not answered for so many rounds is reported. An election takes fewer. */
+    private static final int MAX_MISSED_ROUNDS = 5;
+
+    private static final int MAX_NAMED_PARTITIONS = 8;
+
+    private static final class Partition {
+        /** The rounds since a leader last reported the end of its log. */
+        int missedRounds;
+
+        /** The last end that a leader told. */
+        LogPosition end = LogPosition.START;
+        /** An earlier end that the files should reach next, and since when they should. */
+        LogPosition awaited = LogPosition.START;
+
+        long awaitedNanos;
+        /** The last end that they did reach. */
+        LogPosition covered = LogPosition.START;
+
+        OptionalLong fullBackupMillis = OptionalLong.empty();
+    }
+
+    private record Report(Stored stored, long receivedNanos) {}
+
+    private final BackupPlan plan;
+    private final long token;
+    private final List<Partition> partitions;
+    private final RestorePointBuffer restorePoints;
+    private final Deque<RestorePoint> tracked = new ArrayDeque<>();
+    private final Map<String, Report> reports = new TreeMap<>();
+    private final Set<String> catalogued = new TreeSet<>();
+    private Coverage coverage = new Coverage();
+    private boolean labelled;
+    private boolean writable;
+    private Optional<RestorePoint> newest = Optional.empty();
+
+    /** @param token drawn at random */
+    public BackupScheduler(BackupPlan plan, long token, int partitions) {
+        this.plan = plan;
+        this.token = token;
+        this.partitions = Stream.generate(Partition::new).limit(partitions).toList();
+        this.restorePoints = new RestorePointBuffer(partitions);
+    }
+
+    /** Takes over what the catalog has, before anything is added to it. Marks are taken meanwhile. */
+    public void opened(Coverage found, Optional<RestorePoint> restorable) {
+        labelled = true;
+        coverage = found;
+        newest = restorable;
+        for (int number = 0; number < partitions.size(); number++) {
+            partitions.get(number).fullBackupMillis = found.newestCopy(number).stream()
+                    .mapToLong(FullCopy::takenMillis)
+                    .filter(taken -> taken >= plan.startedMillis())
+                    .findAny();
+        }
+    }
+
+    /** The next round, by worker. */
+    public Map<String, Round> nextRound(ClusterMap map, Now now) {
+        partitions.forEach(partition -> partition.missedRounds++);
+        reports.values().removeIf(report -> now.hasElapsed(report.receivedNanos(), GAP_MILLIS));
+        boolean blocked = !writable
+                || stored().anyMatch(each -> each.catchingUp() && each.problem().isEmpty());
+        Map<String, Round> rounds = new TreeMap<>();
+        map.workers()
+                .keySet()
+                .forEach(worker -> rounds.put(
+                        worker,
+                        new Round(
+                                plan,
+                                token,
+                                now.monotonicNanos(),
+                                new TreeMap<>(),
+                                new ArrayList<>(),
+                                catalogued(worker),
+                                labelled)));
+        for (PartitionRoute route : map.routes().values()) {
+            Partition partition = partitions.get(route.partition());
+            Optional<Round> leader =
+                    route.leader().map(Member::worker).filter(this::canStore).map(rounds::get);
+            trackCoverage(route.partition(), blocked || leader.isEmpty(), now);
+            if (writable && needsFullBackup(partition, now)) {
+                leader.ifPresent(round -> round.toCopy().add(route.partition()));
+            }
+            for (Member member : route.configuration().members()) {
+                Optional.ofNullable(rounds.get(member.worker()))
+                        .ifPresent(round -> round.covered().put(route.partition(), partition.covered));
+            }
+        }
+        catalogued.clear();
+        rounds.values().forEach(round -> catalogued.addAll(round.catalogued()));
+        return rounds;
+    }
+
+    private List<String> catalogued(String worker) {
+        return Optional.ofNullable(reports.get(worker)).stream()
+                .flatMap(report -> report.stored().files().stream())
+                .map(BackupFile::name)
+                .filter(catalogued::contains)
+                .toList();
+    }
+
+    private boolean canStore(String worker) {
+        Report report = reports.get(worker);
+        return report != null && report.stored().problem().isEmpty();
+    }
+
+    private void trackCoverage(int number, boolean blocked, Now now) {
+        Partition partition = partitions.get(number);
+        boolean reached = coverage.chainTo(number, partition.awaited).isPresent();
+        if (reached) {
+            partition.covered = partition.awaited;
+        }
+        if (reached || blocked || partition.awaited.equals(LogPosition.START)) {
+            partition.awaited = partition.end;
+            partition.awaitedNanos = now.monotonicNanos();
+        }
+    }
+
+    private boolean needsFullBackup(Partition partition, Now now) {
+        return partition.fullBackupMillis.isEmpty()
+                || Math.abs(now.wallMillis() - partition.fullBackupMillis.getAsLong()) >= plan.everyMillis()
+                || now.hasElapsed(partition.awaitedNanos, GAP_MILLIS);
+    }
+
+    public void received(CommitPositions reply, Now now) {
+        reply.ends().forEach((partition, end) -> {
+            if (reply.token() == token && partition < partitions.size()) {
+                partitions.get(partition).end = end;
+                partitions.get(partition).missedRounds = 0;
+                restorePoints.received(partition, reply.requestedNanos(), end, now);
+            }
+        });
+    }
+
+    public void received(String worker, Stored stored, Now now) {
+        if (stored.token() == token) {
+            reports.put(worker, new Report(stored, now.monotonicNanos()));
+        }
+    }
+
+    /** What to add to the catalog next. Say {@link #written} or {@link #notWritten} before asking again. */
+    public CatalogPage unwritten() {
+        List<BackupFile> files = stored().flatMap(each -> each.files().stream())
+                .filter(file -> !catalogued.contains(file.name()))
+                .limit(MAX_WRITTEN_FILES)
+                .toList();
+        return files.isEmpty() && !restorePoints.areDue()
+                ? CatalogPage.EMPTY
+                : new CatalogPage(files, restorePoints.unwritten());
+    }
+
+    public void written(CatalogPage added, Now now) {
+        writable = true;
+        for (BackupFile file : added.files()) {
+            catalogued.add(file.name());
+            coverage.add(file);
+            if (file instanceof FullCopy copy && copy.partition() < partitions.size()) {
+                Partition partition = partitions.get(copy.partition());
+                partition.fullBackupMillis = OptionalLong.of(now.wallMillis());
+                partition.awaited = copy.position();
+                partition.awaitedNanos = now.monotonicNanos();
+            }
+        }
+        restorePoints.written(added.restorePoints());
+        tracked.addAll(added.restorePoints());
+        while (tracked.size() > TRACKED_POINTS) {
+            tracked.removeFirst();
+        }
+        tracked.reversed().stream().filter(coverage::reaches).findFirst().ifPresent(this::reached);
+    }
+
+    /** What the newest restorable mark does not need may be pruned, so nothing relies on it from now on. */
+    private void reached(RestorePoint point) {
+        newest = Optional.of(point);
+        for (int number = 0; number < partitions.size(); number++) {
+            coverage.chainTo(number, point.ends().get(number)).ifPresent(chain -> coverage.discardBefore(chain.copy()));
+        }
+    }
+
+    public void notWritten() {
+        writable = false;
+    }
+
+    /** The last mark that can be restored. */
+    public Optional<RestorePoint> newest() {
+        return newest;
+    }
+
+    /**
+     * The last mark whose state can be restored. In an idle cluster it may be later than {@link #newest}, since it has
+     * the same ends and only waits for its batch. That does not count while the target fails or a flush is pending.
+     */
+    public Optional<RestorePoint> current() {
+        return newest.filter(_ -> writable)
+                .flatMap(restorePoints::lastRepeating)
+                .or(() -> newest);
+    }
+
+    /** Ends the wait of an idle cluster's marks; returns whether the catalog lacks more than the last round's. */
+    public boolean flush() {
+        return restorePoints.flush() > 1 && writable;
+    }
+
+    /** How many partitions wait for a full copy. */
+    public int fullBackupsDue(Now now) {
+        return (int) partitions.stream()
+                .filter(partition -> needsFullBackup(partition, now))
+                .count();
+    }
+
+    public long spooledBytes() {
+        return stored().mapToLong(Stored::spooledBytes).sum();
+    }
+
+    /** What keeps workers from storing or marks from being taken, a line each. */
+    public List<String> problems() {
+        List<String> ofWorkers = reports.entrySet().stream()
+                .filter(each -> !canStore(each.getKey()))
+                .map(each -> "worker " + each.getKey() + ": "
+                        + each.getValue().stored().problem())
+                .toList();
+        return ofWorkers.isEmpty() ? unresponsivePartitions().stream().toList() : ofWorkers;
+    }
+
+    /** A restore point needs an answer from the leader of every partition. */
+    private Optional<String> unresponsivePartitions() {
+        List<String> unresponsive = IntStream.range(0, partitions.size())
+                .filter(number -> partitions.get(number).missedRounds > MAX_MISSED_ROUNDS)
+                .mapToObj(String::valueOf)
+                .toList();
+        int named = Math.min(MAX_NAMED_PARTITIONS, unresponsive.size());
+        return unresponsive.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        (named == 1 ? "partition " : "partitions ") + String.join(", ", unresponsive.subList(0, named))
+                                + (named < unresponsive.size() ? " and " + (unresponsive.size() - named) + " more" : "")
+                                + ": no restore point can be taken until every partition has a leader with a quorum;"
+                                + " 'quorate status' shows the cause and what to do");
+    }
+
+    private Stream<Stored> stored() {
+        return reports.values().stream().map(Report::stored);
+    }
+}

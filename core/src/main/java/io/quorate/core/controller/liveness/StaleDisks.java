@@ -1,0 +1,99 @@
+package io.quorate.core.controller.liveness;
+
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.message.Heartbeat;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Recognizes workers that start on an old copy of their disk, and holds those whose data may still be needed.
+ *
+ * <p>An old copy never votes. It is quarantined as soon as every partition can elect a leader without it. Until then
+ * it may have the newest data that is left, as when all volumes were restored from snapshots, so its worker is held:
+ * neither registered nor refused, until other replicas return or an operator salvages the cluster.
+ */
+public final class StaleDisks {
+    /** A worker counts as held for this long after its last heartbeat. */
+    private static final long HELD_MILLIS = 3_000;
+
+    private record Held(Heartbeat heartbeat, long receivedNanos) {}
+
+    private final ClusterState state;
+    private final Workers workers;
+    private final Watermarks watermarks;
+    private final ControllerRules rules;
+
+    /** At most one for each registered worker. */
+    private final SortedMap<String, Held> held = new TreeMap<>();
+
+    public StaleDisks(ClusterState state, Workers workers, Watermarks watermarks, ControllerRules rules) {
+        this.state = state;
+        this.workers = workers;
+        this.watermarks = watermarks;
+        this.rules = rules;
+    }
+
+    /** Whether the disk of a new process lacks something that it reported earlier. */
+    boolean isBehind(Heartbeat heartbeat) {
+        return heartbeat.software().level() >= FeatureLevel.V0_3
+                && rules.isStaleDisk(heartbeat.watermark(), watermarks.of(heartbeat.member()));
+    }
+
+    /**
+     * Holds the sender if some partition cannot elect a leader without its disk; returns whether it does.
+     *
+     * @param stale whether the state may lack decisions, so that no disk is known to be dispensable
+     */
+    boolean hold(Heartbeat heartbeat, boolean stale, Now now) {
+        Member disk = heartbeat.member();
+        held.remove(disk.worker());
+        boolean needed = state.worker(disk.worker()).isPresent() && (stale || isNeeded(disk, _ -> true));
+        if (needed) {
+            held.put(disk.worker(), new Held(heartbeat, now.monotonicNanos()));
+        }
+        return needed;
+    }
+
+    /**
+     * Whether some partition cannot elect a leader without the copy.
+     *
+     * @param reliable which of the workers that are up may be relied on
+     */
+    boolean isNeeded(Member disk, Predicate<String> reliable) {
+        return state.partitions().values().stream()
+                .filter(partition -> partition.isRetained(disk))
+                .anyMatch(partition -> {
+                    Set<Member> voters = partition.fenceTargets();
+                    voters.removeIf(member -> member.equals(disk)
+                            || !workers.alive(member)
+                            || held.containsKey(member.worker())
+                            || !reliable.test(member.worker()));
+                    return !ControllerRules.STANDARD.fenceIsComplete(partition, voters, workers::lost);
+                });
+    }
+
+    /** The worker runs on a disk that is accepted. */
+    void release(String worker) {
+        held.remove(worker);
+    }
+
+    /** The last heartbeat of each worker that is held, with its reports of all replicas. */
+    public List<Heartbeat> held(Now now) {
+        return held.values().stream()
+                .filter(each -> each.heartbeat().full() && !now.hasElapsed(each.receivedNanos(), HELD_MILLIS))
+                .map(Held::heartbeat)
+                .toList();
+    }
+
+    /** Whether the worker is held. */
+    public boolean holds(String worker, Now now) {
+        return held(now).stream().anyMatch(heartbeat -> heartbeat.worker().equals(worker));
+    }
+}

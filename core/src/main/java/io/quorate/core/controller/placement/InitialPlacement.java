@@ -1,0 +1,61 @@
+package io.quorate.core.controller.placement;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.liveness.Workers;
+import io.quorate.core.controller.state.ClusterSettings;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.MetadataBatch;
+import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
+import java.util.List;
+
+/**
+ * Makes the configurations of a new cluster: when as many workers as WORKERS names, else REPLICAS, have registered, or
+ * at least WRITE_QUORUM and none has joined for a while; they grow to REPLICAS as workers come.
+ */
+public final class InitialPlacement {
+    /** First configurations with fewer workers than REPLICAS are made when none has joined for so long. */
+    private static final long JOIN_QUIET_MILLIS = 3_000;
+
+    private final ClusterState state;
+    private final Workers workers;
+    private final Replacement replacement;
+    private final int expectedWorkers;
+    private long lastJoinNanos;
+
+    public InitialPlacement(
+            ClusterState state, Workers workers, Replacement replacement, int expectedWorkers, Now now) {
+        this.state = state;
+        this.workers = workers;
+        this.replacement = replacement;
+        this.expectedWorkers = expectedWorkers;
+        this.lastJoinNanos = now.monotonicNanos();
+    }
+
+    public void joined(Now now) {
+        lastJoinNanos = now.monotonicNanos();
+    }
+
+    public void propose(Now now, MetadataBatch batch) {
+        if (state.settings().isEmpty() || !state.partitions().isEmpty()) {
+            return;
+        }
+        ClusterSettings settings = state.settings().get();
+        int present = workers.healthyWorkers().size();
+        int wanted = expectedWorkers > 0 ? expectedWorkers : settings.replicas();
+        boolean quiet = now.hasElapsed(lastJoinNanos, JOIN_QUIET_MILLIS);
+        int writeQuorum = settings.effectiveWriteQuorum();
+        if (present < writeQuorum || (present < wanted && !quiet)) {
+            return;
+        }
+        if (settings.writeQuorum().isEmpty()) {
+            batch.add(new SettingsChanged(settings.replicas(), writeQuorum));
+        }
+        List<List<Member>> members =
+                replacement.placement().all(settings.partitions(), Math.min(present, settings.replicas()));
+        for (int partition = 0; partition < settings.partitions(); partition++) {
+            batch.startFirstTerm(partition, new Configuration(members.get(partition), writeQuorum));
+        }
+    }
+}

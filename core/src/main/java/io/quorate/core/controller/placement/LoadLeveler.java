@@ -1,0 +1,130 @@
+package io.quorate.core.controller.placement;
+
+import io.quorate.core.controller.state.RegisteredWorker;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Evens out what a proposal for all partitions left uneven, so that a new cluster has nothing to balance.
+ *
+ * <p>Workers are named by their places in the list of all.
+ */
+final class LoadLeveler {
+    /** Gives a partition another worker in the place of one, if that can be. */
+    private interface Change {
+        boolean tryMove(int[] members, int from, int to);
+    }
+
+    private static final int NOT_FOUND = -1;
+
+    private final List<RegisteredWorker> workers;
+    private final int[][] proposal;
+    private final PlacementPenalty penalty;
+
+    /**
+     * @param proposal the members of each partition, changed in place
+     */
+    LoadLeveler(List<RegisteredWorker> workers, int[][] proposal, PlacementPenalty penalty) {
+        this.penalty = penalty;
+        this.workers = workers;
+        this.proposal = proposal;
+    }
+
+    /** Gives replicas of workers that have two more than others to those, zones permitting. */
+    void levelReplicas() {
+        int[] loads = new int[workers.size()];
+        for (int[] members : proposal) {
+            for (int member : members) {
+                loads[member]++;
+            }
+        }
+        level(loads, (members, from, to) -> {
+            int position = indexOf(members, from);
+            boolean fits = position != NOT_FOUND && indexOf(members, to) == NOT_FOUND && zonesAllow(members, from, to);
+            if (fits) {
+                members[position] = to;
+            }
+            return fits;
+        });
+    }
+
+    /** Puts another member first where the first one leads two partitions more than it. */
+    void levelLeaders() {
+        int[] loads = new int[workers.size()];
+        for (int[] members : proposal) {
+            loads[members[0]]++;
+        }
+        level(loads, (members, from, to) -> {
+            int position = indexOf(members, to);
+            boolean fits = members[0] == from
+                    && position > 0
+                    && (penalty.inLeaderRegion(zone(to)) || !penalty.inLeaderRegion(zone(from)));
+            if (fits) {
+                members[0] = to;
+                members[position] = from;
+            }
+            return fits;
+        });
+    }
+
+    private void level(int[] loads, Change change) {
+        int rounds = proposal.length * workers.size();
+        for (int round = 0; round < rounds && oneStep(loads, change); round++) {
+            // Every step makes two loads more alike; the bound is for the reader.
+        }
+    }
+
+    private boolean oneStep(int[] loads, Change change) {
+        for (int from : byLoad(loads, -1)) {
+            for (int to : byLoad(loads, 1)) {
+                if (loads[from] - loads[to] <= 1) {
+                    break;
+                }
+                if (changeOne(from, to, change)) {
+                    loads[from]--;
+                    loads[to]++;
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean changeOne(int from, int to, Change change) {
+        for (int[] members : proposal) {
+            if (change.tryMove(members, from, to)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The workers, ascending by load for a positive direction, else descending. */
+    private static List<Integer> byLoad(int[] loads, int direction) {
+        return IntStream.range(0, loads.length)
+                .boxed()
+                .sorted((a, b) -> direction * Integer.compare(loads[a], loads[b]))
+                .toList();
+    }
+
+    private boolean zonesAllow(int[] members, int from, int to) {
+        List<String> others = IntStream.of(members)
+                .filter(member -> member != from)
+                .mapToObj(this::zone)
+                .toList();
+        return penalty.of(zone(to), others) <= penalty.of(zone(from), others);
+    }
+
+    private String zone(int worker) {
+        return workers.get(worker).zone();
+    }
+
+    private static int indexOf(int[] members, int worker) {
+        for (int position = 0; position < members.length; position++) {
+            if (members[position] == worker) {
+                return position;
+            }
+        }
+        return NOT_FOUND;
+    }
+}

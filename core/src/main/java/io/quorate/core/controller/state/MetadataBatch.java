@@ -1,0 +1,135 @@
+package io.quorate.core.controller.state;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.state.MetadataRecord.LeadersElected;
+import io.quorate.core.controller.state.MetadataRecord.LeadersEstablished;
+import io.quorate.core.controller.state.MetadataRecord.LearnersChanged;
+import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The decisions that go into one command, at most one for each partition. */
+public final class MetadataBatch {
+    private final List<MetadataRecord> clusterRecords = new ArrayList<>();
+    private final List<TermsStarted.Start> starts = new ArrayList<>();
+    private final List<LeadersElected.Election> elections = new ArrayList<>();
+    private final List<LeadersEstablished.Establishment> establishments = new ArrayList<>();
+    private final List<LearnersChanged.LearnerChange> learnerChanges = new ArrayList<>();
+
+    private final SortedMap<String, Integer> planned = new TreeMap<>();
+    private final Map<Integer, String> termReasons = new TreeMap<>();
+    private final Map<Integer, String> moveReasons = new TreeMap<>();
+    private int repairs;
+    private int balances;
+
+    /** A decision that is not about partitions; it comes before those that are. */
+    public void add(MetadataRecord record) {
+        clusterRecords.add(record);
+    }
+
+    /** Starts the first term of a partition. */
+    public void startFirstTerm(int partition, Configuration configuration) {
+        starts.add(new TermsStarted.Start(partition, 0, 1, configuration));
+    }
+
+    /** Starts a further term, greater than any that is known to be on a disk. */
+    public void startTerm(PartitionState state, long termOnDisk, Configuration configuration, String reason) {
+        long term = Math.max(state.term(), termOnDisk) + 1;
+        starts.add(new TermsStarted.Start(state.partition(), state.term(), term, configuration));
+        termReasons.put(state.partition(), reason);
+    }
+
+    public void elect(PartitionState state, ElectedLeader elected) {
+        elections.add(new LeadersElected.Election(state.partition(), state.term(), elected));
+    }
+
+    public void establish(PartitionState state) {
+        establishments.add(new LeadersEstablished.Establishment(state.partition(), state.term()));
+    }
+
+    public void startMove(PartitionState state, List<Member> learners, Move move, String reason) {
+        learnerChanges.add(
+                new LearnersChanged.LearnerChange(state.partition(), state.term(), learners, Optional.of(move)));
+        learners.forEach(learner -> planned.merge(learner.worker(), 1, Integer::sum));
+        moveReasons.put(state.partition(), reason);
+        switch (move.kind()) {
+            case REPAIR -> repairs++;
+            case BALANCE -> balances++;
+        }
+    }
+
+    public void abortMove(PartitionState state, String reason) {
+        learnerChanges.add(
+                new LearnersChanged.LearnerChange(state.partition(), state.term(), List.of(), Optional.empty()));
+        moveReasons.put(state.partition(), reason);
+    }
+
+    /** Replicas that the batch gives to the worker. */
+    public int planned(String worker) {
+        return planned.getOrDefault(worker, 0);
+    }
+
+    public int repairs() {
+        return repairs;
+    }
+
+    public int balances() {
+        return balances;
+    }
+
+    /** How many terms it starts. */
+    public int starts() {
+        return starts.size();
+    }
+
+    /** Why terms are started and moves begun or given up, with the number of partitions of each. */
+    public Map<String, Integer> reasons() {
+        Map<String, Integer> counted = new TreeMap<>();
+        Stream.concat(termReasons.values().stream(), moveReasons.values().stream())
+                .forEach(reason -> counted.merge(reason, 1, Integer::sum));
+        return counted;
+    }
+
+    /** Why terms are started, by partition. */
+    public Map<Integer, String> termReasons() {
+        return termReasons;
+    }
+
+    /** Why moves are begun or given up, by partition. */
+    public Map<Integer, String> moveReasons() {
+        return moveReasons;
+    }
+
+    /** Whether nothing was decided. */
+    public boolean isEmpty() {
+        return clusterRecords.isEmpty()
+                && starts.isEmpty()
+                && elections.isEmpty()
+                && establishments.isEmpty()
+                && learnerChanges.isEmpty();
+    }
+
+    /** The records of all decisions; empty when nothing was decided. */
+    public List<MetadataRecord> records() {
+        List<MetadataRecord> all = new ArrayList<>(clusterRecords);
+        if (!starts.isEmpty()) {
+            all.add(new TermsStarted(starts));
+        }
+        if (!elections.isEmpty()) {
+            all.add(new LeadersElected(elections));
+        }
+        if (!establishments.isEmpty()) {
+            all.add(new LeadersEstablished(establishments));
+        }
+        if (!learnerChanges.isEmpty()) {
+            all.add(new LearnersChanged(learnerChanges));
+        }
+        return all;
+    }
+}

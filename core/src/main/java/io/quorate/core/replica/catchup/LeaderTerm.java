@@ -1,0 +1,141 @@
+package io.quorate.core.replica.catchup;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.replica.state.Replica;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The term of a leader: which replicas belong to it, and what is known of them. */
+public final class LeaderTerm {
+    private final Replica replica;
+    private final long number;
+    private final Configuration configuration;
+
+    /** The other members of the configuration. */
+    private final List<Progress> members;
+
+    private final Map<Member, Progress> learners = new LinkedHashMap<>();
+    private List<Progress> peers;
+    private boolean ended;
+
+    public LeaderTerm(Replica replica, Member self, long number, Configuration configuration) {
+        this.replica = replica;
+        this.number = number;
+        this.configuration = configuration;
+        long first = replica.log().last().index() + 1;
+        this.members = configuration.members().stream()
+                .filter(member -> !member.equals(self))
+                .map(member -> new Progress(member, false, first))
+                .toList();
+        this.peers = members;
+    }
+
+    public long number() {
+        return number;
+    }
+
+    public Configuration configuration() {
+        return configuration;
+    }
+
+    public List<Progress> members() {
+        return members;
+    }
+
+    /** Members and learners, except the leader. */
+    public List<Progress> peers() {
+        return peers;
+    }
+
+    /** Whether another replica may lead by now. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
+    public void end() {
+        ended = true;
+    }
+
+    /** Feeds exactly these learners besides the members; returns the replicas that are no longer sent anything. */
+    public List<Progress> updateLearners(List<Member> wanted) {
+        List<Progress> removed = new ArrayList<>();
+        learners.values().removeIf(progress -> {
+            boolean unwanted = !wanted.contains(progress.member);
+            if (unwanted) {
+                removed.add(progress);
+            }
+            return unwanted;
+        });
+        for (Member member : wanted) {
+            if (!configuration.contains(member) && !learners.containsKey(member)) {
+                Progress progress =
+                        new Progress(member, true, replica.log().last().index() + 1);
+                progress.probeFrom(progress.next);
+                learners.put(member, progress);
+                removed.addAll(markReplacedDisks(member));
+            }
+        }
+        List<Progress> all = new ArrayList<>(members);
+        all.addAll(learners.values());
+        peers = List.copyOf(all);
+        return removed;
+    }
+
+    /**
+     * Notes that the worker runs on that disk; returns its members on other disks, which are no longer sent anything.
+     */
+    public List<Progress> markReplacedDisks(Member current) {
+        List<Progress> removed = new ArrayList<>();
+        for (Progress progress : members) {
+            boolean replaced = progress.member.worker().equals(current.worker()) && !progress.member.equals(current);
+            if (replaced && !progress.diskReplaced) {
+                progress.diskReplaced = true;
+                removed.add(progress);
+            }
+        }
+        return removed;
+    }
+
+    /** What is known of a member or a learner; null for anybody else. */
+    @Nullable
+    public Progress find(Member wanted) {
+        for (Progress progress : members) {
+            if (progress.member.equals(wanted)) {
+                return progress;
+            }
+        }
+        return learners.get(wanted);
+    }
+
+    /** How many members, including the leader, have everything up to the index on disk. */
+    public int acknowledgements(long index) {
+        int count = replica.log().durableIndex() >= index ? 1 : 0;
+        for (Progress progress : members) {
+            count += !progress.diskReplaced && progress.match >= index ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** The last index that each other member has acknowledged; -1 if its disk is gone. */
+    public long[] acknowledged() {
+        long[] indexes = new long[members.size()];
+        for (int i = 0; i < indexes.length; i++) {
+            Progress progress = members.get(i);
+            indexes[i] = progress.diskReplaced ? -1 : progress.match;
+        }
+        return indexes;
+    }
+
+    /** When the last request that each other member granted was sent. */
+    public long[] grantedNanos() {
+        long[] nanos = new long[members.size()];
+        for (int i = 0; i < nanos.length; i++) {
+            nanos[i] = members.get(i).grantedNanos;
+        }
+        return nanos;
+    }
+}

@@ -1,0 +1,127 @@
+package io.quorate.core.replica.follow;
+
+import io.quorate.core.cluster.Member;
+import io.quorate.core.message.Replication;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a follower's stored state with its leader's at the same log index.
+ *
+ * <p>A checksum entry goes through the log. When it is applied, each side flushes and takes a digest of its store. A
+ * follower that differs asks for a snapshot to replace its state.
+ */
+public final class ConsistencyCheck {
+    private final Replica replica;
+    private final WorkerContext context;
+    private final Follower follower;
+    private final Map<Long, String> requesters = new HashMap<>();
+    private long activeCheck;
+    private @Nullable Long ownDigest;
+    private @Nullable Long leaderDigest;
+    private long digestIndex;
+    private long leaderIndex;
+
+    public ConsistencyCheck(Replica replica, WorkerContext context, Follower follower) {
+        this.replica = replica;
+        this.context = context;
+        this.follower = follower;
+    }
+
+    /** On a follower: asks its leader for a comparison; returns whether there is a leader to ask. */
+    public boolean start(long comparison) {
+        Optional<Member> leader = follower.leader();
+        leader.ifPresent(member -> {
+            activeCheck = comparison;
+            ownDigest = null;
+            leaderDigest = null;
+            context.emit(new Effect.SendRequest(
+                    member.worker(),
+                    new Replication.ChecksumRequest(replica.partition, replica.term(), member, comparison)));
+        });
+        return leader.isPresent();
+    }
+
+    /** On a leader: notes who will want the digest of this comparison. */
+    public void requestedBy(String worker, long comparison) {
+        requesters.put(comparison, worker);
+    }
+
+    /** Called when the checksum entry is applied: takes the digest of exactly this state, if anybody wants it. */
+    public void reached(long comparison, long index) {
+        if (requesters.containsKey(comparison) || activeCheck == comparison) {
+            replica.flush();
+            replica.store().submit(new Effect.Digest(replica.partition, comparison, index));
+        }
+    }
+
+    public void digested(long comparison, long index, long digest) {
+        String requester = requesters.remove(comparison);
+        if (requester != null) {
+            context.emit(new Effect.SendReply(
+                    requester,
+                    new Replication.ChecksumReply(
+                            replica.partition, replica.term(), context.self, comparison, index, digest)));
+        }
+        if (activeCheck == comparison) {
+            ownDigest = digest;
+            digestIndex = index;
+            compare();
+        }
+    }
+
+    /** On a follower: takes the leader's digest. */
+    public void leaderReplied(Replication.ChecksumReply reply) {
+        if (reply.comparison() == activeCheck) {
+            leaderDigest = reply.digest();
+            leaderIndex = reply.index();
+            compare();
+        }
+    }
+
+    private void compare() {
+        if (ownDigest == null || leaderDigest == null || digestIndex != leaderIndex) {
+            return;
+        }
+        if (ownDigest.equals(leaderDigest)) {
+            finish(false, 0);
+            return;
+        }
+        requestRepair();
+    }
+
+    /** On a follower: asks for the leader's state if its own is known to differ. */
+    void requestRepair() {
+        if (!awaitsRepair()) {
+            return;
+        }
+        follower.leader()
+                .ifPresent(member -> context.emit(new Effect.SendRequest(
+                        member.worker(),
+                        new Replication.RepairRequest(replica.partition, replica.term(), member, digestIndex))));
+    }
+
+    /** Whether the follower has asked for a snapshot to replace a state that differs at the same log position. */
+    boolean awaitsRepair() {
+        return ownDigest != null && leaderDigest != null && digestIndex == leaderIndex;
+    }
+
+    /** Notes that the repairing snapshot, of that many bytes, was installed. */
+    void repaired(long bytes) {
+        if (awaitsRepair()) {
+            finish(true, bytes);
+        }
+    }
+
+    private void finish(boolean repaired, long bytes) {
+        context.compared(new WorkerContext.Compared(replica.partition, activeCheck, repaired, bytes));
+        activeCheck = 0;
+        ownDigest = null;
+        leaderDigest = null;
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Problem;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** Requests that arrived before the leader's barrier was committed. None of them is in a log. */
+final class BarrierQueue {
+    /** Takes the requests once the leader serves. */
+    interface RequestHandler {
+        void handle(Origin origin, ClientRequest request, long deadlineNanos);
+    }
+
+    private record Waiting(Origin origin, ClientRequest request, long deadlineNanos) {}
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private Deque<Waiting> waiting = new ArrayDeque<>();
+
+    BarrierQueue(Replica replica, WorkerContext context) {
+        this.replica = replica;
+        this.context = context;
+    }
+
+    void add(Origin origin, ClientRequest request, long deadlineNanos) {
+        if (waiting.size() >= context.settings.maxWaiting()) {
+            String detail = "too many requests wait for partition " + replica.partition;
+            replica.responder().respond(origin, request.rejected(Problem.OVERLOADED, detail));
+        } else {
+            waiting.addLast(new Waiting(origin, request, deadlineNanos));
+            context.wakeBy(deadlineNanos);
+        }
+    }
+
+    void release(RequestHandler leader) {
+        Deque<Waiting> admitted = waiting;
+        waiting = new ArrayDeque<>();
+        admitted.forEach(each -> leader.handle(each.origin(), each.request(), each.deadlineNanos()));
+    }
+
+    void tick() {
+        if (!waiting.isEmpty()) {
+            rejectOverdue();
+        }
+    }
+
+    private void rejectOverdue() {
+        List<Waiting> late = new ArrayList<>();
+        waiting.removeIf(request -> {
+            boolean isLate = request.deadlineNanos() <= context.nanos();
+            if (isLate) {
+                late.add(request);
+            }
+            return isLate;
+        });
+        String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time"
+                + Responder.SEE_STATUS;
+        late.forEach(each ->
+                replica.responder().respond(each.origin(), each.request().rejected(Problem.NO_QUORUM, detail)));
+        waiting.forEach(request -> context.wakeBy(request.deadlineNanos()));
+    }
+
+    void close() {
+        waiting.forEach(request -> replica.responder().notLeader(request.origin(), replica.term()));
+        waiting.clear();
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Record;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.port.Expiries;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+
+/**
+ * Removes what has expired, through the leader's log. The store finds the records, so nothing is done and no memory is
+ * used for those that have not expired. There is a pause between two searches. But if a search did not find everything,
+ * the next one follows as soon as the store can know what was removed.
+ */
+public final class ExpirySweeper {
+    /** The most records that one search finds. */
+    public static final int MAX_FOUND = 1_024;
+
+    private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
+    private static final long MAX_WAIT_MILLIS = 60_000;
+
+    private final Replica replica;
+    private final WorkerContext context;
+    private final Batch batch;
+    private long nextMillis;
+    private boolean searching;
+    private long notBeforeNanos;
+    private long notBeforeIndex;
+
+    /** Searches at once, because a new leader does not know what the store has. */
+    ExpirySweeper(Replica replica, WorkerContext context, Batch batch) {
+        this.replica = replica;
+        this.context = context;
+        this.batch = batch;
+        this.nextMillis = Long.MIN_VALUE;
+        this.notBeforeNanos = context.nanos();
+    }
+
+    void applied(Entry entry) {
+        for (Change change : entry.changes()) {
+            switch (change) {
+                case Change.Put put -> expires(put.record());
+                case Change.RecordOutcome remember -> expires(remember.record());
+                case Change.RenewSession renew -> expires(renew.record());
+                default -> {}
+            }
+        }
+        if (entry.index() == notBeforeIndex) {
+            wake();
+        }
+    }
+
+    private void expires(Record record) {
+        if (record.expiresMillis() < nextMillis) {
+            nextMillis = record.expiresMillis();
+            wake();
+        }
+    }
+
+    /** Searches if something has expired; called while the leader serves. */
+    void tick() {
+        boolean awaitsCommit = replica.table().applied().index() < notBeforeIndex;
+        if (searching || awaitsCommit || nextMillis == Record.NEVER) {
+            return;
+        }
+        long logTime = batch.logTimeMillis();
+        if (logTime < nextMillis || context.nanos() < notBeforeNanos) {
+            wake();
+            return;
+        }
+        searching = true;
+        nextMillis = Record.NEVER;
+        replica.flush();
+        replica.store().submit(new Effect.FindExpired(replica.partition, logTime, MAX_FOUND));
+    }
+
+    private void wake() {
+        if (searching) {
+            return;
+        }
+        long millis = Math.min(MAX_WAIT_MILLIS, Math.max(0, nextMillis - batch.logTimeMillis()));
+        context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
+    }
+
+    /** Takes the result of the search. */
+    void found(long logTimeMillis, Expiries expiries) {
+        searching = false;
+        expiries.due().forEach(batch::expired);
+        boolean more = expiries.due().size() >= MAX_FOUND;
+        nextMillis = Math.min(nextMillis, more ? logTimeMillis : expiries.nextMillis());
+        notBeforeNanos = context.nanos() + (more ? 0 : PAUSE_NANOS);
+        notBeforeIndex = more ? batch.lastAssignedIndex() : 0;
+        if (nextMillis != Record.NEVER) {
+            wake();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.core.replica.evaluation.WriteAttempt;
+import io.quorate.core.replica.lease.Lease;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Replica;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Answers that depend on what the leader found and for which nothing was written. Each is given once everything that it
+ * depends on is applied, and it is certain that nobody else led when it was found.
+ */
+final class PendingRejections {
+    private record Rejection(Origin origin, Outcome outcome, long afterIndex, long foundNanos, long deadlineNanos) {}
+
+    /** Marks an outcome that is final, whoever leads. */
+    private static final long FINAL = Long.MIN_VALUE;
+
+    private final Replica replica;
+    private final Lease lease;
+    private final WriteResponder responder;
+    private final Deque<Rejection> waiting = new ArrayDeque<>();
+
+    PendingRejections(Replica replica, Lease lease, WriteResponder responder) {
+        this.replica = replica;
+        this.lease = lease;
+        this.responder = responder;
+    }
+
+    /** Answers with {@code outcome}, which was found at {@code foundNanos} in the state after {@code afterIndex}. */
+    void add(WriteAttempt attempt, Outcome outcome, long afterIndex, long foundNanos) {
+        waiting.addLast(new Rejection(attempt.origin, outcome, afterIndex, foundNanos, attempt.deadlineNanos));
+    }
+
+    /**
+     * Answers with what an entry up to {@code afterIndex} says. Once that entry is applied, the answer holds whoever
+     * leads.
+     */
+    void addFinal(WriteAttempt attempt, Outcome outcome, long afterIndex) {
+        add(attempt, outcome, afterIndex, FINAL);
+    }
+
+    void respondToCommitted() {
+        long applied = replica.table().applied().index();
+        while (!waiting.isEmpty() && waiting.getFirst().afterIndex() <= applied) {
+            Rejection rejection = waiting.removeFirst();
+            if (rejection.foundNanos() == FINAL) {
+                responder.respond(rejection.origin(), rejection.outcome());
+            } else {
+                confirm(rejection);
+            }
+        }
+    }
+
+    private void confirm(Rejection rejection) {
+        lease.confirm(new Lease.Claim(
+                rejection.origin(),
+                rejection.foundNanos(),
+                rejection.deadlineNanos(),
+                () -> responder.respond(rejection.origin(), rejection.outcome()),
+                detail -> responder.respond(rejection.origin(), new Outcome.NotApplied(Problem.NO_QUORUM, detail))));
+    }
+
+    void stepDown() {
+        waiting.forEach(rejection -> replica.responder().notLeader(rejection.origin(), replica.term()));
+        waiting.clear();
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.core.replica.lead;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.replica.table.Lookup;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the leader's uncommitted entries say about keys. Conditions are evaluated against this before the applied state.
+ */
+final class UncommittedTail {
+    private record Version(long index, Optional<Record> record) {}
+
+    private final Map<Bytes, Version> keys = new HashMap<>();
+    private final Map<Bytes, Version> ids = new HashMap<>();
+    private int idempotencyRecords;
+
+    /** The index of the last entry that removed all clients' keys; 0 for none. */
+    private long cleared;
+
+    void add(long index, Change change) {
+        idempotencyRecords += idempotencyRecords(change);
+        switch (change) {
+            case Change.Put put -> put(Space.KEYS, put.key(), index, Optional.of(put.record()));
+            case Change.Delete delete -> put(Space.KEYS, delete.key(), index, Optional.empty());
+            case Change.Expire expire -> put(expire.space(), expire.key(), index, Optional.empty());
+            case Change.RecordOutcome remember ->
+                put(Space.IDEMPOTENCY, remember.id(), index, Optional.of(remember.record()));
+            case Change.RenewSession renew -> put(Space.IDEMPOTENCY, renew.id(), index, Optional.of(renew.record()));
+            case Change.Clear _ -> {
+                keys.clear();
+                cleared = index;
+            }
+            case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+        }
+    }
+
+    private Map<Bytes, Version> versions(Space space) {
+        return switch (space) {
+            case KEYS -> keys;
+            case IDEMPOTENCY -> ids;
+        };
+    }
+
+    private void put(Space space, Bytes key, long index, Optional<Record> record) {
+        versions(space).put(key, new Version(index, record));
+    }
+
+    /** Forgets what the entry did, because the applied state has it. */
+    void applied(Entry entry) {
+        for (Change change : entry.changes()) {
+            idempotencyRecords -= idempotencyRecords(change);
+            switch (change) {
+                case Change.Put put -> remove(Space.KEYS, put.key(), entry.index());
+                case Change.Delete delete -> remove(Space.KEYS, delete.key(), entry.index());
+                case Change.Expire expire -> remove(expire.space(), expire.key(), entry.index());
+                case Change.RecordOutcome remember -> remove(Space.IDEMPOTENCY, remember.id(), entry.index());
+                case Change.RenewSession renew -> remove(Space.IDEMPOTENCY, renew.id(), entry.index());
+                case Change.Clear _ -> cleared = cleared == entry.index() ? 0 : cleared;
+                case Change.Barrier _, Change.Checksum _, Change.Time _ -> {}
+            }
+        }
+    }
+
+    private void remove(Space space, Bytes key, long index) {
+        Version version = versions(space).get(key);
+        if (version != null && version.index() == index) {
+            versions(space).remove(key);
+        }
+    }
+
+    private static int idempotencyRecords(Change change) {
+        return switch (change) {
+            case Change.RecordOutcome _ -> 1;
+            case Change.Expire expire -> expire.space() == Space.IDEMPOTENCY ? -1 : 0;
+            default -> 0;
+        };
+    }
+
+    /** How many idempotency keys and sessions these entries add to the state. */
+    int idempotencyRecords() {
+        return idempotencyRecords;
+    }
+
+    Lookup lookup(Space space, Bytes key) {
+        Version version = versions(space).get(key);
+        if (version == null) {
+            return space == Space.KEYS && cleared > 0 ? Lookup.Absent.ABSENT : Lookup.NotInMemory.NOT_IN_MEMORY;
+        }
+        return version.record().<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT);
+    }
+}

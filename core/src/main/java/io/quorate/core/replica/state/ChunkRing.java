@@ -1,0 +1,106 @@
+package io.quorate.core.replica.state;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The packed part of a log: a ring of pieces without gaps, oldest first.
+ *
+ * <p>Every write adds to it, removes from it and looks into it, so it consists of two arrays rather than a tree.
+ */
+final class ChunkRing {
+    private static final int INITIAL_CAPACITY = 16;
+    private static final int MAX_FREE_BYTES = 64 << 10;
+
+    /** Indexed by place modulo their length, which is a power of two. */
+    private @Nullable PackedEntries[] chunks = new PackedEntries[INITIAL_CAPACITY];
+
+    private long[] firstIndexes = new long[INITIAL_CAPACITY];
+
+    /** Places only grow: the first piece is at {@code begin}, the last one just before {@code end}. */
+    private long begin;
+
+    private long end;
+
+    /** Removed pieces, to be filled again; large ones are not worth their memory. */
+    private final Deque<PackedEntries> freeList = new ArrayDeque<>();
+
+    private int freeBytes;
+
+    boolean isEmpty() {
+        return begin == end;
+    }
+
+    private int slot(long position) {
+        return (int) position & (chunks.length - 1);
+    }
+
+    /** The oldest piece; there has to be one. */
+    PackedEntries first() {
+        return at(begin);
+    }
+
+    private PackedEntries at(long position) {
+        return Objects.requireNonNull(chunks[slot(position)], "a piece of the log is no longer kept");
+    }
+
+    /** The piece that has the entry with this index, which must not have been removed. */
+    PackedEntries containing(long index) {
+        long low = begin;
+        long high = end - 1;
+        while (low < high) {
+            long middle = (low + high + 1) >>> 1;
+            if (firstIndexes[slot(middle)] <= index) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return at(low);
+    }
+
+    /** Packs these entries, see {@link PackedEntries#fill}. */
+    void add(List<ReplicaLog.Slot> entries) {
+        PackedEntries chunk = freeList.isEmpty() ? new PackedEntries() : freeList.pop();
+        freeBytes -= chunk.memoryBytes();
+        chunk.fill(entries);
+        if (end - begin == chunks.length) {
+            grow();
+        }
+        chunks[slot(end)] = chunk;
+        firstIndexes[slot(end)] = chunk.firstIndex();
+        end++;
+    }
+
+    private void grow() {
+        PackedEntries[] more = new PackedEntries[2 * chunks.length];
+        long[] moreIndexes = new long[more.length];
+        for (long position = begin; position < end; position++) {
+            int slot = (int) position & (more.length - 1);
+            more[slot] = at(position);
+            moreIndexes[slot] = firstIndexes[slot(position)];
+        }
+        chunks = more;
+        firstIndexes = moreIndexes;
+    }
+
+    void removeFirst() {
+        PackedEntries removed = first();
+        if (removed.memoryBytes() <= MAX_FREE_BYTES - freeBytes) {
+            freeBytes += removed.memoryBytes();
+            freeList.push(removed);
+        }
+        chunks[slot(begin)] = null;
+        begin++;
+    }
+
+    void clear() {
+        chunks = new PackedEntries[INITIAL_CAPACITY];
+        firstIndexes = new long[INITIAL_CAPACITY];
+        begin = 0;
+        end = 0;
+    }
+}

@@ -1,0 +1,118 @@
+package io.quorate.core.replica.table;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.core.log.Space;
+import io.quorate.core.wire.ByteReader;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.RecordCodecV1;
+import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One memory table: the last state of the keys that changed while it was the active one.
+ *
+ * <p>Records are kept encoded. Millions of them stay in memory for long, and the garbage collector should not have to
+ * follow each.
+ */
+final class MemTable {
+    /** Stands for the record of a key that does not exist. No encoded record is empty. */
+    private static final ByteBuffer NO_RECORD = ByteBuffer.allocate(0);
+
+    private final long seed;
+    private final StateTable idempotencyRecords;
+    private StateTable keys;
+    private boolean clears;
+    private long bytes;
+
+    /** @param seed see {@link Bytes#hash(long)} */
+    MemTable(long seed) {
+        this.seed = seed;
+        this.keys = new StateTable(seed);
+        this.idempotencyRecords = new StateTable(seed);
+    }
+
+    private StateTable of(Space space) {
+        return switch (space) {
+            case KEYS -> keys;
+            case IDEMPOTENCY -> idempotencyRecords;
+        };
+    }
+
+    /** What this table knows of the key; null if older tables or the store may know more. */
+    @Nullable
+    Lookup get(Space space, Bytes key) {
+        ByteBuffer state = of(space).get(key);
+        if (state == null) {
+            return clears && space == Space.KEYS ? Lookup.Absent.ABSENT : null;
+        }
+        return lookup(state);
+    }
+
+    private static Lookup lookup(ByteBuffer state) {
+        return state.hasRemaining()
+                ? new Lookup.Found(RecordCodecV1.read(new ByteReader(state)))
+                : Lookup.Absent.ABSENT;
+    }
+
+    /** @param writer takes the encoding of the record on its way */
+    void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
+        writer.clear();
+        RecordCodecV1.write(writer, record);
+        of(space).put(key, writer.asBuffer());
+        bytes += sizeBytes;
+    }
+
+    void remove(Space space, Bytes key, long sizeBytes) {
+        of(space).put(key, NO_RECORD);
+        bytes += sizeBytes;
+    }
+
+    /** Removes all clients' keys, including those in older tables and in the store. */
+    void clear(long sizeBytes) {
+        keys = new StateTable(seed);
+        clears = true;
+        bytes += sizeBytes;
+    }
+
+    /** Whether the clients' keys in older tables and in the store have been removed. */
+    boolean clears() {
+        return clears;
+    }
+
+    /** Passes on the state of every wanted key, in no particular order. */
+    void forEach(Space space, Predicate<Bytes> wanted, BiConsumer<Bytes, Lookup> action) {
+        of(space).forEach((key, state) -> {
+            if (wanted.test(key)) {
+                action.accept(key, lookup(state));
+            }
+        });
+    }
+
+    /** A copy with the clients' keys that begin with the prefix. */
+    MemTable startingWith(Bytes prefix) {
+        MemTable copy = new MemTable(seed);
+        copy.clears = clears;
+        keys.forEach((key, state) -> {
+            if (key.startsWith(prefix)) {
+                copy.keys.put(key, state);
+            }
+        });
+        return copy;
+    }
+
+    int size(Space space) {
+        return of(space).size();
+    }
+
+    boolean isEmpty() {
+        return !clears && keys.size() == 0 && idempotencyRecords.size() == 0;
+    }
+
+    /** An estimate; a key is counted again each time it changes. */
+    long bytes() {
+        return bytes;
+    }
+}

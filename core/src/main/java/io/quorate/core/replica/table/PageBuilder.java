@@ -1,0 +1,74 @@
+package io.quorate.core.replica.table;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.api.Record;
+import io.quorate.api.ScanDetail;
+import io.quorate.api.ScanRequest;
+import io.quorate.api.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A page of a scan while it is being filled. */
+final class PageBuilder {
+    /** A page ends after this many keys were looked at, whether or not they exist. */
+    static final int MAX_EXAMINED = 20_000;
+
+    /** A page ends after this many bytes were looked at, whether or not they were asked for. */
+    static final int MAX_BYTES_EXAMINED = 4 << 20;
+
+    private static final int RECORD_BYTES = 64;
+
+    private final ScanRequest request;
+    private final long logTimeMillis;
+    private final List<KeyedRecord> records = new ArrayList<>();
+    private int count;
+    private int examined;
+    private long bytes;
+    private long bytesExamined;
+    private long expiresMillis = Record.NEVER;
+
+    PageBuilder(ScanRequest request, long logTimeMillis) {
+        this.request = request;
+        this.logTimeMillis = logTimeMillis;
+    }
+
+    boolean isFull() {
+        return count >= request.limit()
+                || bytes >= request.maxBytes()
+                || examined >= MAX_EXAMINED
+                || bytesExamined >= MAX_BYTES_EXAMINED;
+    }
+
+    void examine(Bytes key, Lookup state) {
+        examined++;
+        bytesExamined += state instanceof Lookup.Found(Record found) ? bytes(key, found) : key.length();
+        if (state instanceof Lookup.Found(Record record) && !record.expiredAt(logTimeMillis)) {
+            count++;
+            expiresMillis = Math.min(expiresMillis, record.expiresMillis());
+            if (request.detail() != ScanDetail.COUNT) {
+                add(key, request.detail() == ScanDetail.KEYS ? withoutValue(record) : record);
+            }
+        }
+    }
+
+    private void add(Bytes key, Record record) {
+        records.add(new KeyedRecord(key, record));
+        bytes += bytes(key, record);
+    }
+
+    /** Estimate of the most that the record takes in an answer. */
+    private static long bytes(Bytes key, Record record) {
+        return key.length() + record.bytes() + RECORD_BYTES;
+    }
+
+    private static Record withoutValue(Record record) {
+        Value nothing = new Value(Bytes.EMPTY, "", record.value().form());
+        return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
+    }
+
+    ScannedPage build(Optional<Bytes> next) {
+        return new ScannedPage(List.copyOf(records), count, next, expiresMillis);
+    }
+}

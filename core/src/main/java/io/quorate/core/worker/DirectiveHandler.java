@@ -1,0 +1,115 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.log.LogRecord;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.port.ReplicaMeta;
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.RecoveredReplica;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.Responder;
+import io.quorate.core.replica.state.WorkerContext;
+import io.quorate.core.replica.table.FrozenTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Carries out the controller's orders. Replicas are created and deleted by order only, and their terms outlive them.
+ * Actions {@code Create} and {@code Drop}.
+ */
+final class DirectiveHandler {
+    private final WorkerContext context;
+    private final Replicas replicas;
+    private final Responder responder;
+    private final Checkpoint checkpoint;
+    private final Map<Integer, ReplicaMeta> dropped = new TreeMap<>();
+
+    DirectiveHandler(WorkerContext context, Replicas replicas, Responder responder, Checkpoint checkpoint) {
+        this.context = context;
+        this.replicas = replicas;
+        this.responder = responder;
+        this.checkpoint = checkpoint;
+    }
+
+    /** Remembers a replica that was deleted before this start, and tells the store, which may not know it yet. */
+    void rememberDropped(ReplicaMeta meta) {
+        dropped.put(meta.partition(), meta);
+        context.emit(new Effect.Flush(meta.partition(), meta, FrozenTable.empty()));
+    }
+
+    List<ReplicaMeta> dropped() {
+        return List.copyOf(dropped.values());
+    }
+
+    void execute(String controller, Directive directive) {
+        if (!context.registered) {
+            return;
+        }
+        Optional<ReplicaRoles> replica = replicas.find(directive.partition());
+        switch (directive) {
+            case Directive.Create create -> {
+                if (create.disk().equals(context.self)) {
+                    replica.ifPresentOrElse(this::reportAgain, () -> create(create));
+                }
+            }
+            case Directive.Drop drop ->
+                replica.filter(held -> held.replica().term() <= drop.term()).ifPresent(held -> drop(held, drop));
+            case Directive.Fence fence ->
+                replica.ifPresentOrElse(
+                        held -> held.fence(controller, fence), () -> notHeld(controller, fence.partition()));
+            case Directive.Lead lead ->
+                replica.ifPresentOrElse(held -> lead(held, lead), () -> notHeld(controller, lead.partition()));
+            case Directive.SetLearners feed ->
+                replica.flatMap(ReplicaRoles::leader)
+                        .filter(leader -> leader.term().number() == feed.term())
+                        .ifPresent(leader -> leader.updateLearners(feed.learners()));
+        }
+    }
+
+    private void notHeld(String controller, int partition) {
+        context.emit(new Effect.ReplyToController(controller, new DirectiveReply.NotHeld(partition, context.self)));
+    }
+
+    private void lead(ReplicaRoles replica, Directive.Lead directive) {
+        replica.lead(directive);
+        reportAgain(replica);
+    }
+
+    /**
+     * Reports the replica again. A controller that orders what is already so does not know that, because a late answer
+     * may have undone a report.
+     */
+    private void reportAgain(ReplicaRoles replica) {
+        context.changed.set(replica.partition);
+    }
+
+    private void create(Directive.Create directive) {
+        ReplicaMeta before = dropped.remove(directive.partition());
+        int generation = before == null ? 0 : before.generation() + 1;
+        long term = before == null ? directive.term() : Math.max(directive.term(), before.term());
+        ReplicaRoles roles =
+                new ReplicaRoles(RecoveredReplica.empty(directive.partition(), generation, term), context, responder);
+        Replica replica = roles.replica();
+        replica.termWrittenAt(replica.persist(new LogRecord.ReplicaCreated(directive.partition(), term, generation)));
+        replicas.add(roles);
+        replica.table().ignoreStoreUntil(replica.flush());
+        context.changed.set(directive.partition());
+    }
+
+    private void drop(ReplicaRoles replica, Directive.Drop directive) {
+        long term = Math.max(directive.term(), replica.replica().term());
+        int generation = replica.replica().lastGeneration();
+        replica.retire();
+        replicas.remove(replica.partition);
+        ReplicaMeta meta = ReplicaMeta.dropped(replica.partition, generation, term);
+        dropped.put(replica.partition, meta);
+        context.persist(new LogRecord.ReplicaDropped(replica.partition, term, generation));
+        context.emit(new Effect.Flush(replica.partition, meta, FrozenTable.empty()));
+        checkpoint.dropped(replica.partition);
+        context.fullReportDue = true;
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+
+/**
+ * Keeps the memory of a worker's replicas within its bounds. It drops what only saves time, and says what the worker
+ * may still accept.
+ *
+ * <p>Other leaders' entries are refused only if the memory tables are too large, because flushing makes those smaller
+ * without anybody's help. If two workers refused each other's entries because of what waits for a quorum, both would
+ * wait for ever.
+ */
+final class MemoryLimiter {
+    private final WorkerContext context;
+    private final Replicas replicas;
+
+    MemoryLimiter(WorkerContext context, Replicas replicas) {
+        this.context = context;
+        this.replicas = replicas;
+    }
+
+    /** Adds up all replicas held here, by going through them. */
+    ReplicaTotals totals() {
+        int led = 0;
+        long tableBytes = 0;
+        long unflushedBytes = 0;
+        long logBytes = 0;
+        long uncommittedBytes = 0;
+        long idempotencyRecords = 0;
+        boolean awaitsClearing = false;
+        for (ReplicaRoles roles : replicas.all()) {
+            Replica replica = roles.replica();
+            led += roles.leads() ? 1 : 0;
+            tableBytes += replica.table().bytes();
+            unflushedBytes += replica.table().unflushedBytes();
+            logBytes += replica.log().bytes();
+            uncommittedBytes += roles.leads() ? replica.uncommittedBytes() : 0;
+            idempotencyRecords += replica.table().idempotencyRecords();
+            awaitsClearing |= replica.table().awaitsClearing();
+        }
+        return new ReplicaTotals(
+                replicas.all().size(),
+                led,
+                tableBytes,
+                unflushedBytes,
+                logBytes,
+                uncommittedBytes,
+                idempotencyRecords,
+                awaitsClearing);
+    }
+
+    /**
+     * Frees memory if the tables take more than {@code tableBytes} or the logs too much; returns what is held
+     * afterwards.
+     */
+    ReplicaTotals limit(long tableBytes) {
+        ReplicaTotals held = totals();
+        context.replicas(held.replicas());
+        long maxLogBytes = context.settings.transferBytes();
+        if (held.tableBytes() > tableBytes || held.logBytes() > maxLogBytes) {
+            evict(held.tableBytes() - tableBytes);
+            if (held.logBytes() > maxLogBytes) {
+                trimLogs(maxLogBytes / 2 / held.replicas());
+            }
+            held = totals();
+        }
+        context.headroom(headroom(held, tableBytes));
+        return held;
+    }
+
+    private WorkerContext.MemoryHeadroom headroom(ReplicaTotals held, long tableBytes) {
+        if (held.unflushedBytes() > tableBytes) {
+            return WorkerContext.MemoryHeadroom.NONE;
+        }
+        boolean little =
+                held.unflushedBytes() > tableBytes / 4 * 3 || held.uncommittedBytes() > context.settings.requestBytes();
+        return little ? WorkerContext.MemoryHeadroom.LITTLE : WorkerContext.MemoryHeadroom.ENOUGH;
+    }
+
+    /** Drops read caches, oldest first, until about {@code wantedBytes} are free or none is left. */
+    void evict(long wantedBytes) {
+        long freed = 0;
+        boolean more = true;
+        while (more && freed < wantedBytes) {
+            long round = 0;
+            for (ReplicaRoles roles : replicas.all()) {
+                round += roles.replica().table().evictOldest();
+            }
+            freed += round;
+            more = round > 0;
+        }
+    }
+
+    /** Leaves each replica an equal share of its applied entries, and all that other replicas are about to get. */
+    private void trimLogs(long share) {
+        for (ReplicaRoles roles : replicas.all()) {
+            trim(roles, share);
+            if (roles.replica().log().bytes() > 2 * share) {
+                // One entry can be larger than the share.
+                trim(roles, 0);
+            }
+        }
+    }
+
+    private static void trim(ReplicaRoles roles, long retainedBytes) {
+        Replica replica = roles.replica();
+        roles.leader()
+                .ifPresentOrElse(
+                        leader -> leader.replicator().trimLogTo(retainedBytes),
+                        () -> replica.log().trim(replica.table().applied().index(), retainedBytes));
+    }
+}

@@ -1,0 +1,77 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.backup.Restore;
+import io.quorate.core.log.Change;
+import io.quorate.core.message.BackupMessage;
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.Replica;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.Optional;
+
+/** What a backup and a restore need of a worker's replicas. */
+public final class ReplicaBackupService {
+    private final WorkerContext context;
+    private final Replicas replicas;
+
+    ReplicaBackupService(WorkerContext context, Replicas replicas) {
+        this.context = context;
+        this.replicas = replicas;
+    }
+
+    /** Has leaders pass their entries on from now on ({@link Effect.BackUp}), and tell their ends. */
+    public void round(BackupMessage.Round round) {
+        context.backedUp = round.covered();
+        replicas.all()
+                .forEach(roles -> roles.leader()
+                        .filter(Leader::isEstablished)
+                        .ifPresent(leader -> leader.backupFeed().reportEnd(round)));
+    }
+
+    public void stop() {
+        context.backedUp = null;
+    }
+
+    /** Has the store lend a snapshot of the applied state ({@link Effect.OpenBackupSnapshot}); false if there is no whole one. */
+    public boolean openSnapshot(int partition, long requestId) {
+        Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isDamaged());
+        intact.ifPresent(replica -> {
+            replica.flush();
+            replica.store()
+                    .submit(new Effect.OpenBackupSnapshot(
+                            partition,
+                            requestId,
+                            replica.table().applied(),
+                            replica.table().logTimeMillis(),
+                            replica.table().clockOffset()));
+        });
+        return intact.isPresent();
+    }
+
+    /** Whether the replica is there, and fenced if the restore's stage asks for that. */
+    public boolean isReadyFor(Restore restore, int partition) {
+        return replica(partition)
+                .filter(held -> !restore.isFencing()
+                        || (held.term() == restore.position().term() && held.termIsDurable()))
+                .isPresent();
+    }
+
+    /** Whether the replica's log is too long for the restore, or has a key that its applied state does not show yet. */
+    public boolean logConflictsWith(Restore restore, int partition) {
+        return replica(partition)
+                .filter(held -> held.log().last().index() >= restore.position().index() || hasUnappliedKey(held))
+                .isPresent();
+    }
+
+    private static boolean hasUnappliedKey(Replica replica) {
+        return replica.log().from(replica.table().applied().index() + 1, Long.MAX_VALUE).stream()
+                .flatMap(entry -> entry.changes().stream())
+                .anyMatch(Change.Put.class::isInstance);
+    }
+
+    private Optional<Replica> replica(int partition) {
+        return replicas.find(partition).map(ReplicaRoles::replica);
+    }
+}

@@ -1,0 +1,122 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what the controller is told of the replicas held here: what has changed, and again what may have been lost.
+ */
+final class ReplicaReporter {
+    /**
+     * Progress alone is reported at most once in this time, because under load every partition makes progress all the
+     * time.
+     */
+    private static final long PROGRESS_INTERVAL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
+
+    private final WorkerContext context;
+    private final Replicas replicas;
+    private long progressReportedNanos;
+
+    /** The reports that were taken last, and whether they were of all replicas. */
+    private List<PartitionReport> taken = List.of();
+
+    private boolean tookAll;
+
+    /** The durable sequence number when reports were last taken; -1 if they may have been lost. */
+    private long reportedSequence;
+
+    /** Whether the log had not advanced between the last two heartbeats. */
+    private boolean logWasIdle;
+
+    ReplicaReporter(WorkerContext context, Replicas replicas) {
+        this.context = context;
+        this.replicas = replicas;
+        this.reportedSequence = context.durableSequence();
+        this.progressReportedNanos = context.nanos() - PROGRESS_INTERVAL_NANOS;
+    }
+
+    boolean isEmpty() {
+        return !context.fullReportDue
+                && context.changed.isEmpty()
+                && context.progressed.isEmpty()
+                && reportedSequence == context.durableSequence();
+    }
+
+    /**
+     * Reports the first write after an idle heartbeat interval at once. A copy of the disk from before that write is
+     * recognized only once the controller knows of it. Further writes wait for the regular heartbeat.
+     */
+    void logSynced() {
+        if (logWasIdle && reportedSequence != context.durableSequence()) {
+            logWasIdle = false;
+            context.emit(new Effect.ReportNow());
+        }
+    }
+
+    private void markSequenceReported() {
+        logWasIdle = reportedSequence == context.durableSequence();
+        reportedSequence = context.durableSequence();
+    }
+
+    /** Takes reports of partitions that changed, at most {@code limit}. */
+    List<PartitionReport> take(int limit) {
+        if (context.nanos() - progressReportedNanos >= PROGRESS_INTERVAL_NANOS) {
+            progressReportedNanos = context.nanos();
+            context.changed.or(context.progressed);
+        }
+        List<PartitionReport> reports = new ArrayList<>();
+        while (!context.changed.isEmpty() && reports.size() < limit) {
+            int partition = context.changed.nextSetBit(0);
+            context.changed.clear(partition);
+            context.progressed.clear(partition);
+            replicas.find(partition).ifPresent(replica -> reports.add(replica.report()));
+        }
+        taken = reports;
+        tookAll = false;
+        markSequenceReported();
+        return reports;
+    }
+
+    List<PartitionReport> takeAll() {
+        context.changed.clear();
+        context.progressed.clear();
+        context.fullReportDue = false;
+        taken = replicas.all().stream().map(ReplicaRoles::report).toList();
+        tookAll = true;
+        markSequenceReported();
+        return taken;
+    }
+
+    /**
+     * Makes the reports that were taken last due again, and no others. With thousands of partitions, a full report
+     * would only delay a controller that is behind.
+     */
+    void lost() {
+        context.fullReportDue |= tookAll;
+        reportedSequence = -1;
+        logWasIdle = false;
+        taken.forEach(report -> context.changed.set(report.partition()));
+    }
+
+    /** The partitions led here whose quorum does not answer. */
+    List<Integer> stalled() {
+        List<Integer> stalled = new ArrayList<>();
+        for (int p = context.waiting.nextSetBit(0); p >= 0; p = context.waiting.nextSetBit(p + 1)) {
+            Optional<Leader> leader =
+                    replicas.find(p).flatMap(ReplicaRoles::leader).filter(Leader::awaitsQuorum);
+            context.waiting.set(p, leader.isPresent());
+            if (leader.filter(Leader::isStalled).isPresent()) {
+                stalled.add(p);
+            }
+        }
+        return stalled;
+    }
+}

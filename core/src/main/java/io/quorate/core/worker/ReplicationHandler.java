@@ -1,0 +1,117 @@
+package io.quorate.core.worker;
+
+import io.quorate.core.message.Replication;
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Hands replication messages to the replicas that they are for. A sender is told if the replica is not held here.
+ *
+ * <p>The worker answers no leader until a controller has registered this start: its disk may be an old copy, which
+ * knows neither the terms that it was fenced with nor what it acknowledged. The last append of each leader for each
+ * partition is kept, without its entries, and answered after the registration, so that the leader need not find out by
+ * itself.
+ */
+final class ReplicationHandler {
+    private final WorkerContext context;
+    private final Replicas replicas;
+    private final Map<Sender, Replication.Append> deferred = new LinkedHashMap<>();
+
+    private record Sender(String worker, int partition) {}
+
+    ReplicationHandler(WorkerContext context, Replicas replicas) {
+        this.context = context;
+        this.replicas = replicas;
+    }
+
+    void registered() {
+        List<Map.Entry<Sender, Replication.Append>> waiting = List.copyOf(deferred.entrySet());
+        deferred.clear();
+        waiting.forEach(each -> request(each.getKey().worker(), each.getValue()));
+    }
+
+    private void defer(String from, Replication.Request request) {
+        if (request instanceof Replication.Append append
+                && replicas.find(append.partition()).isPresent()) {
+            deferred.put(
+                    new Sender(from, append.partition()),
+                    new Replication.Append(
+                            append.partition(),
+                            append.term(),
+                            append.leader(),
+                            append.previous(),
+                            append.commitIndex(),
+                            List.of()));
+        }
+    }
+
+    void request(String from, Replication.Request request) {
+        if (request instanceof Replication.Append append
+                && append.logTimeMillis().isPresent()) {
+            // Taken on arrival, even before the registration, because a sample that is kept for later is stale.
+            replicas.find(append.partition())
+                    .ifPresent(held -> held.replica()
+                            .clock()
+                            .observe(append.term(), append.logTimeMillis().getAsLong()));
+        }
+        if (!context.registered) {
+            defer(from, request);
+            return;
+        }
+        Optional<ReplicaRoles> held = replicas.find(request.partition());
+        if (held.isEmpty()) {
+            context.emit(new Effect.SendReply(
+                    from, new Replication.NoReplica(request.partition(), request.term(), context.self)));
+            return;
+        }
+        ReplicaRoles replica = held.get();
+        switch (request) {
+            case Replication.Append append -> {
+                if (replica.admits(from, append)) {
+                    replica.follower().append(append);
+                }
+            }
+            case Replication.Trace trace -> {
+                if (replica.admits(from, trace)) {
+                    replica.follower().traces().start(trace);
+                }
+            }
+            case Replication.LeaseRequest lease -> {
+                if (replica.admits(from, lease)) {
+                    replica.follower().grant(lease);
+                }
+            }
+            case Replication.SnapshotChunk chunk -> {
+                if (replica.admits(from, chunk)) {
+                    replica.receiver().chunk(chunk);
+                }
+            }
+            case Replication.ChecksumRequest wanted ->
+                leading(replica, wanted).ifPresent(leader -> {
+                    replica.consistencyCheck().requestedBy(from, wanted.comparison());
+                    leader.checksum(wanted.comparison());
+                });
+            case Replication.RepairRequest wanted -> leading(replica, wanted).ifPresent(leader -> leader.repair(from));
+        }
+    }
+
+    private static Optional<Leader> leading(ReplicaRoles replica, Replication.Request request) {
+        return replica.leader().filter(leader -> leader.term().number() == request.term() && leader.isEstablished());
+    }
+
+    void reply(Replication.Reply reply) {
+        Optional<ReplicaRoles> replica = replicas.find(reply.partition());
+        if (reply instanceof Replication.ChecksumReply digest) {
+            replica.ifPresent(held -> held.consistencyCheck().leaderReplied(digest));
+        } else {
+            replica.flatMap(ReplicaRoles::leader).ifPresent(leader -> leader.handleReply(reply));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorate.core.worker;
+
+import io.quorate.api.Consistency;
+import io.quorate.api.ReadRequest;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.replica.ReplicaRoles;
+import io.quorate.core.replica.Replicas;
+import io.quorate.core.replica.lead.Leader;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.replica.state.Origin;
+import io.quorate.core.replica.state.Responder;
+import io.quorate.core.replica.state.WorkerContext;
+import java.util.Optional;
+
+/** Brings clients' requests to the leaders on this worker, and the answers back to where the requests came from. */
+final class RequestRouter implements Responder {
+    private final WorkerContext context;
+    private final Replicas replicas;
+    private final Gateway gateway;
+    private final LocalReads localReads;
+
+    RequestRouter(WorkerContext context, Replicas replicas, Gateway gateway, LocalReads localReads) {
+        this.localReads = localReads;
+        this.context = context;
+        this.replicas = replicas;
+        this.gateway = gateway;
+    }
+
+    /** Takes a request from another worker, which believes that the leader is here, or asks its neighbour. */
+    void forwarded(String from, String user, ForwardedRequest request) {
+        context.countRequest();
+        Origin origin = new Origin.Remote(from, request.requestId(), user);
+        if (request.request() instanceof ClientRequest.Read(ReadRequest read)
+                && read.consistency() == Consistency.LOCAL) {
+            localReads.read(
+                    read, outcome -> respond(origin, new ClientReply.Read(outcome)), () -> notLeader(origin, 0));
+            return;
+        }
+        Optional<ReplicaRoles> replica = replicas.find(request.partition());
+        Optional<Leader> leader = replica.flatMap(ReplicaRoles::leader);
+        if (leader.isEmpty()) {
+            notLeader(origin, replica.map(held -> held.replica().term()).orElse(0L));
+            return;
+        }
+        long deadline = context.nanos() + request.remainingMillis() * Now.NANOS_PER_MILLI;
+        leader.get().handleRequest(origin, request.request(), deadline);
+    }
+
+    @Override
+    public void respond(Origin origin, ClientReply answer) {
+        switch (origin) {
+            case Origin.Local(long requestId, String _) -> gateway.handleReply(requestId, answer);
+            case Origin.Remote(String worker, long requestId, String _) ->
+                context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.Replied(requestId, answer)));
+        }
+    }
+
+    @Override
+    public void notLeader(Origin origin, long term) {
+        switch (origin) {
+            case Origin.Local(long requestId, String _) -> gateway.requeue(requestId);
+            case Origin.Remote(String worker, long requestId, String _) ->
+                context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.NotLeader(requestId, term)));
+        }
+    }
+}

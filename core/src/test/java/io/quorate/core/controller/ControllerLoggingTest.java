@@ -1,0 +1,49 @@
+package io.quorate.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.cluster.Now;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What happens again and again is said once, and then in sums. */
+class ControllerLoggingTest {
+    private final List<String> logged = new ArrayList<>();
+
+    private void record(ControllerEffect effect) {
+        logged.add(((ControllerEffect.Log) effect).line());
+    }
+
+    private static Now at(long millis) {
+        return new Now(millis * Now.NANOS_PER_MILLI, millis);
+    }
+
+    @Test
+    void decisionsOfOneReasonAreGathered() {
+        ChangeReasonLogger notes = new ChangeReasonLogger();
+        for (int second = 0; second < 12; second++) {
+            notes.add(Map.of("replicas are spread", 2));
+            notes.log(at(second * 1_000L), this::record);
+        }
+        notes.add(Map.of("w2 is suspected", 16));
+        notes.log(at(12_000), this::record);
+        assertThat(logged)
+                .containsExactly(
+                        "2 partitions: replicas are spread",
+                        "20 partitions: replicas are spread",
+                        "16 partitions: w2 is suspected");
+    }
+
+    @Test
+    void aStarvedControllerSaysItOnceAMinute() {
+        PauseLogger notes = new PauseLogger();
+        for (int second = 0; second <= 60; second++) {
+            notes.paused((300 + second) * Now.NANOS_PER_MILLI, at(second * 1_000L), this::record);
+        }
+        assertThat(logged).hasSize(2);
+        assertThat(logged.getFirst()).startsWith("this controller did not run for 300 ms: its machine is too busy");
+        assertThat(logged.getLast()).startsWith("this controller did not run for 360 ms, the longest of 60 times");
+    }
+}

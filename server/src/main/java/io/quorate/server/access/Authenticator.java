@@ -1,0 +1,226 @@
+package io.quorate.server.access;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.AccessRules.Token;
+import io.quorate.core.access.AccessRules.User;
+import io.quorate.core.access.Authorizer;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Denial;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.access.Security;
+import io.quorate.core.port.AccessService;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells a process's front ends who somebody is and what they may do. Used on the process's event loop. */
+public final class Authenticator implements AccessService {
+    private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
+
+    /** Whether it was said that this process is open; once is enough for all of its parts. */
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
+
+    /** The user whom Redis clients mean that send a password alone. */
+    private static final String DEFAULT_USER = "default";
+
+    private final Authorizer access = new Authorizer();
+    private final PasswordVerifier checks;
+    private final AuditLog audit;
+    private final LongSupplier millis;
+    private final String host;
+    private boolean isDenyingAll;
+    private long validUntilMillis = Long.MAX_VALUE;
+
+    /**
+     * The entrance of a process with this event loop.
+     *
+     * @param host the address that it binds
+     */
+    public static Authenticator on(Vertx vertx, Context loop, AuditLog audit, String host) {
+        return new Authenticator(
+                new PasswordVerifier(
+                        step -> loop.runOnContext(_ -> step.run()),
+                        (pauseMillis, step) -> vertx.setTimer(pauseMillis, _ -> step.run()),
+                        System::nanoTime),
+                audit,
+                System::currentTimeMillis,
+                host);
+    }
+
+    /** @param millis the time since 1970 */
+    Authenticator(PasswordVerifier checks, AuditLog audit, LongSupplier millis, String host) {
+        this.checks = checks;
+        this.audit = audit;
+        this.millis = millis;
+        this.host = host;
+    }
+
+    public AccessRules rules() {
+        return access.rules();
+    }
+
+    /** Serves nobody until somebody says what the rules are. */
+    public void denyUntilRulesArrive() {
+        access.update(AccessRules.UNKNOWN);
+    }
+
+    /** Takes over other rules, which count from now on. */
+    public void updateRules(AccessRules rules) {
+        access.update(rules);
+    }
+
+    /** Notes that the rules are those of the moment; without that they count only for a while. */
+    public void renewRules(long forMillis) {
+        validUntilMillis = millis.getAsLong() + forMillis;
+        warnIfOpen();
+    }
+
+    /** Whether other machines reach what is bound to the host, or what is told as its address. */
+    public static boolean isExposed(String host) {
+        String bare = host.toLowerCase(Locale.ROOT);
+        return !(bare.startsWith("127.") || bare.equals("localhost") || bare.equals("::1") || bare.equals("[::1]"));
+    }
+
+    /** Whether whoever reaches the process may do everything, from other machines too. */
+    public boolean isOpen() {
+        return isExposed(host) && access.rules().security() != Security.REQUIRED;
+    }
+
+    /** Called when the rules of the moment are known. */
+    public void warnIfOpen() {
+        if (isOpen() && WARNED.compareAndSet(false, true)) {
+            LOG.warn(
+                    "Bound to {}, and nobody has to sign in: whoever reaches these ports can read and change"
+                            + " everything; docs/security.md has what to do",
+                    host);
+        }
+    }
+
+    @Override
+    public boolean authenticates() {
+        return access.rules().security() != Security.OFF;
+    }
+
+    /**
+     * Whether this process knows the rules of the moment. Rules that let anybody in do not run out: that would keep nobody
+     * out who could come in before.
+     */
+    private boolean hasValidRules() {
+        return access.rules().security() != Security.REQUIRED
+                || (access.rules().version() != AccessRules.UNKNOWN.version() && millis.getAsLong() < validUntilMillis);
+    }
+
+    @Override
+    public Permissions of(Caller caller) {
+        if (access.rules().security() == Security.OFF) {
+            return Permissions.ALL;
+        }
+        return hasValidRules() ? access.permissionsOf(caller, millis.getAsLong()) : Permissions.NONE;
+    }
+
+    @Override
+    public void audit(String event, Caller caller, String what, String outcome) {
+        if (AuditLog.isAttempt(event) && !of(caller).allowsAnything()) {
+            audit.logUnauthenticated(event, caller, what, outcome);
+        } else {
+            audit.log(event, caller, what, outcome);
+        }
+    }
+
+    @Override
+    public Denial deny(Caller caller, String what) {
+        boolean known = hasValidRules();
+        if (!known && !isDenyingAll) {
+            LOG.warn("No controller has said for long enough who may do what: nobody is served until one does");
+        }
+        isDenyingAll = !known;
+        Denial refusal = known ? caller.denial() : Denial.NO_RULES;
+        audit("refused", caller, what, refusal.problem().type());
+        return refusal;
+    }
+
+    @Override
+    public boolean auditsAllRequests() {
+        return audit.logsReadsAndWrites();
+    }
+
+    @Override
+    public void authenticate(Credentials credentials, String source, Consumer<AuthResult> callback) {
+        AccessRules rules = access.rules();
+        if (rules.security() == Security.OFF || isAnonymous(credentials, rules)) {
+            callback.accept(new AuthResult.Authenticated(Caller.anonymous(source)));
+            return;
+        }
+        if (!hasValidRules()) {
+            callback.accept(new AuthResult.NotReady());
+            return;
+        }
+        authenticate(credentials, source, rules, result -> {
+            audit(credentials, source, result);
+            callback.accept(result);
+        });
+    }
+
+    /** A name that nobody has is left out: some people type their password there. */
+    private void audit(Credentials credentials, String source, AuthResult result) {
+        if (result instanceof AuthResult.Authenticated(Caller known)) {
+            audit("sign-in", known, "", "right");
+            return;
+        }
+        String user = access.rules().users().containsKey(credentials.user()) ? credentials.user() : "";
+        audit.logUnauthenticated(
+                "sign-in",
+                new Caller(user, "", source),
+                "",
+                result instanceof AuthResult.InvalidCredentials ? "wrong" : "busy");
+    }
+
+    private void authenticate(
+            Credentials credentials, String source, AccessRules rules, Consumer<AuthResult> callback) {
+        Optional<Caller> byToken = byToken(credentials, rules, source);
+        if (byToken.isPresent() || credentials.user().isEmpty()) {
+            callback.accept(byToken.<AuthResult>map(AuthResult.Authenticated::new)
+                    .orElseGet(AuthResult.InvalidCredentials::new));
+            return;
+        }
+        String hash = Optional.ofNullable(rules.users().get(credentials.user()))
+                .map(User::password)
+                .orElse("");
+        checks.check(
+                credentials,
+                hash,
+                source,
+                result -> callback.accept(
+                        switch (result) {
+                            case RIGHT -> new AuthResult.Authenticated(new Caller(credentials.user(), hash, source));
+                            case WRONG -> new AuthResult.InvalidCredentials();
+                            case BUSY -> new AuthResult.Busy();
+                        }));
+    }
+
+    /** Before there was security, Redis clients could send any password for the user that Redis has. */
+    private static boolean isAnonymous(Credentials credentials, AccessRules rules) {
+        return rules.security() == Security.OPTIONAL
+                && credentials.user().equals(DEFAULT_USER)
+                && !rules.users().containsKey(DEFAULT_USER);
+    }
+
+    private Optional<Caller> byToken(Credentials credentials, AccessRules rules, String source) {
+        String digest = Secrets.digest(credentials.secret());
+        for (Token token : rules.tokens().values()) {
+            boolean matchesUser =
+                    credentials.user().isEmpty() || credentials.user().equals(token.user());
+            if (token.hash().equals(digest) && matchesUser && token.endsMillis() > millis.getAsLong()) {
+                return Optional.of(new Caller(token.user(), digest, source));
+            }
+        }
+        return Optional.empty();
+    }
+}

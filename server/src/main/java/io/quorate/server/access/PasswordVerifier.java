@@ -1,0 +1,212 @@
+package io.quorate.server.access;
+
+import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Passwords;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares passwords with their hashes, which takes long on purpose: away from the event loop, a few at a time, and one
+ * for each address. After each wrong one the next for the same user from the same address waits twice as long. Right
+ * ones are remembered, as a program may open many connections at once. Used on the event loop.
+ */
+public final class PasswordVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(PasswordVerifier.class);
+
+    /** What came of a check. */
+    enum Result {
+        RIGHT,
+        WRONG,
+        BUSY
+    }
+
+    /** Does something later. */
+    interface Timer {
+        void after(long millis, Runnable step);
+    }
+
+    /** Passwords of one address that wait. */
+    static final int MAX_WAITING = 256;
+
+    /** Right passwords that are remembered, the latest ones. */
+    private static final int MAX_VERIFIED = 1_000;
+
+    /** Users and addresses that are remembered for wrong passwords, the latest ones. */
+    private static final int MAX_BACKOFFS = 10_000;
+
+    private static final int MAX_CONCURRENT = 2;
+    private static final long MIN_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 10_000;
+    private static final Semaphore PERMITS = new Semaphore(MAX_CONCURRENT);
+
+    private record Check(Credentials credentials, String hash, Consumer<Result> callback) {}
+
+    /** The passwords of an address. */
+    private static final class Source {
+        final Deque<Check> next = new ArrayDeque<>();
+
+        /** The user of each attempt that is queued, delayed or running. */
+        final List<String> pendingUsers = new ArrayList<>();
+
+        boolean isBusy;
+    }
+
+    /** Wrong passwords for a user from an address, one after the other. */
+    private record Backoff(long pauseMillis, long lastNanos) {
+        static final Backoff NONE = new Backoff(0, 0);
+
+        Backoff doubled(long nowNanos) {
+            return new Backoff(Math.clamp(pauseMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
+        }
+
+        /** How long the next one has to wait. */
+        long waitMillis(long nowNanos) {
+            return pauseMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
+        }
+    }
+
+    private final Map<String, Source> sources = new HashMap<>();
+    private final Map<String, Backoff> backoffs = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
+            return size() > MAX_BACKOFFS;
+        }
+    };
+
+    /** Digests with a part that no other process knows, so that they are of no use to anybody else. */
+    private final Map<String, Boolean> verified = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+            return size() > MAX_VERIFIED;
+        }
+    };
+
+    private final String pepper = Secrets.newToken();
+    private final Executor loop;
+    private final Timer timer;
+    private final LongSupplier nanos;
+
+    /**
+     * @param loop runs steps on the event loop
+     * @param nanos the time since some moment
+     */
+    PasswordVerifier(Executor loop, Timer timer, LongSupplier nanos) {
+        this.loop = loop;
+        this.timer = timer;
+        this.nanos = nanos;
+    }
+
+    /**
+     * A remembered password skips the queue only when no delay applies and none of its user's attempts is pending.
+     * Otherwise an immediate answer would tell it from wrong guesses, which could then be sent at any rate.
+     */
+    void check(Credentials credentials, String hash, String address, Consumer<Result> callback) {
+        Check check = new Check(credentials, hash, callback);
+        Source source = Objects.requireNonNullElseGet(sources.get(address), Source::new);
+        if (source.pendingUsers.size() >= MAX_WAITING) {
+            callback.accept(Result.BUSY);
+        } else if (!source.pendingUsers.contains(credentials.user())
+                && waitMillis(address, check) <= 0
+                && verified.containsKey(digest(credentials, hash))) {
+            callback.accept(Result.RIGHT);
+        } else {
+            sources.put(address, source);
+            source.pendingUsers.add(credentials.user());
+            source.next.addLast(check);
+            startNext(address, source);
+        }
+    }
+
+    private long waitMillis(String address, Check check) {
+        Backoff backoff = backoffs.get(backoffKey(address, check));
+        return backoff == null ? 0 : backoff.waitMillis(nanos.getAsLong());
+    }
+
+    private void startNext(String address, Source source) {
+        while (!source.isBusy && !source.next.isEmpty()) {
+            Check check = source.next.removeFirst();
+            long waitMillis = waitMillis(address, check);
+            if (waitMillis > 0) {
+                timer.after(waitMillis, () -> {
+                    source.next.addLast(check);
+                    startNext(address, source);
+                });
+            } else {
+                source.isBusy = true;
+                run(address, source, check);
+            }
+        }
+    }
+
+    private static String backoffKey(String address, Check check) {
+        return address + ' ' + Secrets.digest(check.credentials().user());
+    }
+
+    private String digest(Credentials credentials, String hash) {
+        return Secrets.digest(pepper + hash + credentials.secret());
+    }
+
+    private void run(String address, Source source, Check check) {
+        if (verified.containsKey(digest(check.credentials(), check.hash()))) {
+            complete(address, source, check, true);
+            return;
+        }
+        Thread.ofVirtual().name("password").start(() -> {
+            PERMITS.acquireUninterruptibly();
+            boolean isRight;
+            try {
+                isRight = Secrets.matches(check.credentials().secret(), check.hash());
+            } finally {
+                PERMITS.release();
+            }
+            loop.execute(() -> complete(address, source, check, isRight));
+        });
+    }
+
+    private void complete(String address, Source source, Check check, boolean isRight) {
+        if (isRight) {
+            cache(check);
+            backoffs.remove(backoffKey(address, check));
+        } else {
+            backoffs.compute(
+                    backoffKey(address, check),
+                    (_, before) -> (before == null ? Backoff.NONE : before).doubled(nanos.getAsLong()));
+        }
+        source.isBusy = false;
+        source.pendingUsers.remove(check.credentials().user());
+        if (source.pendingUsers.isEmpty()) {
+            sources.remove(address);
+        }
+        startNext(address, source);
+        check.callback().accept(isRight ? Result.RIGHT : Result.WRONG);
+    }
+
+    private void cache(Check check) {
+        boolean isNew = verified.put(digest(check.credentials(), check.hash()), true) == null;
+        if (isNew && Passwords.isGarbled(check.credentials().secret())) {
+            String user = check.credentials().user();
+            LOG.warn(
+                    "The password of user {} was set from input that was not UTF-8, so similar passwords are accepted"
+                            + " too. Set a new one with 'quorate user set {}'.",
+                    user,
+                    user);
+        }
+    }
+}

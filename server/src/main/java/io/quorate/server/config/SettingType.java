@@ -1,0 +1,286 @@
+package io.quorate.server.config;
+
+import io.quorate.server.text.Urls;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** How a setting's value is written, and which values there are. */
+public sealed interface SettingType {
+    /** Completes "it must be …". */
+    String expected();
+
+    /** Whether the text is such a value. */
+    boolean accepts(String text);
+
+    /** Any text without control characters, and without U+FFFD, which a JVM has for bytes that it could not read. */
+    record Text() implements SettingType {
+        @Override
+        public String expected() {
+            return "text in UTF-8 without control characters";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return text.chars().noneMatch(letter -> Character.isISOControl(letter) || letter == '\uFFFD');
+        }
+    }
+
+    /** The id of a process. */
+    record Id() implements SettingType {
+        private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+        @Override
+        public String expected() {
+            return "1 to 64 letters, digits, '.', '_' or '-', a letter or digit first";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return ID.matcher(text).matches();
+        }
+    }
+
+    /** One of a few words. */
+    record Choice(List<String> words) implements SettingType {
+        public Choice {
+            words = List.copyOf(words);
+        }
+
+        @Override
+        public String expected() {
+            return "one of " + String.join(", ", words);
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return words.contains(text.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** Yes or no, also as other programs say it. */
+    record Bool() implements SettingType {
+        private static final Set<String> YES = Set.of("yes", "true", "on", "1");
+        private static final Set<String> NO = Set.of("no", "false", "off", "0");
+
+        @Override
+        public String expected() {
+            return "yes or no; true, on, 1 and false, off, 0 are the same";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return isYes(text) || NO.contains(text.toLowerCase(Locale.ROOT));
+        }
+
+        static boolean isYes(String text) {
+            return YES.contains(text.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** A whole number. */
+    record IntRange(int min, int max) implements SettingType {
+        @Override
+        public String expected() {
+            return "a whole number from " + min + " to " + max;
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return text.matches("\\d{1,9}") && Integer.parseInt(text) >= min && Integer.parseInt(text) <= max;
+        }
+    }
+
+    /** A power of two. */
+    record PowerOfTwo(int max) implements SettingType {
+        @Override
+        public String expected() {
+            return "a power of two from 1 to " + max;
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return new IntRange(1, max).accepts(text) && Integer.bitCount(Integer.parseInt(text)) == 1;
+        }
+    }
+
+    /** A time in seconds or with a unit, fractions allowed. */
+    record Time(long minMillis, long maxMillis) implements SettingType {
+        private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(|ms|s|m|h|d)");
+
+        @Override
+        public String expected() {
+            return "seconds from " + format(minMillis) + " to " + format(maxMillis)
+                    + ", such as 2 or 0.5, or a time with a unit, such as 500ms, 6s or 2m";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return TIME.matcher(text).matches() && millis(text) >= minMillis && millis(text) <= maxMillis;
+        }
+
+        public static long millis(String text) {
+            Matcher matcher = TIME.matcher(text);
+            if (!matcher.matches()) {
+                throw new IllegalArgumentException("no time: " + text);
+            }
+            long unitMillis = switch (matcher.group(2)) {
+                case "ms" -> 1;
+                case "m" -> 60_000;
+                case "h" -> 3_600_000;
+                case "d" -> 86_400_000;
+                default -> 1_000;
+            };
+            return new BigDecimal(matcher.group(1))
+                    .multiply(BigDecimal.valueOf(unitMillis))
+                    .longValue();
+        }
+
+        private static String format(long millis) {
+            return millis % 1_000 == 0 ? Long.toString(millis / 1_000) : Double.toString(millis / 1_000.0);
+        }
+    }
+
+    /** A number of bytes, with a unit if wanted. */
+    record Size(long minBytes, long maxBytes) implements SettingType {
+        private static final Pattern SIZE = Pattern.compile("(\\d{1,30}(?:\\.\\d{1,9})?)\\s*(|b|[kmgt]i?b?)");
+
+        @Override
+        public String expected() {
+            return "a size from " + format(minBytes) + " to " + format(maxBytes) + ", such as 64MiB, 1GiB or 1048576";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return SIZE.matcher(text.toLowerCase(Locale.ROOT)).matches()
+                    && bytes(text) >= minBytes
+                    && bytes(text) <= maxBytes;
+        }
+
+        public static long bytes(String text) {
+            Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+            if (!matcher.matches()) {
+                throw new IllegalArgumentException("no size: " + text);
+            }
+            int shift = matcher.group(2).isEmpty()
+                    ? 0
+                    : 10 * "bkmgt".indexOf(matcher.group(2).charAt(0));
+            return new BigDecimal(matcher.group(1))
+                    .multiply(BigDecimal.valueOf(1L << shift))
+                    .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                    .longValue();
+        }
+
+        private static String format(long bytes) {
+            if (bytes > 0 && bytes % (1L << 30) == 0) {
+                return (bytes >> 30) + "GiB";
+            }
+            return bytes > 0 && bytes % (1L << 20) == 0 ? (bytes >> 20) + "MiB" : Long.toString(bytes);
+        }
+    }
+
+    /**
+     * The HTTP address of a process.
+     *
+     * @param tls whether it may begin with https
+     */
+    record HttpAddress(boolean tls) implements SettingType {
+        @Override
+        public String expected() {
+            return "an HTTP address such as http://localhost:8001" + (tls ? " or https://localhost:8001" : "");
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            try {
+                URI address = Urls.components(text);
+                return ("http".equals(address.getScheme()) || (tls && "https".equals(address.getScheme())))
+                        && address.getHost() != null
+                        && address.getRawUserInfo() == null
+                        && address.getPort() != 0
+                        && address.getPort() <= 65_535
+                        && (address.getRawPath().isEmpty()
+                                || address.getRawPath().equals("/"))
+                        && address.getRawQuery() == null
+                        && address.getRawFragment() == null;
+            } catch (IllegalArgumentException malformed) {
+                return false;
+            }
+        }
+    }
+
+    /** A host and a port. */
+    record HostAndPort() implements SettingType {
+        private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^\\[\\]:/@,\\s]+):(\\d{1,5})");
+
+        @Override
+        public String expected() {
+            return "a host and a port such as worker1:9001";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            Matcher matcher = FORM.matcher(text);
+            return matcher.matches()
+                    && Integer.parseInt(matcher.group(2)) >= 1
+                    && Integer.parseInt(matcher.group(2)) <= 65_535;
+        }
+    }
+
+    /** One member of a group of controllers: {@code id@host:http-port:peer-port}. */
+    record Controller() implements SettingType {
+        static final Pattern FORM = Pattern.compile(
+                "([A-Za-z0-9][A-Za-z0-9._-]{0,63})@(\\[[0-9a-fA-F:.]+]|[^\\[\\]:/@,\\s]+):(\\d+):(\\d+)");
+
+        @Override
+        public String expected() {
+            return "id@host:http-port:peer-port, such as c1@10.0.0.1:8000:9000";
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            Matcher matcher = FORM.matcher(text);
+            SettingType port = new IntRange(1, 65_535);
+            return matcher.matches() && port.accepts(matcher.group(3)) && port.accepts(matcher.group(4));
+        }
+    }
+
+    /** Several values with commas between them. */
+    record ListOf(SettingType each, int max) implements SettingType {
+        @Override
+        public String expected() {
+            return "up to " + max + " with commas between them, each " + each.expected();
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            List<String> values = split(text);
+            return !values.isEmpty() && values.size() <= max && values.stream().allMatch(each::accepts);
+        }
+
+        static List<String> split(String text) {
+            return Arrays.stream(text.split(",", -1))
+                    .map(String::strip)
+                    .filter(value -> !value.isEmpty())
+                    .toList();
+        }
+    }
+
+    /** What one of two forms accepts. */
+    record Either(SettingType first, SettingType second) implements SettingType {
+        @Override
+        public String expected() {
+            return first.expected() + ", or " + second.expected();
+        }
+
+        @Override
+        public boolean accepts(String text) {
+            return first.accepts(text) || second.accepts(text);
+        }
+    }
+}

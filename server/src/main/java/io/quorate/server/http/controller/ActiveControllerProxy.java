@@ -1,0 +1,142 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.ControllerStatus;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Passes requests on that only the active controller can answer, each at most once. */
+final class ActiveControllerProxy {
+    private static final List<String> REQUEST_HEADERS =
+            List.of("Content-Type", "Accept", "If-None-Match", "Last-Event-ID");
+    private static final int MAX_CONTROLLER_BODY_BYTES = 1 << 20;
+    /** The active controller may have to ask a worker, which has the whole time-out. */
+    private static final int HOPS = 2;
+
+    private final ControllerService service;
+    private final NodeHttpClient upstream;
+    private final HttpSettings settings;
+    private final QuorumDiagnosis missing;
+
+    ActiveControllerProxy(
+            ControllerService service, GroupService group, NodeHttpClient upstream, HttpSettings settings) {
+        this.missing = new QuorumDiagnosis(group, upstream);
+        this.service = service;
+        this.upstream = upstream;
+        this.settings = settings;
+    }
+
+    /** Answers here when this controller is active; otherwise passes the request on. */
+    void activeOnly(Exchange exchange, Consumer<Exchange> local) {
+        activeOr(exchange, local, failure -> reject(exchange, failure));
+    }
+
+    /** Does the same for an answer that goes on, which is passed on as it comes. */
+    void activeStream(Exchange exchange, StreamProxy relay, Consumer<Exchange> local) {
+        Consumer<Failure> rejecting = failure -> reject(exchange, failure);
+        activeOr(
+                exchange,
+                local,
+                address -> relay.forward(
+                        exchange,
+                        request(exchange, address, Bytes.EMPTY),
+                        exchange.guarded(answer -> handleResponse(exchange, address, answer, rejecting))),
+                rejecting);
+    }
+
+    private void reject(Exchange exchange, Failure failure) {
+        if (failure.problem() == Problem.NOT_READY) {
+            missing.explain(exchange.guarded(why -> reject(exchange, failure, why.orElse(failure.detail()))));
+        } else {
+            reject(exchange, failure, failure.detail());
+        }
+    }
+
+    private static void reject(Exchange exchange, Failure failure, String detail) {
+        exchange.reject(
+                ProblemException.of(failure.problem(), detail),
+                failure.outcome(),
+                json -> ResponseJson.orNull(json, "activeController", failure.active()));
+    }
+
+    /** Why a request could not be passed on, and what that means for a change. */
+    record Failure(Problem problem, String detail, String outcome, Optional<String> active) {}
+
+    /** Answers here when this controller is active; otherwise passes the request on, or tells why that failed. */
+    void activeOr(Exchange exchange, Consumer<Exchange> local, Consumer<Failure> onFailure) {
+        activeOr(exchange, local, address -> forward(exchange, address, onFailure), onFailure);
+    }
+
+    private void activeOr(
+            Exchange exchange, Consumer<Exchange> local, Consumer<String> pass, Consumer<Failure> onFailure) {
+        ControllerStatus status = service.status();
+        Optional<String> active = status.activeController();
+        if (status.active()) {
+            local.accept(exchange);
+        } else if (active.isEmpty()) {
+            onFailure.accept(new Failure(Problem.NOT_READY, notActive(active), Problems.NOT_APPLIED, active));
+        } else if (exchange.header(NodeHttpClient.FORWARDED) != null) {
+            onFailure.accept(new Failure(Problem.MISDIRECTED, notActive(active), Problems.NOT_APPLIED, active));
+        } else {
+            pass.accept(active.get());
+        }
+    }
+
+    private void forward(Exchange exchange, String active, Consumer<Failure> onFailure) {
+        if (exchange.method().equals("GET") || exchange.method().equals("HEAD")) {
+            forward(exchange, active, Bytes.EMPTY, onFailure);
+        } else {
+            int limit = Math.max(settings.maxJsonBodyBytes(), MAX_CONTROLLER_BODY_BYTES);
+            exchange.readBody(limit, body -> forward(exchange, active, body, onFailure));
+        }
+    }
+
+    /** A sentence for the person who asked the wrong controller. */
+    static String notActive(Optional<String> active) {
+        return active.map(address -> "This controller is not the active one: ask " + address + ".")
+                .orElse("No controller is active at the moment: try again.");
+    }
+
+    private void forward(Exchange exchange, String active, Bytes body, Consumer<Failure> onFailure) {
+        upstream.send(
+                request(exchange, active, body),
+                exchange.guarded(answer -> handleResponse(exchange, active, answer, onFailure)));
+    }
+
+    private static void handleResponse(
+            Exchange exchange, String active, NodeHttpClient.Result answer, Consumer<Failure> onFailure) {
+        switch (answer) {
+            case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
+            case NodeHttpClient.Result.NotSent(String detail) ->
+                onFailure.accept(new Failure(
+                        Problem.NOT_READY, unreachable(active, detail), Problems.NOT_APPLIED, Optional.of(active)));
+            case NodeHttpClient.Result.Lost(String detail) ->
+                onFailure.accept(new Failure(
+                        Problem.DEADLINE, unreachable(active, detail), Problems.UNKNOWN, Optional.of(active)));
+        }
+    }
+
+    private NodeHttpClient.Request request(Exchange exchange, String active, Bytes body) {
+        Map<String, String> headers = exchange.headers(REQUEST_HEADERS);
+        headers.putAll(exchange.forwardingHeaders());
+        headers.put(NodeHttpClient.FORWARDED, "1");
+        String target = exchange.withQuery(exchange.path());
+        String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
+        return new NodeHttpClient.Request(
+                method, active, target, headers, body, settings.requestTimeoutMillis() * HOPS);
+    }
+
+    private static String unreachable(String active, String detail) {
+        return "The active controller " + active + " did not answer (" + detail + "): try again.";
+    }
+}

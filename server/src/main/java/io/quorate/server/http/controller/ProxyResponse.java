@@ -1,0 +1,37 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Passes the answer of another process on to the client. */
+final class ProxyResponse {
+    private static final List<String> FORWARDED_HEADERS =
+            List.of("etag", "cache-control", "vary", "retry-after", "allow", "set-cookie", "www-authenticate");
+
+    private ProxyResponse() {}
+
+    /** Passes on the headers that are for clients. */
+    static void copyHeaders(Exchange exchange, MultiMap headers) {
+        for (Map.Entry<String, String> header : headers) {
+            String name = header.getKey().toLowerCase(Locale.ROOT);
+            if (FORWARDED_HEADERS.contains(name) || name.startsWith("quorate-")) {
+                exchange.with(header.getKey(), header.getValue());
+            }
+        }
+    }
+
+    static void send(Exchange exchange, NodeHttpClient.Result.Response answered) {
+        copyHeaders(exchange, answered.headers());
+        String type = answered.headers().get(HttpHeaders.CONTENT_TYPE);
+        if (type == null) {
+            exchange.empty(answered.status());
+        } else {
+            exchange.end(answered.status(), type, answered.body());
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Bytes;
+import io.quorate.server.http.controller.GroupService.Controller;
+import io.quorate.server.http.outgoing.ControllerHealth;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Explains why no controller is active, by asking the other members of the group whether they run. Used on the event
+ * loop.
+ */
+final class QuorumDiagnosis {
+    /** Clients wait one second for a map, and the explanation has to arrive within that time. */
+    private static final long PROBE_MILLIS = 500;
+
+    /** Refusals within this time share one round of probes, however many clients ask. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final GroupService group;
+    private final NodeHttpClient upstream;
+    private Future<Optional<String>> explanation = Future.succeededFuture(Optional.empty());
+    private long probedNanos = System.nanoTime() - CACHE_NANOS;
+
+    QuorumDiagnosis(GroupService group, NodeHttpClient upstream) {
+        this.group = group;
+        this.upstream = upstream;
+    }
+
+    /** Answers with sentences for an operator; empty if there is no other member to ask. */
+    void explain(Consumer<Optional<String>> callback) {
+        if (System.nanoTime() - probedNanos >= CACHE_NANOS) {
+            probedNanos = System.nanoTime();
+            explanation = probeAll(group.members());
+        }
+        explanation.onSuccess(callback::accept);
+    }
+
+    private Future<Optional<String>> probeAll(List<Controller> members) {
+        List<Future<Optional<String>>> probes = members.stream()
+                .filter(member -> !member.id().equals(group.self().id()))
+                .map(this::probe)
+                .toList();
+        if (probes.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return Future.all(probes)
+                .map(_ -> Optional.of(text(
+                        members,
+                        probes.stream()
+                                .flatMap(probe -> probe.result().stream())
+                                .toList())));
+    }
+
+    /** The member with the reason for which it is missing; empty if it answers. */
+    private Future<Optional<String>> probe(Controller member) {
+        Promise<NodeHttpClient.Result> answer = Promise.promise();
+        upstream.send(
+                new NodeHttpClient.Request(
+                        "GET",
+                        member.address(),
+                        "/health",
+                        Map.of(NodeHttpClient.FORWARDED, "1"),
+                        Bytes.EMPTY,
+                        PROBE_MILLIS),
+                answer::complete);
+        return answer.future()
+                .map(got -> fault(member, got).map(why -> member.id() + " at " + member.address() + " (" + why + ")"));
+    }
+
+    private static Optional<String> fault(Controller member, NodeHttpClient.Result answer) {
+        return switch (answer) {
+            case NodeHttpClient.Result.NotSent(String detail) -> Optional.of(detail);
+            case NodeHttpClient.Result.Lost(String detail) -> Optional.of(detail);
+            case NodeHttpClient.Result.Response _ ->
+                ControllerHealth.read(answer)
+                                .filter(health -> health.id().equals(member.id()) && health.member())
+                                .isPresent()
+                        ? Optional.empty()
+                        : Optional.of("the process there is not a member of the group");
+        };
+    }
+
+    private static String text(List<Controller> members, List<String> missing) {
+        int majority = members.size() / 2 + 1;
+        String named = missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".";
+        if (members.size() - missing.size() >= majority) {
+            return "No controller is active at the moment: try again." + named
+                    + " If this persists, check that the controllers reach each other at "
+                    + members.stream().map(Controller::peer).collect(Collectors.joining(", ")) + ".";
+        }
+        return "No controller is active: that takes " + majority + " of the " + members.size() + " controllers."
+                + named + " Start them. If they are lost for good, stop every remaining controller and run"
+                + " 'quorate controller recover DATA_DIR' on its machine.";
+    }
+}

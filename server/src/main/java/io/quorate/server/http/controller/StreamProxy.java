@@ -1,0 +1,224 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.MediaTypes;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.ResponseStream;
+import io.quorate.server.http.outgoing.Dialer;
+import io.quorate.server.http.outgoing.HttpAddress;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.PoolOptions;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives clients answers of other processes that go on, such as watches: as they come, no faster than the client takes
+ * them, and for as long as both are there. Used on one event loop.
+ */
+public final class StreamProxy {
+    /** The most answers under way at once. Each has a connection of its own, and one buffer when its client is behind. */
+    public static final int MAX_STREAMS = 64;
+
+    /** The longest answer that does not go on, which is a problem. */
+    private static final int MAX_PROBLEM_BYTES = 64 << 10;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final Dialer dialling;
+    private final HttpClient client;
+    private final Set<Stream> streams = new LinkedHashSet<>();
+    private boolean closed;
+
+    /** @param connectTimeoutMillis after which a process counts as not reached */
+    StreamProxy(Vertx vertx, Context context, Dialer dialling, long connectTimeoutMillis) {
+        this.vertx = vertx;
+        this.dialling = dialling;
+        this.context = context;
+        this.client = vertx.httpClientBuilder()
+                .with(new HttpClientOptions()
+                        .setConnectTimeout((int) connectTimeoutMillis)
+                        .setKeepAlive(false)
+                        .setHttp2ClearTextUpgrade(false))
+                .with(new PoolOptions().setHttp1MaxSize(MAX_STREAMS).setMaxWaitQueueSize(MAX_STREAMS))
+                .withConnectHandler(NodeHttpClient::opened)
+                .build();
+    }
+
+    /** Refuses a request when no further answer can be passed on. */
+    void admit() {
+        if (closed) {
+            throw ProblemException.of(Problem.NOT_READY, "This controller is stopping.");
+        }
+        if (streams.size() >= MAX_STREAMS) {
+            throw ProblemException.of(
+                    Problem.OVERLOADED,
+                    "This controller passes on " + MAX_STREAMS
+                            + " watches, which is as many as it can: ask a worker for /watch.");
+        }
+    }
+
+    /**
+     * Asks another process, and passes on what it answers.
+     *
+     * @param request whose time-out is for the head of the answer
+     * @param fallback told, at most once, what there is instead of an answer that goes on
+     */
+    void forward(Exchange exchange, NodeHttpClient.Request request, Consumer<NodeHttpClient.Result> fallback) {
+        Optional<HttpAddress> address = HttpAddress.parse(request.address());
+        if (address.isEmpty()) {
+            fallback.accept(NodeHttpClient.noAddress(request));
+        } else {
+            new Stream(exchange, request, fallback).start(address.get());
+        }
+    }
+
+    /** Ends all answers under way, and takes no further ones. */
+    Future<Void> close() {
+        Promise<Void> done = Promise.promise();
+        context.runOnContext(_ -> {
+            closed = true;
+            List.copyOf(streams).forEach(Stream::abort);
+            client.close().onComplete(done);
+        });
+        return done.future();
+    }
+
+    /** One answer that is passed on. */
+    private final class Stream {
+        private final Exchange exchange;
+        private final NodeHttpClient.Request request;
+        private final Consumer<NodeHttpClient.Result> fallback;
+        private @Nullable HttpClientRequest upstreamRequest;
+        private @Nullable ResponseStream downstream;
+        private long headTimer = -1;
+
+        Stream(Exchange exchange, NodeHttpClient.Request request, Consumer<NodeHttpClient.Result> fallback) {
+            this.exchange = exchange;
+            this.request = request;
+            this.fallback = fallback;
+        }
+
+        void start(HttpAddress address) {
+            streams.add(this);
+            dialling.request(client, request.address(), NodeHttpClient.options(request, address))
+                    .onComplete(connected -> {
+                        if (connected.failed()) {
+                            fallBack(new NodeHttpClient.Result.NotSent(NodeHttpClient.reason(connected.cause())));
+                        } else if (streams.contains(this)) {
+                            send(connected.result());
+                        } else {
+                            connected.result().reset();
+                        }
+                    });
+        }
+
+        private void send(HttpClientRequest sending) {
+            upstreamRequest = sending;
+            headTimer = vertx.setTimer(request.timeoutMillis(), _ -> {
+                fallBack(new NodeHttpClient.Result.Lost("timeout"));
+                sending.reset();
+            });
+            sending.send().onComplete(head -> {
+                if (head.failed()) {
+                    fallBack(new NodeHttpClient.Result.Lost(NodeHttpClient.reason(head.cause())));
+                } else if (head.result().statusCode() == 200) {
+                    exchange.guarded(this::onHeaders).accept(head.result());
+                } else {
+                    NodeHttpClient.readFully(head.result(), MAX_PROBLEM_BYTES)
+                            .onComplete(whole -> fallBack(
+                                    whole.succeeded()
+                                            ? whole.result()
+                                            : new NodeHttpClient.Result.Lost(NodeHttpClient.reason(whole.cause()))));
+                }
+            });
+        }
+
+        private void onHeaders(HttpClientResponse response) {
+            try {
+                pipe(response);
+            } catch (RuntimeException failure) {
+                stop();
+                throw failure;
+            }
+        }
+
+        private void pipe(HttpClientResponse response) {
+            vertx.cancelTimer(headTimer);
+            if (!exchange.isOpen()) {
+                stop();
+                return;
+            }
+            ProxyResponse.copyHeaders(exchange, response.headers());
+            ResponseStream stream = exchange.stream(Optional.ofNullable(response.getHeader(HttpHeaders.CONTENT_TYPE))
+                    .orElse(MediaTypes.OCTET_STREAM));
+            downstream = stream;
+            stream.onClose(this::stop);
+            stream.onDrain(response::resume);
+            response.handler(chunk -> write(stream, response, chunk));
+            response.end().onComplete(ended -> {
+                if (ended.failed()) {
+                    abort();
+                } else if (finish()) {
+                    stream.end();
+                }
+            });
+        }
+
+        private static void write(ResponseStream stream, HttpClientResponse response, Buffer chunk) {
+            stream.write(Bytes.wrap(chunk.getBytes()));
+            if (stream.isFull()) {
+                response.pause();
+            }
+        }
+
+        private void fallBack(NodeHttpClient.Result answer) {
+            if (finish()) {
+                fallback.accept(answer);
+            }
+        }
+
+        /** Stops asking, as the client is gone. */
+        private void stop() {
+            if (finish() && upstreamRequest != null) {
+                upstreamRequest.reset();
+            }
+        }
+
+        /** Breaks the answer off, so that the client does not take this for its end. */
+        void abort() {
+            ResponseStream started = downstream;
+            if (started == null) {
+                HttpClientRequest sent = upstreamRequest;
+                fallBack(new NodeHttpClient.Result.Lost("it was broken off"));
+                if (sent != null) {
+                    sent.reset();
+                }
+            } else {
+                stop();
+                started.abort();
+            }
+        }
+
+        /** Ends this answer; false when it had already ended. */
+        private boolean finish() {
+            vertx.cancelTimer(headTimer);
+            return streams.remove(this);
+        }
+    }
+}

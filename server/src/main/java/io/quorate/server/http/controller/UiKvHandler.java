@@ -1,0 +1,120 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.exchange.MediaTypes;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Query;
+import io.quorate.server.http.exchange.RequestKeys;
+import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.http.exchange.UriCoding;
+import io.quorate.server.http.kv.KvCollection;
+import io.quorate.server.http.kv.KvHandler;
+import io.quorate.server.http.kv.ValueForms;
+import io.quorate.server.http.kv.WriteParameters;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * {@code /ui/api/kv} and {@code /ui/api/kv/{key}}: what the page lists, reads and writes, forwarded to the worker that
+ * it names or to any that is up.
+ *
+ * <p>Only registered workers are ever asked.
+ */
+final class UiKvHandler {
+    static final String KV_PREFIX = "/ui/api/kv/";
+
+    private static final List<String> FORWARDED_PARAMETERS = List.of("consistency", WriteParameters.EXPLAIN);
+
+    private final ControllerService service;
+    private final NodeHttpClient upstream;
+    private final HttpSettings settings;
+
+    UiKvHandler(ControllerService service, NodeHttpClient upstream, HttpSettings settings) {
+        this.service = service;
+        this.upstream = upstream;
+        this.settings = settings;
+    }
+
+    /** The keys of the whole cluster, as a worker lists them. */
+    void list(Exchange exchange) {
+        RequestKeys.prefix(exchange.query(KvCollection.LIST_PARAMETERS));
+        List<WorkerView> up = candidates(service, Optional.empty());
+        send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
+    }
+
+    void kv(Exchange exchange) {
+        exchange.route("/ui/api/kv");
+        switch (exchange.method()) {
+            case "GET" -> forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
+            case "PUT" -> put(exchange);
+            case "DELETE" -> {
+                Routes.jsonOnly(exchange);
+                forward(exchange, List.of("worker"), Bytes.EMPTY);
+            }
+            default -> Routes.methodNotAllowed(exchange, "GET, PUT, DELETE");
+        }
+    }
+
+    private void put(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        exchange.readBody(
+                settings.maxJsonBodyBytes(),
+                () -> ValueForms.tooLarge(settings.maxValueBytes()),
+                body -> forward(exchange, List.of("worker", WriteParameters.EXPLAIN), body));
+    }
+
+    private void forward(Exchange exchange, List<String> parameters, Bytes body) {
+        RequestKeys.of(exchange.path(), KV_PREFIX);
+        Query query = exchange.query(parameters);
+        List<WorkerView> workers = candidates(service, query.text("worker"));
+        String rawKey = exchange.path().substring(KV_PREFIX.length());
+        send(exchange, KvHandler.PREFIX + rawKey + forwardedQuery(query), body, workers);
+    }
+
+    private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
+        new WorkerProxy(exchange, workers, worker -> request(exchange, worker, target, body), upstream::send).forward();
+    }
+
+    /** The parameters that the worker gets as well. */
+    private static String forwardedQuery(Query query) {
+        String given = FORWARDED_PARAMETERS.stream()
+                .flatMap(name -> query.text(name).stream().map(value -> name + "=" + UriCoding.encode(value)))
+                .collect(Collectors.joining("&"));
+        return given.isEmpty() ? "" : "?" + given;
+    }
+
+    /** The worker that is named, or all that are up. */
+    static List<WorkerView> candidates(ControllerService service, Optional<String> named) {
+        List<WorkerView> chosen = service.workers().stream()
+                .filter(worker -> named.map(worker.worker()::equals).orElse(worker.status() == WorkerView.Status.UP))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw named.map(name -> ProblemException.badRequest(
+                            "There is no worker '" + ProblemException.abbreviate(name) + "' registered."))
+                    .orElseGet(() ->
+                            ProblemException.of(Problem.NOT_READY, "No worker is up. Nothing was done: start one."));
+        }
+        return chosen;
+    }
+
+    private NodeHttpClient.Request request(Exchange exchange, WorkerView worker, String target, Bytes body) {
+        Map<String, String> headers = exchange.forwardingHeaders();
+        headers.put(exchange.method().equals("PUT") ? "Content-Type" : "Accept", MediaTypes.JSON);
+        String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
+        return new NodeHttpClient.Request(
+                method, worker.address().http(), target, headers, body, timeoutMillis(settings));
+    }
+
+    /** Longer than a worker's own time-out, so that its answer still arrives when that one has passed. */
+    static long timeoutMillis(HttpSettings settings) {
+        return settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.core.access.AccessRules.Token;
+import io.quorate.core.access.AccessRules.User;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Credentials;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.AccessService.AuthResult;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.NewToken;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import java.time.Duration;
+
+/**
+ * {@code /ui/api/sign-in} and {@code /ui/api/sign-out}: gives the page a token, in a cookie that neither scripts nor other
+ * sites can use.
+ */
+final class UiLoginHandler {
+    private static final int MAX_BYTES = 1 << 12;
+    private static final Duration LIFETIME = Duration.ofHours(12);
+    private static final String COOKIE =
+            Exchange.SESSION_COOKIE + "=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s";
+
+    private final AccessService access;
+    private final ControllerService service;
+
+    UiLoginHandler(AccessService access, ControllerService service) {
+        this.access = access;
+        this.service = service;
+    }
+
+    void signIn(Exchange exchange) {
+        AdminHandler.readJson(exchange, MAX_BYTES, body -> {
+            Credentials credentials = new Credentials(
+                    body.path("name").asString(""), body.path("password").asString(""));
+            if (credentials.user().isEmpty()) {
+                throw ProblemException.badRequest("The body is {\"name\": \"…\", \"password\": \"…\"}.");
+            }
+            access.authenticate(credentials, exchange.caller().source(), exchange.guarded(result -> {
+                if (result instanceof AuthResult.Authenticated(Caller caller) && hasPassword(caller)) {
+                    startSession(exchange, caller.user());
+                } else {
+                    throw ProblemException.of(result);
+                }
+            }));
+        });
+    }
+
+    /** A token does not do: the page's own, which it would get, would outlive it. */
+    private boolean hasPassword(Caller caller) {
+        User user = service.access().users().get(caller.user());
+        return user != null && user.password().equals(caller.credentialHash());
+    }
+
+    private void startSession(Exchange exchange, String user) {
+        NewToken made = service.newToken();
+        long nowMillis = System.currentTimeMillis();
+        Token token = new Token(user, made.hash(), nowMillis + LIFETIME.toMillis());
+        service.access(rules -> rules.withWebSession(made.id(), token, nowMillis), exchange.guarded(problem -> {
+            AccessHandler.refuse(problem);
+            cookie(exchange, made.secret(), LIFETIME.toSeconds());
+            exchange.json(200, json -> json.writeStringProperty("user", user));
+        }));
+    }
+
+    void signOut(Exchange exchange) {
+        service.access(
+                rules -> rules.withoutWebSession(exchange.caller().credentialHash()), exchange.guarded(problem -> {
+                    AccessHandler.refuse(problem);
+                    cookie(exchange, "", 0);
+                    exchange.json(200, json -> json.writeNullProperty("user"));
+                }));
+    }
+
+    private static void cookie(Exchange exchange, String token, long seconds) {
+        exchange.with("Set-Cookie", COOKIE.formatted(token, seconds, exchange.isEncrypted() ? "; Secure" : ""));
+    }
+}

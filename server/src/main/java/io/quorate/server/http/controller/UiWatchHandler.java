@@ -1,0 +1,73 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.HttpSettings;
+import io.quorate.server.http.exchange.RequestKeys;
+import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.quorate.server.http.watch.WatchHandler;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@code GET /ui/api/watch}: the changes of keys for the page, as a worker's {@code /watch} shows them.
+ *
+ * <p>Each request begins with another worker that is up, so that a page that goes on after a loss does not meet the same
+ * one again.
+ */
+final class UiWatchHandler {
+    private static final List<String> HEADERS = List.of("Accept", "Last-Event-ID");
+
+    private final ControllerService service;
+    private final ActiveControllerProxy active;
+    private final StreamProxy relay;
+    private final HttpSettings settings;
+    private int rotation;
+
+    UiWatchHandler(ControllerService service, ActiveControllerProxy active, StreamProxy relay, HttpSettings settings) {
+        this.service = service;
+        this.active = active;
+        this.relay = relay;
+        this.settings = settings;
+    }
+
+    void handle(Exchange exchange) {
+        exchange.route("/ui/api/watch");
+        if (!exchange.method().equals("GET")) {
+            Routes.methodNotAllowed(exchange, "GET");
+            return;
+        }
+        relay.admit();
+        active.activeStream(exchange, relay, this::forwardToWorker);
+    }
+
+    private void forwardToWorker(Exchange exchange) {
+        RequestKeys.prefix(exchange.query(WatchHandler.PARAMETERS));
+        List<WorkerView> workers = new ArrayList<>(UiKvHandler.candidates(service, Optional.empty()));
+        Collections.rotate(workers, rotation--);
+        new WorkerProxy(
+                        exchange,
+                        workers,
+                        worker -> request(exchange, worker),
+                        (request, callback) -> relay.forward(exchange, request, callback))
+                .forward();
+    }
+
+    private NodeHttpClient.Request request(Exchange exchange, WorkerView worker) {
+        Map<String, String> headers = exchange.forwardingHeaders();
+        headers.putAll(exchange.headers(HEADERS));
+        return new NodeHttpClient.Request(
+                "GET",
+                worker.address().http(),
+                exchange.withQuery("/watch"),
+                headers,
+                Bytes.EMPTY,
+                UiKvHandler.timeoutMillis(settings));
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.server.http.controller;
+
+import io.quorate.api.Problem;
+import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.outgoing.NodeHttpClient;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Asks workers in turn until one is reached. A request that was sent to one is not sent to another. */
+final class WorkerProxy {
+    /** The header that names the worker that was asked. */
+    static final CharSequence WORKER_HEADER = HttpHeaders.createOptimized("Quorate-Asked");
+
+    private final Exchange exchange;
+    private final List<WorkerView> workers;
+    private final Function<WorkerView, NodeHttpClient.Request> request;
+    private final BiConsumer<NodeHttpClient.Request, Consumer<NodeHttpClient.Result>> sender;
+
+    /**
+     * @param workers at least one
+     * @param sender sends a request and tells what came of it
+     */
+    WorkerProxy(
+            Exchange exchange,
+            List<WorkerView> workers,
+            Function<WorkerView, NodeHttpClient.Request> request,
+            BiConsumer<NodeHttpClient.Request, Consumer<NodeHttpClient.Result>> sender) {
+        this.exchange = exchange;
+        this.workers = List.copyOf(workers);
+        this.request = request;
+        this.sender = sender;
+    }
+
+    void forward() {
+        forward(0);
+    }
+
+    private void forward(int index) {
+        WorkerView worker = workers.get(index);
+        exchange.with(WORKER_HEADER, worker.worker());
+        sender.accept(request.apply(worker), exchange.guarded(answer -> {
+            switch (answer) {
+                case NodeHttpClient.Result.Response answered -> ProxyResponse.send(exchange, answered);
+                case NodeHttpClient.Result.Lost(String detail) ->
+                    exchange.reject(
+                            ProblemException.of(
+                                    Problem.DEADLINE,
+                                    "Worker " + worker.worker() + " did not answer in time (" + detail + ")."),
+                            exchange.method().equals("GET") ? Problems.NOT_APPLIED : Problems.UNKNOWN,
+                            json -> {});
+                case NodeHttpClient.Result.NotSent(String detail) -> {
+                    if (index + 1 < workers.size()) {
+                        forward(index + 1);
+                    } else {
+                        exchange.reject(ProblemException.of(Problem.NOT_READY, unreachable(worker, detail)));
+                    }
+                }
+            }
+        }));
+    }
+
+    private static String unreachable(WorkerView worker, String detail) {
+        return "Worker " + worker.worker() + " at " + worker.address().http() + " cannot be reached (" + detail
+                + "). Nothing was done: choose another worker.";
+    }
+}

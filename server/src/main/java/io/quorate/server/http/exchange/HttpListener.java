@@ -1,0 +1,206 @@
+package io.quorate.server.http.exchange;
+
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.DecoderResult;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.AlignedTicks;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.impl.HttpServerConnection;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One HTTP server on one event loop: connections, their bounds, and what is refused before any endpoint sees it. */
+public final class HttpListener {
+    private static final long TIMEOUT_CHECK_MILLIS = 2_000;
+    private static final int ACCEPT_BACKLOG = 1_024;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final HttpSettings settings;
+    private final Consumer<Exchange> routes;
+    private final RequestMeter meter;
+    private final OriginRules origins;
+    private final AuthFilter authFilter;
+    private final BodyBudget budget;
+    private final IdentityHashMap<HttpConnection, ClientConnection> connections = new IdentityHashMap<>();
+
+    private @Nullable HttpServer server;
+    private long timeoutTimer = -1;
+
+    /** @param permissions what somebody has to be allowed for a request */
+    public HttpListener(
+            Vertx vertx,
+            Context context,
+            HttpSettings settings,
+            Function<Exchange, Permission> permissions,
+            Consumer<Exchange> routes,
+            RequestMeter meter) {
+        this.vertx = vertx;
+        this.context = context;
+        this.settings = settings;
+        this.routes = routes;
+        this.meter = meter;
+        this.origins = new OriginRules(settings.allowedHosts());
+        this.authFilter = new AuthFilter(settings.access(), settings.certificates(), permissions);
+        this.budget = new BodyBudget(settings.limits().maxBufferedBytes());
+    }
+
+    /** Begins to listen. Gives the port, or fails with a message for the person who started the process. */
+    public Future<Integer> start() {
+        Promise<Integer> bound = Promise.promise();
+        context.runOnContext(nothing -> {
+            HttpServer started = vertx.createHttpServer(options())
+                    .connectionHandler(this::connected)
+                    .invalidRequestHandler(HttpListener::malformed)
+                    .requestHandler(this::requested);
+            server = started;
+            started.listen()
+                    .onSuccess(listening -> timeoutTimer = vertx.setPeriodic(
+                            AlignedTicks.untilNextMillis(System.nanoTime(), TIMEOUT_CHECK_MILLIS),
+                            TIMEOUT_CHECK_MILLIS,
+                            timer -> checkTimeouts()))
+                    .map(HttpServer::actualPort)
+                    .recover(cause -> Future.failedFuture(new java.io.IOException(cannotListen(cause), cause)))
+                    .onComplete(bound);
+        });
+        return bound.future();
+    }
+
+    /** Takes no further requests, waits for those under way as long as the grace lasts, and closes. */
+    public Future<Void> close(Duration grace) {
+        Promise<Void> closed = Promise.promise();
+        context.runOnContext(nothing -> {
+            vertx.cancelTimer(timeoutTimer);
+            (server == null ? Future.<Void>succeededFuture() : server.shutdown(grace)).onComplete(closed);
+        });
+        return closed.future();
+    }
+
+    private HttpServerOptions options() {
+        return new HttpServerOptions()
+                .setHost(settings.host())
+                .setPort(settings.port())
+                .setAcceptBacklog(ACCEPT_BACKLOG)
+                .setHttp2ClearTextEnabled(false)
+                .setMaxInitialLineLength(HttpSettings.Limit.MAX_REQUEST_LINE_BYTES)
+                .setMaxHeaderSize(HttpSettings.Limit.MAX_HEADER_BYTES);
+    }
+
+    /** Each transport throws its own exception when a port is taken; only the words of the system are the same. */
+    private String cannotListen(Throwable cause) {
+        String where = settings.host() + ":" + settings.port();
+        if (String.valueOf(cause.getMessage()).contains("in use")) {
+            return "Cannot listen on " + where + ": the port is taken. Stop the process that has it, or choose another"
+                    + " port.";
+        }
+        return "Cannot listen on " + where + " (" + cause.getMessage()
+                + "): choose a host and a port of this machine that this process may use.";
+    }
+
+    private void connected(HttpConnection connection) {
+        if (connections.size() >= settings.limits().maxConnections()) {
+            connection.close();
+            return;
+        }
+        connections.put(
+                connection,
+                new ClientConnection(
+                        () -> abort(connection),
+                        settings.limits(),
+                        String.valueOf(connection.remoteAddress().hostAddress())));
+        connection.closeHandler(closed -> connections.remove(connection));
+        if (connection instanceof HttpServerConnection netty) {
+            ChannelPipeline pipeline = netty.channelHandlerContext().pipeline();
+            settings.opened().accept(pipeline);
+            ProtocolVersionGuard.install(pipeline);
+        }
+    }
+
+    /** Closes a connection at once; an orderly close would wait for a client that does not read. */
+    private static void abort(HttpConnection connection) {
+        if (connection instanceof HttpServerConnection netty) {
+            var _ = netty.channelHandlerContext().close();
+        } else {
+            connection.close();
+        }
+    }
+
+    private void checkTimeouts() {
+        long now = System.nanoTime();
+        connections.values().forEach(connection -> connection.abortIfTimedOut(now));
+    }
+
+    private void requested(HttpServerRequest request) {
+        ClientConnection connection = connections.get(request.connection());
+        if (connection == null) {
+            request.connection().close();
+        } else if (connection.isCongested()) {
+            request.pause();
+            connection.onDrain(() -> {
+                serve(request, connection);
+                request.resume();
+            });
+        } else {
+            serve(request, connection);
+        }
+    }
+
+    private void serve(HttpServerRequest request, ClientConnection connection) {
+        connection.awaitServer();
+        addDate(request.response());
+        RequestTarget target = RequestTarget.of(request.uri());
+        Exchange exchange = new Exchange(request, target, connection, budget, meter);
+        exchange.runGuarded(() -> {
+            origins.check(request, target);
+            authFilter.admit(exchange, request, connection, () -> routes.accept(exchange));
+        });
+    }
+
+    /** The date is that of the response, which may be sent long after the request arrived. */
+    private static void addDate(HttpServerResponse response) {
+        response.headersEndHandler(
+                _ -> response.headers().set(HttpHeaders.DATE, HttpDate.at(System.currentTimeMillis())));
+    }
+
+    private static void malformed(HttpServerRequest request) {
+        addDate(request.response());
+        DecoderResult result = request.decoderResult();
+        ProblemException refusal = switch (result.cause()) {
+            case TooLongHttpLineException tooLong ->
+                ProblemException.of(Problem.KEY_TOO_LARGE, "The request line is longer than any key can make it.");
+            case TooLongHttpHeaderException tooLong ->
+                new ProblemException(
+                        Problem.BAD_REQUEST,
+                        431,
+                        "The headers are longer than " + HttpSettings.Limit.MAX_HEADER_BYTES + " bytes.");
+            case null, default -> ProblemException.badRequest("This is not a well-formed HTTP/1.1 request.");
+        };
+        byte[] body = Problems.body(refusal, Problems.NOT_APPLIED, json -> {}).toArray();
+        HttpServerResponse response = request.response()
+                .setStatusCode(refusal.status())
+                .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
+                .putHeader(HttpHeaders.CONTENT_TYPE, Problems.MEDIA_TYPE)
+                .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
+        if (request.method().equals(HttpMethod.HEAD)) {
+            response.end();
+        } else {
+            response.end(Buffer.buffer(body));
+        }
+    }
+}

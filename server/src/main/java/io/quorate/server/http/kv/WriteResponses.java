@@ -1,0 +1,132 @@
+package io.quorate.server.http.kv;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.Revision;
+import io.quorate.api.WriteRequest;
+import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.ProblemException;
+import io.quorate.server.http.exchange.Problems;
+import io.quorate.server.http.exchange.ResponseJson;
+import io.vertx.core.http.HttpHeaders;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+
+/** What clients are told of their writes. */
+final class WriteResponses {
+    private WriteResponses() {}
+
+    static void put(Exchange exchange, Bytes key, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            withOutcomeHeaders(exchange, applied)
+                    .with(HttpHeaders.ETAG, '"' + applied.revision().toString() + '"')
+                    .json(applied.existed() ? 200 : 201, written(key, applied));
+        } else {
+            reject(exchange, outcome);
+        }
+    }
+
+    /** Answers a change of a lifetime. A key that does not exist is 404, or 412 when the client sent a condition. */
+    static void expire(Exchange exchange, WriteRequest request, Outcome outcome) {
+        if (outcome instanceof Outcome.ConditionFailed failed && isMiss(request.command(), failed)) {
+            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+            exchange.reject(ProblemException.of(Problem.KEY_NOT_FOUND, "There is no key " + request.key() + "."));
+        } else {
+            put(exchange, request.key(), outcome);
+        }
+    }
+
+    static boolean isMiss(Command command, Outcome.ConditionFailed failed) {
+        return failed.current().equals(Revision.NONE) && command.condition().equals(Condition.ALWAYS);
+    }
+
+    static void delete(Exchange exchange, Bytes key, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            withOutcomeHeaders(exchange, applied).with(KvHeaders.EXISTED, Boolean.toString(applied.existed()));
+            if (applied.explanation().isEmpty()) {
+                exchange.empty(204);
+            } else {
+                exchange.json(200, written(key, applied));
+            }
+        } else {
+            reject(exchange, outcome);
+        }
+    }
+
+    /** Answers a record that another cluster or an import has. An older one is no error: what is stored here stays. */
+    static void replicate(Exchange exchange, Bytes key, Outcome outcome) {
+        if (outcome instanceof Outcome.ConditionFailed failed) {
+            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED).json(200, notWritten(key, failed.current()));
+        } else {
+            put(exchange, key, outcome);
+        }
+    }
+
+    static Exchange withOutcomeHeaders(Exchange exchange, Outcome.Applied applied) {
+        return exchange.with(KvHeaders.REVISION, applied.revision().toString())
+                .with(KvHeaders.OUTCOME, Problems.APPLIED);
+    }
+
+    private static Bytes written(Bytes key, Outcome.Applied applied) {
+        return ResponseJson.object(json -> {
+            ResponseJson.bytes(json, "key", key);
+            json.writeStringProperty("revision", applied.revision().toString());
+            applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
+            writeAcks(json, applied);
+            ExplanationJson.write(json, applied);
+        });
+    }
+
+    static void writeAcks(JsonGenerator json, Outcome.Applied applied) {
+        json.writeNumberProperty("acks", applied.acks());
+        json.writeNumberProperty("replicas", applied.replicas());
+        json.writeNumberProperty("quorum", applied.quorum());
+    }
+
+    private static Bytes notWritten(Bytes key, Revision current) {
+        return ResponseJson.object(json -> {
+            ResponseJson.bytes(json, "key", key);
+            json.writeStringProperty("revision", current.toString());
+            json.writeBooleanProperty("written", false);
+            json.writeStringProperty("detail", "What is here is not older; it stays.");
+        });
+    }
+
+    static void reject(Exchange exchange, Outcome outcome) {
+        reject(exchange, outcome, _ -> {});
+    }
+
+    /** @param more members of the problem beside the usual ones */
+    static void reject(Exchange exchange, Outcome outcome, Consumer<JsonGenerator> more) {
+        switch (outcome) {
+            case Outcome.Applied applied -> throw new IllegalStateException("applied is no refusal");
+            case Outcome.ConditionFailed(Revision current, int _) -> {
+                exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+                if (!current.equals(Revision.NONE)) {
+                    exchange.with(HttpHeaders.ETAG, '"' + current.toString() + '"');
+                }
+                exchange.reject(
+                        ProblemException.of(
+                                Problem.CONDITION_FAILED, "The condition did not hold; nothing was written."),
+                        Problems.NOT_APPLIED,
+                        more);
+            }
+            case Outcome.NotApplied(Problem problem, String detail) -> {
+                exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+                exchange.reject(ProblemException.of(problem, detail));
+            }
+            case Outcome.Unknown unknown -> {
+                exchange.with(KvHeaders.OUTCOME, Problems.UNKNOWN);
+                exchange.reject(unknown(unknown), Problems.UNKNOWN, json -> {});
+            }
+        }
+    }
+
+    /** Why it is not known what became of a write. */
+    static ProblemException unknown(Outcome.Unknown outcome) {
+        return ProblemException.of(outcome.forgotten() ? Problem.SESSION_ENDED : Problem.DEADLINE, outcome.detail());
+    }
+}

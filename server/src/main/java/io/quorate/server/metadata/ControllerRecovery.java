@@ -1,0 +1,199 @@
+package io.quorate.server.metadata;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.controller.MetadataLog;
+import io.quorate.server.files.Directories;
+import io.quorate.server.metadata.PeersFile.Membership;
+import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * The folder of a stopped controller whose group has lost its majority for good. The caller holds the folder's lock.
+ *
+ * <p>Every entry of its log counts, committed or not, as it would if this controller were elected.
+ */
+public final class ControllerRecovery {
+    private static final String LOG = "current";
+    private static final String SNAPSHOTS = "sm";
+    private static final String CONFIGURATION = "raft-meta.conf";
+
+    /** How the name of an empty file beside the log begins; it ends with the time of the recovery. */
+    private static final String MARKER_PREFIX = "survived-";
+
+    private final Path directory;
+    private final Membership membership;
+    private List<RaftPeerProto> loggedPeers = List.of();
+    private long epoch;
+    private long index = -1;
+
+    private ControllerRecovery(Path directory, Membership membership) {
+        this.directory = directory;
+        this.membership = membership;
+    }
+
+    /**
+     * Tells the listener the newest snapshot and all commands after it; changes nothing.
+     *
+     * @throws MetadataLogException when the folder is not that of a member
+     * @throws IOException when it is damaged
+     */
+    public static ControllerRecovery read(Path directory, MetadataLog.Listener listener)
+            throws IOException, MetadataLogException {
+        Optional<Membership> membership = PeersFile.read(directory);
+        if (membership.isEmpty() || Files.exists(directory.resolve(MetadataDirectory.REMOVED))) {
+            throw new MetadataLogException(
+                    "Folder " + directory + " is not that of a member of the group: take that of another controller.");
+        }
+        ControllerRecovery recovery = new ControllerRecovery(directory, membership.get());
+        recovery.readSnapshot(listener);
+        recovery.readLog(listener);
+        return recovery;
+    }
+
+    /** When the controller was last made a group of its own, in milliseconds of the wall clock. */
+    static Optional<Long> lastRecoveryMillis(Path storage) throws IOException {
+        return SnapshotFiles.list(storage).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> name.matches(MARKER_PREFIX + "\\d{1,18}"))
+                .map(name -> Long.valueOf(name.substring(MARKER_PREFIX.length())))
+                .max(Long::compare);
+    }
+
+    private Path in(String storage, String part) {
+        UUID group = GroupMember.groupOf(membership.groupName(), List.of())
+                .getGroupId()
+                .getUuid();
+        return directory.resolve(storage).resolve(group.toString()).resolve(part);
+    }
+
+    private void readSnapshot(MetadataLog.Listener listener) throws IOException {
+        TreeMap<Long, Path> files = new TreeMap<>();
+        for (Path file : SnapshotFiles.list(in(MetadataDirectory.STORAGE, SNAPSHOTS))) {
+            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                files.put(Long.parseLong(name.group(2)), file);
+            }
+        }
+        if (!files.isEmpty()) {
+            Snapshot snapshot = SnapshotFiles.read(files.lastEntry().getValue());
+            epoch = snapshot.epoch();
+            index = snapshot.index();
+            listener.restored(index, snapshot.state());
+        }
+    }
+
+    private void readLog(MetadataLog.Listener listener) throws IOException {
+        TreeMap<Long, LogEntryProto> entries = new TreeMap<>();
+        for (Path file : SnapshotFiles.list(in(MetadataDirectory.STORAGE, LOG))) {
+            if (file.endsWith(CONFIGURATION)) {
+                loggedPeers = LogEntryProto.parseFrom(Files.readAllBytes(file))
+                        .getConfigurationEntry()
+                        .getPeersList();
+            } else if (String.valueOf(file.getFileName()).startsWith("log_")) {
+                for (byte[] written : TornTail.entries(file)) {
+                    LogEntryProto entry = LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(written));
+                    entries.put(entry.getIndex(), entry);
+                }
+            }
+        }
+        for (LogEntryProto entry : entries.tailMap(index, false).values()) {
+            if (entry.getIndex() != ++index) {
+                throw new IOException("entry " + index + " of the log is missing");
+            }
+            epoch = entry.getTerm();
+            Bytes command =
+                    Bytes.wrap(entry.getStateMachineLogEntry().getLogData().toByteArray());
+            if (entry.hasConfigurationEntry()) {
+                loggedPeers = entry.getConfigurationEntry().getPeersList();
+            } else if (!command.isEmpty()) {
+                listener.applied(index, epoch, command);
+            }
+        }
+    }
+
+    public String id() {
+        return membership.controllerId();
+    }
+
+    /** The epoch of the last entry. Of two survivors that with the greater one knows more, then that with the greater index. */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** The index of the last entry. */
+    public long index() {
+        return index;
+    }
+
+    /** The group as this controller knew it last. */
+    public List<ControllerPeer> members() {
+        return membership.isReconfigured()
+                ? ProtoUtils.toRaftPeers(loggedPeers).stream()
+                        .map(ControllerPeer::of)
+                        .toList()
+                : membership.peers();
+    }
+
+    /**
+     * Makes this controller, which must be among the members, a group of its own that begins with a state. Wherever it is cut off, the folder opens with
+     * either the former log or the new one.
+     *
+     * @return where the former log is kept
+     */
+    public Path forceNewGroup(Bytes state, long nowMillis) throws IOException {
+        prepare(new Snapshot(Era.next(epoch), index + 1, state), nowMillis);
+        Path quarantine = Directories.create(directory.resolveSibling("aside-metadata-" + index));
+        if (!Files.exists(PeersFile.in(quarantine))) {
+            PeersFile.write(quarantine, membership);
+        }
+        SnapshotFiles.syncDirectory(quarantine.resolve(".."));
+        Files.deleteIfExists(directory.resolve(MetadataDirectory.NO_VOTE));
+        PeersFile.write(directory, membership.reconfigured());
+        Files.move(directory.resolve(MetadataDirectory.STORAGE), quarantine.resolve(MetadataDirectory.STORAGE));
+        SnapshotFiles.syncDirectory(quarantine);
+        MetadataDirectory.finishRecovery(directory);
+        return quarantine;
+    }
+
+    /** Writes the files that Ratis would have after it was sent this snapshot. */
+    private void prepare(Snapshot snapshot, long nowMillis) throws IOException {
+        ControllerPeer self = members().stream()
+                .filter(peer -> peer.id().equals(id()))
+                .findFirst()
+                .orElseThrow();
+        LogEntryProto alone = LogEntryProto.newBuilder()
+                .setTerm(snapshot.epoch())
+                .setIndex(snapshot.index())
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                        .addPeers(self.toRaftPeer().getRaftPeerProto()))
+                .build();
+        Path log = Directories.create(in(MetadataDirectory.NEXT_STORAGE, LOG));
+        Path snapshots = Directories.create(in(MetadataDirectory.NEXT_STORAGE, SNAPSHOTS));
+        for (Path leftover : SnapshotFiles.list(snapshots)) {
+            Files.delete(leftover);
+        }
+        SnapshotFiles.writeSynced(log.resolve("raft-meta"), Bytes.utf8("term=" + snapshot.epoch() + "\nvotedFor=\n"));
+        SnapshotFiles.writeSynced(log.resolve(CONFIGURATION), Bytes.wrap(alone.toByteArray()));
+        SnapshotFiles.writeSynced(
+                snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(snapshot.epoch(), snapshot.index())),
+                Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
+        Files.write(directory.resolve(MetadataDirectory.NEXT_STORAGE).resolve(MARKER_PREFIX + nowMillis), new byte[0]);
+        for (Path made :
+                List.of(log, snapshots, log.resolve(".."), directory.resolve(MetadataDirectory.NEXT_STORAGE))) {
+            SnapshotFiles.syncDirectory(made);
+        }
+    }
+}

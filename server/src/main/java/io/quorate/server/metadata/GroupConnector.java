@@ -1,0 +1,111 @@
+package io.quorate.server.metadata;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.netty.NettyRpcProxy;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+
+/** The connections that a controller opens to the others of its group: by TLS if both have certificates. */
+final class GroupConnector {
+    /** An address that a controller has left may swallow packets; its name is looked up again after this time. */
+    private static final int CONNECT_MILLIS = 3_000;
+
+    private final RaftProperties properties;
+    private final ControllerAddresses addresses;
+    private final GroupTls tls;
+    private final EventLoopGroup loop = new NioEventLoopGroup(1);
+    private final Set<RaftPeerId> plaintextPeers = ConcurrentHashMap.newKeySet();
+
+    GroupConnector(RaftProperties properties, ControllerAddresses addresses, GroupTls tls) {
+        this.properties = properties;
+        this.addresses = addresses;
+        this.tls = tls;
+    }
+
+    /** Connects to a controller where it is now; waits until it is certain who answers. */
+    NettyRpcProxy open(RaftPeer peer) throws IOException {
+        String id = peer.getId().toString();
+        plaintextPeers.remove(peer.getId());
+        Optional<SSLEngine> engine = tls.clientEngine(id);
+        if (engine.isPresent()) {
+            SslHandler handler = new SslHandler(engine.get());
+            handler.setHandshakeTimeoutMillis(
+                    tls.allowsPlaintext()
+                            ? MetadataLogLimits.PLAINTEXT_FALLBACK_MILLIS
+                            : MetadataLogLimits.HANDSHAKE_MILLIS);
+            NettyRpcProxy secure = connect(peer, withHandlers(handler));
+            if (handler.handshakeFuture().awaitUninterruptibly().isSuccess()) {
+                return secure;
+            }
+            secure.close();
+            tls.fallBackToPlaintext(id, handler.handshakeFuture().cause());
+        }
+        plaintextPeers.add(peer.getId());
+        return connect(peer, withHandlers());
+    }
+
+    private NettyRpcProxy connect(RaftPeer peer, EventLoopGroup on) throws IOException {
+        ControllerPeer known = addresses.of(peer.getId().toString());
+        String address = new ControllerPeer(known.id(), resolve(known.host()), known.port()).address();
+        try {
+            return new NettyRpcProxy(
+                    RaftPeer.newBuilder(peer).setAddress(address).build(), properties, on);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted while connecting to " + address);
+        }
+    }
+
+    /** Ratis refuses a host name with an underscore, so it is given the IP address. */
+    private static String resolve(String host) throws ConnectException {
+        try {
+            return InetAddress.getByName(host).getHostAddress();
+        } catch (UnknownHostException unknown) {
+            // Ratis connects again only after a failure to connect.
+            throw new ConnectException("Cannot resolve " + unknown.getMessage());
+        }
+    }
+
+    /** The loop, except that a channel gets our limit and these handlers: Ratis lets nobody else near its channels. */
+    private EventLoopGroup withHandlers(SslHandler... handlers) {
+        return (EventLoopGroup) Proxy.newProxyInstance(
+                GroupConnector.class.getClassLoader(),
+                new Class<?>[] {EventLoopGroup.class},
+                (_, method, arguments) -> {
+                    if (method.getName().equals("register") && arguments[0] instanceof Channel channel) {
+                        channel.config().setConnectTimeoutMillis(CONNECT_MILLIS);
+                        channel.pipeline().addFirst(handlers);
+                    }
+                    try {
+                        return method.invoke(loop, arguments);
+                    } catch (InvocationTargetException failed) {
+                        throw failed.getCause();
+                    }
+                });
+    }
+
+    /** Whether the connection to a controller is plain, and may not be any more. */
+    boolean isOutdated(RaftPeerId id) {
+        return !tls.allowsPlaintext() && plaintextPeers.remove(id);
+    }
+
+    void close() {
+        var _ = loop.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,108 @@
+package io.quorate.server.redis.command;
+
+import static io.quorate.server.redis.command.CommandFamily.CONNECTION;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Credentials;
+import io.quorate.core.access.Denial;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.AccessService.AuthResult;
+import io.quorate.server.redis.protocol.Arguments;
+import io.quorate.server.redis.protocol.CommandException;
+import io.quorate.server.redis.protocol.Errors;
+import io.quorate.server.redis.protocol.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** AUTH, and who has signed in. */
+final class AuthCommands {
+    private static final Reply.Failure WRONG =
+            Errors.failure("WRONGPASS invalid username-password pair or user is disabled.");
+    private static final Reply.Failure NO_PASSWORD = Errors.failure(
+            "ERR AUTH <password> called without any password configured for the default user. Are you sure"
+                    + " your configuration is correct?");
+    private static final Reply.Failure BUSY = Errors.failure("TRYAGAIN too many clients sign in at the same time");
+
+    private static final Reply.Failure NOT_READY = Errors.of(Denial.NO_RULES);
+
+    /** The user that Redis has unless others are configured. */
+    private static final Bytes DEFAULT_USER = Bytes.utf8("default");
+
+    private AuthCommands() {}
+
+    static List<CommandSpec> all() {
+        return List.of(
+                CONNECTION.keyless("AUTH", -2, "Signs in with a password or a token.", AuthCommands::auth),
+                CONNECTION.keyless("ACL", -2, "Tells who has signed in.", AuthCommands::acl));
+    }
+
+    private static Prepared auth(Arguments arguments, ClientState client) throws CommandException {
+        Supplier<Reply> ok = () -> Reply.OK;
+        return switch (arguments.count()) {
+            case 2 ->
+                authenticate(
+                        client, client.protocol(), credentials(DEFAULT_USER, arguments.at(1)), ok, () -> NO_PASSWORD);
+            case 3 -> authenticate(client, client.protocol(), arguments.from(1), ok);
+            default -> throw Errors.syntax();
+        };
+    }
+
+    /**
+     * Looks at what the client shows.
+     *
+     * @param protocol the version in which it is answered
+     * @param credentials name and secret
+     * @param onSuccess makes the answer
+     */
+    static Prepared authenticate(ClientState client, int protocol, List<Bytes> credentials, Supplier<Reply> onSuccess) {
+        boolean isDefault = credentials.getFirst().equals(DEFAULT_USER);
+        return authenticate(
+                client,
+                protocol,
+                credentials(credentials.getFirst(), credentials.get(1)),
+                onSuccess,
+                isDefault ? onSuccess : () -> WRONG);
+    }
+
+    /** @param onAnonymous makes the answer while anybody may do anything without signing in */
+    private static Prepared authenticate(
+            ClientState client,
+            int protocol,
+            Credentials credentials,
+            Supplier<Reply> onSuccess,
+            Supplier<Reply> onAnonymous) {
+        AccessService access = client.settings().access();
+        return new Prepared.Authentication(
+                protocol,
+                callback -> access.authenticate(
+                        credentials,
+                        client.address(),
+                        result -> callback.accept(
+                                switch (result) {
+                                    case AuthResult.Authenticated(Caller caller) -> {
+                                        client.caller(caller);
+                                        yield (caller.isAnonymous() ? onAnonymous : onSuccess).get();
+                                    }
+                                    case AuthResult.InvalidCredentials _ -> WRONG;
+                                    case AuthResult.Busy _ -> BUSY;
+                                    case AuthResult.NotReady _ -> NOT_READY;
+                                })));
+    }
+
+    private static Credentials credentials(Bytes user, Bytes secret) {
+        return new Credentials(text(user), text(secret));
+    }
+
+    private static String text(Bytes given) {
+        return new String(given.toArray(), StandardCharsets.UTF_8);
+    }
+
+    private static Prepared acl(Arguments arguments, ClientState client) throws CommandException {
+        if (!arguments.word(1).equals("WHOAMI")) {
+            throw Errors.subcommand("ACL", arguments.at(1));
+        }
+        return new Prepared.Immediate(() -> Reply.bulk(client.user()));
+    }
+}

@@ -1,0 +1,147 @@
+package io.quorate.server.text;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * JSON documents one after the other, or the elements of an array. A member {@code value} that is no string is a string
+ * here, with what stands there letter by letter: that is what is stored of it. Not thread-safe.
+ */
+public final class JsonDocuments implements AutoCloseable {
+    /** The most members and elements of a document that {@link #next} reads. A tree is many times larger than its text. */
+    private static final int MAX_NODES = 20_000;
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    private final RecordingReader text;
+    private final JsonParser parser;
+    private boolean begun;
+    private boolean inArray;
+    private long nodesLeft = Long.MAX_VALUE;
+
+    /**
+     * Takes the reader over.
+     *
+     * @param maxChars of a document; a longer one cannot be read
+     */
+    public JsonDocuments(Reader reader, int maxChars) {
+        this.text = new RecordingReader(reader, maxChars);
+        this.parser = FACTORY.createParser(ObjectReadContext.empty(), text);
+    }
+
+    /** The one document that the text is. */
+    public static JsonNode only(String text) throws MalformedJsonException {
+        try (JsonDocuments json = new JsonDocuments(new StringReader(text), Integer.MAX_VALUE)) {
+            if (json.parser.nextToken() == null) {
+                throw new MalformedJsonException("there is nothing");
+            }
+            JsonNode document = json.node();
+            if (json.parser.nextToken() != null) {
+                throw new MalformedJsonException("there is more behind its end");
+            }
+            return document;
+        } catch (JacksonException malformed) {
+            throw new MalformedJsonException(malformed);
+        }
+    }
+
+    /** The next document or element; after the last empty. */
+    public Optional<JsonNode> next() throws IOException, MalformedJsonException {
+        try {
+            JsonToken token = parser.nextToken();
+            if (!begun && token == JsonToken.START_ARRAY) {
+                inArray = true;
+                token = parser.nextToken();
+            }
+            begun = true;
+            if (inArray && token == JsonToken.END_ARRAY) {
+                inArray = false;
+                token = parser.nextToken();
+            }
+            if (token == null) {
+                return Optional.empty();
+            }
+            text.discardBefore(parser.currentTokenLocation().getCharOffset());
+            nodesLeft = MAX_NODES;
+            return Optional.of(node());
+        } catch (JacksonIOException unreadable) {
+            throw unreadable.getCause();
+        } catch (JacksonException malformed) {
+            throw new MalformedJsonException(malformed);
+        }
+    }
+
+    /** The line in which what was read last ends, from 1. */
+    public int line() {
+        return parser.currentLocation().getLineNr();
+    }
+
+    private JsonNode node() throws MalformedJsonException {
+        if (nodesLeft-- == 0) {
+            throw JacksonIOException.construct(new IOException("a JSON object is too large, with more than " + MAX_NODES
+                    + " members and elements; write one item per line"));
+        }
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> object();
+            case START_ARRAY -> array();
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
+            case VALUE_NUMBER_INT -> NODES.numberNode(parser.getBigIntegerValue());
+            case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
+            case VALUE_TRUE -> NODES.booleanNode(true);
+            case VALUE_FALSE -> NODES.booleanNode(false);
+            default -> NODES.nullNode();
+        };
+    }
+
+    private ObjectNode object() throws MalformedJsonException {
+        ObjectNode object = NODES.objectNode();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            if (object.replace(name, name.equals("value") ? value() : node()) != null) {
+                throw new MalformedJsonException("the member '" + name + "' is there twice");
+            }
+        }
+        return object;
+    }
+
+    private ArrayNode array() throws MalformedJsonException {
+        ArrayNode array = NODES.arrayNode();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            array.add(node());
+        }
+        return array;
+    }
+
+    private JsonNode value() {
+        if (parser.currentToken() == JsonToken.VALUE_STRING) {
+            return NODES.stringNode(parser.getString());
+        }
+        long from = parser.currentTokenLocation().getCharOffset();
+        parser.skipChildren();
+        parser.finishToken();
+        return NODES.stringNode(text.between(from, parser.currentLocation().getCharOffset()));
+    }
+
+    @Override
+    public void close() {
+        parser.close();
+    }
+}

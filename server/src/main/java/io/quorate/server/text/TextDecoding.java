@@ -1,0 +1,67 @@
+package io.quorate.server.text;
+
+import io.quorate.api.Bytes;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.GZIPInputStream;
+
+/** Text as programs save it: UTF-8, or UTF-16 as on Windows, each with a byte-order mark or without. */
+public final class TextDecoding {
+    private static final int SIGNATURE_BYTES = 2;
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private TextDecoding() {}
+
+    /** Its letters, without a byte-order mark; reading ends with an exception where bytes are none. */
+    public static Reader reader(InputStream in) throws IOException {
+        PushbackInputStream all = new PushbackInputStream(in, SIGNATURE_BYTES);
+        byte[] first = all.readNBytes(SIGNATURE_BYTES);
+        all.unread(first);
+        Reader reader =
+                new BufferedReader(new InputStreamReader(all, encoding(first).newDecoder()));
+        reader.mark(1);
+        if (reader.read() != BYTE_ORDER_MARK) {
+            reader.reset();
+        }
+        return reader;
+    }
+
+    /** What was packed with gzip, or the bytes as they are. */
+    public static InputStream decompressed(InputStream in) throws IOException {
+        PushbackInputStream all = new PushbackInputStream(in, SIGNATURE_BYTES);
+        byte[] first = all.readNBytes(SIGNATURE_BYTES);
+        all.unread(first);
+        return isGzip(first) ? new GZIPInputStream(all) : all;
+    }
+
+    /** Whether something with these first bytes was packed with gzip. */
+    public static boolean isGzip(byte[] first) {
+        return first.length >= SIGNATURE_BYTES && first[0] == 0x1F && first[1] == (byte) 0x8B;
+    }
+
+    /** All of its letters. */
+    public static String decode(Bytes content) throws IOException {
+        try (Reader reader = reader(new ByteArrayInputStream(content.toArray()))) {
+            return reader.readAllAsString();
+        }
+    }
+
+    /** The encoding of a text with these first bytes, which begins with a byte-order mark or a letter of ASCII. */
+    public static Charset encoding(byte[] first) {
+        if (first.length < SIGNATURE_BYTES) {
+            return StandardCharsets.UTF_8;
+        }
+        int pair = ((first[0] & 0xFF) << 8) | (first[1] & 0xFF);
+        if (pair == 0xFFFE || (pair != 0 && first[1] == 0)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        return pair == 0xFEFF || (pair != 0 && first[0] == 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.server.wiring;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
+import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.port.ReplicaMeta;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads all keys of a store, slowly, and again after a while, so that damage is found before somebody needs what it
+ * took: the fewer copies are damaged at a time, the surer another one is whole.
+ */
+public final class Scrubber {
+    private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+    static final long BYTES_PER_SECOND = 1L << 20;
+    private static final int RECORDS = 1_000;
+    private static final long SHORTEST_PAUSE_MILLIS = 10;
+    private static final long FIRST_PAUSE_MILLIS = 60_000;
+    private static final long PAUSE_MILLIS = 3_600_000;
+
+    private final KeyValueStore store;
+    private final Consumer<DamagedException> onDamaged;
+    private final Clock clock;
+    private final ScheduledExecutorService executor;
+    private final Deque<Integer> remaining = new ArrayDeque<>();
+    private Bytes from = Bytes.EMPTY;
+    private final AtomicLong bytes = new AtomicLong();
+    private volatile long completedMillis;
+
+    public Scrubber(String name, KeyValueStore store, Consumer<DamagedException> onDamaged, Clock clock) {
+        this.store = store;
+        this.onDamaged = onDamaged;
+        this.clock = clock;
+        this.executor = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name(name + "-look").factory());
+    }
+
+    public void start() {
+        schedule(FIRST_PAUSE_MILLIS);
+    }
+
+    private void schedule(long pauseMillis) {
+        if (!executor.isShutdown()) {
+            var _ = executor.schedule(() -> schedule(tryStep()), pauseMillis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** What fails for another reason, as a process that may open no more files, fails those who need it as well. */
+    private long tryStep() {
+        try {
+            return step();
+        } catch (RuntimeException e) {
+            LOG.debug("the store is not read through now", e);
+            return PAUSE_MILLIS;
+        }
+    }
+
+    /** Reads a little; answers the pause until the next step, in milliseconds. */
+    long step() {
+        if (remaining.isEmpty()) {
+            store.replicas().values().stream()
+                    .filter(ReplicaMeta::present)
+                    .map(ReplicaMeta::partition)
+                    .forEach(remaining::addLast);
+        }
+        long read = remaining.isEmpty() ? 0 : read(remaining.getFirst());
+        bytes.addAndGet(read);
+        if (remaining.isEmpty()) {
+            completedMillis = clock.now().wallMillis();
+            return PAUSE_MILLIS;
+        }
+        return Math.max(SHORTEST_PAUSE_MILLIS, read * 1_000 / BYTES_PER_SECOND);
+    }
+
+    private long read(int partition) {
+        List<KeyedRecord> records = List.of();
+        try {
+            records = store.recordsFrom(partition, from, RECORDS);
+        } catch (DamagedException damage) {
+            onDamaged.accept(damage);
+        }
+        if (records.isEmpty()) {
+            remaining.removeFirst();
+            from = Bytes.EMPTY;
+            return 0;
+        }
+        from = records.getLast().key().successor();
+        return records.stream()
+                .mapToLong(each ->
+                        each.key().length() + each.record().value().bytes().length())
+                .sum();
+    }
+
+    /** Bytes read since the start. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** When everything had been read last, on the wall clock; 0 when that was not yet. */
+    public long completedMillis() {
+        return completedMillis;
+    }
+
+    public void close() {
+        executor.shutdown();
+    }
+}

@@ -1,0 +1,246 @@
+package io.quorate.server.wiring.controller;
+
+import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.backup.BackupState;
+import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.ControllerCore;
+import io.quorate.core.controller.ControllerInput;
+import io.quorate.core.controller.backup.BackupScheduler;
+import io.quorate.core.controller.backup.RestoreScheduler;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.message.BackupMessage;
+import io.quorate.core.message.Message;
+import io.quorate.core.port.BackupService;
+import io.quorate.core.port.ControllerService;
+import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupSecrets;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Starts and stops backups and restores, and runs their rounds while this controller is active. Used on its event loop. */
+final class BackupCoordinator implements BackupService {
+    /** The catalog is written so long after a round was asked, when most workers have answered. */
+    private static final long REPLY_WAIT_MILLIS = 200;
+
+    private final Vertx vertx;
+    private final ControllerLoop loop;
+    private final ControllerService controller;
+    private final BackupSecrets secrets;
+    private final ClusterState state;
+    private final long timer;
+
+    /** The workers that know that there is no backup. */
+    private final Set<String> stopped = new HashSet<>();
+
+    private Optional<RunningBackup> backup = Optional.empty();
+    private Optional<RestoreScheduler> restore = Optional.empty();
+    private long nextToken = new SecureRandom().nextLong();
+
+    BackupCoordinator(Vertx vertx, ControllerLoop loop, ControllerService controller, BackupSecrets secrets) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.controller = controller;
+        this.secrets = secrets;
+        this.state = loop.core().state();
+        this.timer = vertx.setPeriodic(BackupScheduler.ROUND_MILLIS, _ -> round());
+    }
+
+    private void round() {
+        boolean isActive = loop.core().active() && !loop.core().awaitsSalvage();
+        BackupState committed = isActive ? state.backup() : BackupState.NONE;
+        backup = committed
+                .plan()
+                .flatMap(plan ->
+                        backup.filter(running -> running.plan.equals(plan)).or(() -> startRunning(plan)));
+        restore = committed
+                .restore()
+                .filter(last -> !last.isFinished())
+                .map(wanted -> restore.filter(running -> running.restore().equals(wanted))
+                        .orElseGet(() -> new RestoreScheduler(wanted, state, loop.now())));
+        backup.ifPresent(running -> {
+            running.rounds.nextRound(loop.core().map(), loop.now()).forEach(this::send);
+            vertx.setTimer(REPLY_WAIT_MILLIS, _ -> backup.ifPresent(RunningBackup::write));
+        });
+        if (committed.plan().isPresent() || committed.equals(BackupState.NONE)) {
+            stopped.clear();
+        } else {
+            state.workers().keySet().stream()
+                    .filter(worker -> !stopped.contains(worker))
+                    .forEach(worker -> send(worker, new BackupMessage.Stopped()));
+        }
+        restore.ifPresent(running -> running.nextRound().forEach((member, wanted) -> send(member.worker(), wanted)));
+        advanceRestore();
+    }
+
+    /** Empty until the token is decided. */
+    private Optional<RunningBackup> startRunning(BackupPlan plan) {
+        if (state.backup().tokens().contains(nextToken)) {
+            return Optional.of(new RunningBackup(plan, nextToken++, loop, secrets));
+        }
+        propose(state.backup().withToken(nextToken), _ -> {});
+        return Optional.empty();
+    }
+
+    private void send(String worker, BackupMessage message) {
+        loop.sendIfConnected(worker, new Message.Backup(message));
+    }
+
+    void received(String worker, BackupMessage message) {
+        switch (message) {
+            case BackupMessage.CommitPositions ends ->
+                backup.ifPresent(running -> running.rounds.received(ends, loop.now()));
+            case BackupMessage.Stored stored ->
+                backup.ifPresent(running -> running.rounds.received(worker, stored, loop.now()));
+            case BackupMessage.Stopped _ -> stopped.add(worker);
+            case BackupMessage.RestoreProgress progress -> {
+                restore.ifPresent(running -> running.received(worker, progress, loop.now()));
+                advanceRestore();
+            }
+            case BackupMessage.Round _, BackupMessage.RestoreRequest _ -> {}
+        }
+    }
+
+    private void advanceRestore() {
+        restore.filter(running -> state.backup().restore().equals(Optional.of(running.restore())))
+                .flatMap(running -> running.next(loop.now()))
+                .ifPresent(next -> propose(state.backup().withRestore(next), _ -> {}));
+    }
+
+    private void propose(BackupState next, Consumer<Optional<String>> callback) {
+        // The answer comes in the middle of the core's turn, which has to end before it takes another input.
+        long requestId = loop.setting(problem -> loop.run(() -> {
+            if (problem.isEmpty()) {
+                round();
+            }
+            callback.accept(problem);
+        }));
+        loop.input(new ControllerInput.BackupRequested(requestId, next));
+    }
+
+    /** Does work at a target, if the cluster is far enough for backups. */
+    private <T> void atTarget(
+            String target, Function<Archive, T> work, Consumer<T> then, Consumer<Optional<String>> onRejected) {
+        if (state.partitions().isEmpty()) {
+            onRejected.accept(Optional.of("the cluster has no partitions yet: start its workers"));
+        } else if (state.level() < BackupState.LEVEL) {
+            onRejected.accept(loop.core().levelProblem(BackupState.LEVEL));
+        } else {
+            RunningBackup.atTarget(loop, () -> work.apply(Archive.at(target, secrets)), then, onRejected);
+        }
+    }
+
+    @Override
+    public void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback) {
+        List<Long> tokens = state.backup().tokens();
+        Optional<Archive.Label> label = state.cluster().map(cluster -> new Archive.Label(cluster, 0, state.access()));
+        atTarget(
+                target,
+                archive -> {
+                    archive.claim(label.orElseThrow());
+                    archive.continuing(tokens);
+                    return new BackupPlan(
+                            target, everyMillis, bytesPerSecond, loop.now().wallMillis());
+                },
+                plan -> propose(state.backup().withPlan(Optional.of(plan)), callback),
+                callback);
+    }
+
+    @Override
+    public void stop(Consumer<Optional<String>> callback) {
+        if (state.backup().plan().isEmpty()) {
+            callback.accept(Optional.empty());
+        } else {
+            propose(state.backup().withPlan(Optional.empty()), callback);
+        }
+    }
+
+    @Override
+    public void restore(String target, RestorePoint.Location place, Consumer<Optional<String>> callback) {
+        atTarget(
+                target,
+                archive -> archive.restorePoint(place),
+                mark -> restore(target, place, mark, callback),
+                callback);
+    }
+
+    private void restore(
+            String target, RestorePoint.Location place, RestorePoint mark, Consumer<Optional<String>> callback) {
+        Optional<Restore> before = state.backup().restore();
+        int partitions = mark.ends().size();
+        if (partitions != state.partitions().size()) {
+            callback.accept(Optional.of("the backup has " + partitions + " partitions, and this cluster "
+                    + state.partitions().size() + ": create the new cluster with PARTITIONS=" + partitions));
+        } else if (before.filter(last -> !last.isFinished() && last.stage() != Restore.Stage.INSTALLING)
+                .isPresent()) {
+            callback.accept(Optional.of("another restore is just beginning: try again in some seconds"));
+        } else {
+            long term = state.partitions().values().stream()
+                    .mapToLong(PartitionState::term)
+                    .max()
+                    .orElseThrow();
+            propose(
+                    state.backup()
+                            .withRestore(Restore.of(
+                                    target,
+                                    place,
+                                    mark,
+                                    term,
+                                    before,
+                                    loop.now().wallMillis())),
+                    callback);
+        }
+    }
+
+    @Override
+    public void restoreUsers(String target, Consumer<Optional<String>> callback) {
+        atTarget(
+                target,
+                Archive::label,
+                label -> controller.access(rules -> rules.withUsersOf(label.access()), callback),
+                callback);
+    }
+
+    @Override
+    public void flush(Runnable callback) {
+        backup.ifPresentOrElse(running -> running.flush(callback), callback);
+    }
+
+    @Override
+    public Status status() {
+        Now now = loop.now();
+        Optional<BackupScheduler> rounds = backup.map(running -> running.rounds);
+        Optional<RestorePoint> newest = rounds.flatMap(BackupScheduler::newest);
+        long sinceMillis = rounds.flatMap(BackupScheduler::current)
+                .map(RestorePoint::startedMillis)
+                .or(() -> state.backup().plan().map(BackupPlan::startedMillis))
+                .orElse(now.wallMillis());
+        return new Status(
+                state.backup(),
+                newest,
+                Math.abs(now.wallMillis() - sinceMillis),
+                rounds.map(running -> running.fullBackupsDue(now)).orElse(0),
+                rounds.map(BackupScheduler::spooledBytes).orElse(0L),
+                restore.map(RestoreScheduler::replicasLeft).orElse(0),
+                restore.map(running -> running.problems(now))
+                        .or(() -> backup.map(RunningBackup::problems))
+                        .orElse(
+                                loop.core().awaitsSalvage()
+                                                && state.backup().plan().isPresent()
+                                        ? List.of(ControllerCore.AWAITS_SALVAGE)
+                                        : List.of()));
+    }
+
+    void close() {
+        vertx.cancelTimer(timer);
+        backup = Optional.empty();
+    }
+}

@@ -1,0 +1,247 @@
+package io.quorate.server.wiring.controller;
+
+import io.quorate.api.Problem;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.controller.ControllerInput;
+import io.quorate.core.controller.state.GroupChange;
+import io.quorate.core.message.Message;
+import io.quorate.server.access.Authenticator;
+import io.quorate.server.http.controller.GroupService;
+import io.quorate.server.http.outgoing.ControllerHealth;
+import io.quorate.server.http.outgoing.ControllerHealth.Identity;
+import io.quorate.server.http.outgoing.HttpAddress;
+import io.quorate.server.metadata.ControllerPeer;
+import io.quorate.server.metadata.RatisMetadataLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Knows the group of controllers, tells the core and the workers of it, and changes it. Used on the event loop. */
+final class GroupMembership implements GroupService {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
+
+    private final ControllerLoop loop;
+    private final ControllerHealth health;
+    private final Supplier<Software> software;
+    private final Supplier<ControllerPeer> self;
+    private final Supplier<Optional<RatisMetadataLog>> log;
+    private Map<String, String> announced = Map.of();
+    private boolean changing;
+
+    /** @param log empty until it is open */
+    GroupMembership(
+            ControllerLoop loop,
+            ControllerHealth health,
+            Supplier<Software> software,
+            Supplier<ControllerPeer> self,
+            Supplier<Optional<RatisMetadataLog>> log) {
+        this.loop = loop;
+        this.health = health;
+        this.software = software;
+        this.self = self;
+        this.log = log;
+    }
+
+    @Override
+    public Controller self() {
+        return toController(self.get());
+    }
+
+    @Override
+    public List<Controller> members() {
+        return peers().stream().map(GroupMembership::toController).toList();
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return loop.core().caughtUp();
+    }
+
+    private static Controller toController(ControllerPeer peer) {
+        return new Controller(peer.id(), peer.http(), peer.address());
+    }
+
+    private List<ControllerPeer> peers() {
+        return log.get().map(RatisMetadataLog::members).orElse(List.of());
+    }
+
+    /** The HTTP addresses of the other members by id. */
+    private Map<String, String> others() {
+        return peers().stream()
+                .filter(peer -> !peer.id().equals(self().id()))
+                .collect(Collectors.toMap(ControllerPeer::id, ControllerPeer::http));
+    }
+
+    /** What a worker is told of the group, this controller first. */
+    Message.Controllers addresses() {
+        return new Message.Controllers(Stream.concat(Stream.of(self().address()), others().values().stream())
+                .toList());
+    }
+
+    /** Lets the core know what the members run, and the workers where they are. For the active controller. */
+    void refresh() {
+        probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
+        if (loop.core().state().level() >= GroupChange.LEVEL && !announced.equals(others())) {
+            announced = others();
+            loop.core().state().workers().keySet().forEach(worker -> loop.send(worker, addresses()));
+        }
+    }
+
+    private void probe(Consumer<SortedMap<String, Software>> callback) {
+        health.query(others(), releases -> {
+            releases.put(self().id(), software.get());
+            callback.accept(releases);
+        });
+    }
+
+    @Override
+    public void add(String address, Consumer<Optional<Failure>> callback) {
+        probe(releases -> health.query(address, candidate -> {
+            if (candidate.isEmpty()) {
+                callback.accept(rejected("no controller answers at " + address
+                        + ": start one there with JOIN=yes, and with its certificate if the others have one"));
+            } else if (isMember(candidate.get())) {
+                confirm(callback);
+            } else {
+                releases.put(candidate.get().id(), candidate.get().software());
+                problem(address, candidate.get(), releases)
+                        .ifPresentOrElse(
+                                message -> callback.accept(rejected(message)), () -> add(candidate.get(), callback));
+            }
+        }));
+    }
+
+    private boolean isMember(Identity candidate) {
+        return members().contains(new Controller(candidate.id(), candidate.address(), candidate.peer()));
+    }
+
+    private Optional<String> problem(String address, Identity candidate, Map<String, Software> releases) {
+        Set<String> after = ids(peers());
+        if (!after.add(candidate.id())) {
+            return Optional.of("the group has a controller " + candidate.id() + ": give the new one another ID");
+        }
+        return problem(after, releases).or(() -> ineligible(address, candidate));
+    }
+
+    private Optional<String> problem(Set<String> after, Map<String, Software> releases) {
+        return loop.core().groupProblem(new GroupChange(ids(peers()), after), releases);
+    }
+
+    private Optional<String> ineligible(String address, Identity candidate) {
+        String cluster = loop.core().map().cluster().map(UUID::toString).orElse("");
+        if (candidate.member()
+                || !(candidate.cluster().isEmpty() || candidate.cluster().equals(cluster))) {
+            return Optional.of("controller " + candidate.id()
+                    + " has a group of its own: start it on an empty folder with JOIN=yes");
+        }
+        if (!HttpAddress.parse(address).equals(HttpAddress.parse(candidate.address()))) {
+            return Optional.of("controller " + candidate.id() + " says that it is at " + candidate.address()
+                    + ": name it so, or start it with ADDRESS=" + address);
+        }
+        boolean remote =
+                Authenticator.isExposed(HttpAddress.parse(address).orElseThrow().host());
+        return peers().stream()
+                .filter(peer -> remote && !Authenticator.isExposed(peer.host()))
+                .findFirst()
+                .map(peer -> "controller " + peer.id() + " is at " + peer.address()
+                        + ", which other machines do not reach: start it with HOST and ADDRESS first");
+    }
+
+    private void add(Identity candidate, Consumer<Optional<Failure>> callback) {
+        List<ControllerPeer> after = new ArrayList<>(peers());
+        try {
+            after.add(ControllerPeer.at(candidate.id(), candidate.address(), candidate.peer()));
+        } catch (IllegalArgumentException malformed) {
+            callback.accept(rejected("what answers at " + candidate.address() + " is no controller"));
+            return;
+        }
+        change(after, callback);
+    }
+
+    @Override
+    public void remove(String id, Consumer<Optional<Failure>> callback) {
+        probe(releases -> {
+            List<ControllerPeer> after =
+                    peers().stream().filter(peer -> !peer.id().equals(id)).toList();
+            Optional<String> problem = problem(ids(after), releases);
+            if (after.size() == peers().size()) {
+                confirm(callback);
+            } else if (problem.isPresent()) {
+                callback.accept(rejected(problem.get()));
+            } else if (id.equals(self().id())) {
+                offLoop(
+                        open -> {
+                            open.stepDown();
+                            return retryLater("controller " + id + " was active, and hands over before it leaves");
+                        },
+                        callback);
+            } else {
+                change(after, callback);
+            }
+        });
+    }
+
+    /** A change to the same members writes nothing, and succeeds only if they are committed. */
+    private void confirm(Consumer<Optional<Failure>> callback) {
+        change(peers(), callback);
+    }
+
+    private void change(List<ControllerPeer> after, Consumer<Optional<Failure>> callback) {
+        List<ControllerPeer> before = peers();
+        offLoop(
+                open -> {
+                    if (!open.change(before, after)) {
+                        return Optional.of(new Failure(
+                                Problem.DEADLINE,
+                                "the change was not seen through: check that the controllers reach each other at "
+                                        + after.stream()
+                                                .map(ControllerPeer::address)
+                                                .collect(Collectors.joining(", ")) + ", and repeat it"));
+                    }
+                    LOG.info("The controllers are {}", String.join(", ", ids(after)));
+                    loop.run(this::refresh);
+                    return Optional.empty();
+                },
+                callback);
+    }
+
+    /** Does one step at a time, on a thread that may wait. */
+    private void offLoop(Function<RatisMetadataLog, Optional<Failure>> step, Consumer<Optional<Failure>> callback) {
+        if (changing) {
+            callback.accept(retryLater("a change of the group is under way"));
+            return;
+        }
+        changing = true;
+        var _ = CompletableFuture.supplyAsync(() -> step.apply(log.get().orElseThrow()), Thread::startVirtualThread)
+                .exceptionally(failed -> Optional.of(new Failure(Problem.DEADLINE, "the change broke off: " + failed)))
+                .thenAccept(failure -> loop.run(() -> {
+                    changing = false;
+                    callback.accept(failure);
+                }));
+    }
+
+    private static Set<String> ids(List<ControllerPeer> peers) {
+        return peers.stream().map(ControllerPeer::id).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Optional<Failure> rejected(String message) {
+        return Optional.of(new Failure(Problem.BAD_REQUEST, message));
+    }
+
+    private static Optional<Failure> retryLater(String message) {
+        return Optional.of(new Failure(Problem.NOT_READY, message + ": try again"));
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.server.wiring.controller;
+
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
+import io.quorate.server.peer.PeerIdentity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * What registered workers said last, so that one without news need not say it again. Used on the controller's event
+ * loop; holds one heartbeat for each worker.
+ */
+public final class IdleHeartbeats {
+    /** Takes a heartbeat and answers it. */
+    public interface Listener {
+        void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
+    }
+
+    /** A complete heartbeat, and the feature level in its answer. */
+    private record Exchange(Heartbeat heartbeat, int level) {}
+
+    private final Listener listener;
+    private final BiConsumer<String, Message> link;
+    private final Map<String, Exchange> last = new HashMap<>();
+
+    /**
+     * @param link sends a message to a worker
+     */
+    public IdleHeartbeats(Listener listener, BiConsumer<String, Message> link) {
+        this.listener = listener;
+        this.link = link;
+    }
+
+    /** Notes a full heartbeat and its answer. If the worker is about to rest, short ones will do from now on. */
+    public void record(Heartbeat heartbeat, HeartbeatResponse answer) {
+        if (answer instanceof HeartbeatResponse.Accepted heard) {
+            last.put(heartbeat.worker(), new Exchange(heartbeat, heard.level()));
+            if (heartbeat.quietMillis() > 0) {
+                link.accept(heartbeat.worker(), new Message.HeartbeatAck(heartbeat.sequence(), true));
+            }
+        } else {
+            last.remove(heartbeat.worker());
+        }
+    }
+
+    /** Takes a short heartbeat: the worker has no news. */
+    public void received(PeerIdentity worker, Message.IdleHeartbeat idle) {
+        Exchange before = last.get(worker.id());
+        if (before == null
+                || !before.heartbeat().disk().equals(worker.diskUuid())
+                || before.heartbeat().incarnation() != worker.incarnation()) {
+            link.accept(worker.id(), new Message.HeartbeatAck(idle.sequence(), false));
+            return;
+        }
+        listener.heartbeat(
+                expand(before.heartbeat(), idle),
+                answer -> link.accept(
+                        worker.id(), new Message.HeartbeatAck(idle.sequence(), hasNoUpdates(answer, before.level()))));
+    }
+
+    private static boolean hasNoUpdates(HeartbeatResponse answer, int knownLevel) {
+        return answer instanceof HeartbeatResponse.Accepted heard
+                && !heard.fullReportWanted()
+                && heard.level() == knownLevel
+                && heard.map().isEmpty()
+                && heard.access().isEmpty();
+    }
+
+    private static Heartbeat expand(Heartbeat before, Message.IdleHeartbeat idle) {
+        return new Heartbeat(
+                before.worker(),
+                before.cluster(),
+                before.disk(),
+                before.incarnation(),
+                before.address(),
+                before.zone(),
+                false,
+                before.writeQuorum(),
+                idle.wallMillis(),
+                idle.mapVersion(),
+                idle.quietMillis(),
+                idle.sequence(),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                before.software(),
+                before.stopped(),
+                false,
+                before.accessVersion(),
+                before.watermark());
+    }
+}

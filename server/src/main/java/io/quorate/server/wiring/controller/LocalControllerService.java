@@ -1,0 +1,192 @@
+package io.quorate.server.wiring.controller;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.Security;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.controller.ControllerInput;
+import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
+import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ClusterEvent;
+import io.quorate.core.port.ControllerService;
+import io.quorate.core.port.ControllerService.ClusterView;
+import io.quorate.core.port.ControllerService.ControllerStatus;
+import io.quorate.core.port.ControllerService.Maintenance;
+import io.quorate.core.port.ControllerService.SettingChange;
+import io.quorate.core.port.ControllerService.SettingsProgress;
+import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.core.port.SalvagePlan;
+import io.quorate.server.access.Authenticator;
+import io.quorate.server.access.Secrets;
+import io.quorate.server.peer.PeerIdentity;
+import io.quorate.server.text.Urls;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** What a controller's front end calls: requests become inputs of the core, its effects become answers. */
+final class LocalControllerService implements ControllerService {
+    private final ControllerLoop loop;
+    private final ControllerOptions options;
+    private final Supplier<Optional<String>> activeController;
+    private final Supplier<Software> software;
+    private final IdleHeartbeats idleWorkers;
+    private final AccessChangeQueue accessChanges;
+
+    /**
+     * @param activeController the HTTP address of the active controller, as far as known
+     * @param software what it runs
+     */
+    LocalControllerService(
+            ControllerLoop loop,
+            ControllerOptions options,
+            Supplier<Optional<String>> activeController,
+            Supplier<Software> software) {
+        this.loop = loop;
+        this.options = options;
+        this.activeController = activeController;
+        this.software = software;
+        this.accessChanges = new AccessChangeQueue(
+                this::access,
+                (rules, callback) -> loop.input(new ControllerInput.AccessRequested(loop.setting(callback), rules)));
+        this.idleWorkers = new IdleHeartbeats(this::accept, loop::send);
+    }
+
+    @Override
+    public void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
+        accept(heartbeat, answer -> {
+            callback.accept(answer);
+            idleWorkers.record(heartbeat, answer);
+        });
+    }
+
+    private void accept(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback) {
+        loop.input(new ControllerInput.HeartbeatArrived(loop.heartbeat(callback), heartbeat));
+    }
+
+    /** Takes a worker's message that it has no news. */
+    void idleHeartbeat(PeerIdentity worker, Message.IdleHeartbeat message) {
+        idleWorkers.received(worker, message);
+    }
+
+    @Override
+    public ClusterMap map() {
+        return loop.core().map();
+    }
+
+    @Override
+    public List<WorkerView> workers() {
+        return loop.core().workers(loop.now());
+    }
+
+    @Override
+    public List<ClusterEvent> events() {
+        return loop.core().events();
+    }
+
+    @Override
+    public ClusterView partitions() {
+        return loop.core().partitions(loop.now());
+    }
+
+    @Override
+    public SettingsProgress settingsProgress() {
+        return loop.core().settingsProgress();
+    }
+
+    @Override
+    public void configure(SettingChange change, Consumer<Optional<String>> callback) {
+        loop.input(new ControllerInput.SettingRequested(loop.setting(callback), change));
+    }
+
+    @Override
+    public void forget(List<String> workers, Consumer<Optional<String>> callback) {
+        loop.input(new ControllerInput.ForgetRequested(loop.setting(callback), workers));
+    }
+
+    @Override
+    public void drain(List<String> workers, boolean leave, Consumer<Optional<String>> callback) {
+        loop.input(new ControllerInput.DrainRequested(loop.setting(callback), new WorkersDrained(workers, leave)));
+    }
+
+    @Override
+    public ChangePlan plan(ChangePlan.Change question) {
+        return loop.core().plan(question, loop.now()).orElseThrow();
+    }
+
+    @Override
+    public SalvagePlan salvagePlan() {
+        return loop.core().salvagePlan(loop.now()).orElseThrow();
+    }
+
+    @Override
+    public void salvage(List<String> gone, Consumer<Optional<String>> callback) {
+        loop.input(new ControllerInput.SalvageRequested(loop.setting(callback), gone));
+    }
+
+    @Override
+    public Maintenance maintenance() {
+        return loop.core().maintenance();
+    }
+
+    @Override
+    public AccessRules access() {
+        return loop.core().state().access();
+    }
+
+    @Override
+    public void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback) {
+        accessChanges.add(change, callback);
+    }
+
+    @Override
+    public void hash(String password, Consumer<String> callback) {
+        Thread.ofVirtual().name("password").start(() -> {
+            String hash = Secrets.hash(password);
+            loop.run(() -> callback.accept(hash));
+        });
+    }
+
+    @Override
+    public NewToken newToken() {
+        String secret = Secrets.newToken();
+        return new NewToken(Secrets.newId(), secret, Secrets.digest(secret));
+    }
+
+    @Override
+    public ControllerStatus status() {
+        boolean active = loop.core().active();
+        Optional<String> activeAddress = activeController.get();
+        SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
+        checks.put("a controller is active", active || activeAddress.isPresent());
+        return new ControllerStatus(
+                options.id(),
+                active,
+                activeAddress,
+                loop.core().map().cluster(),
+                loop.core().workersUp(),
+                loop.core().map().workers().size(),
+                checks,
+                software.get(),
+                loop.core().state().level(),
+                loop.core().controllers(),
+                isOpen());
+    }
+
+    private boolean isOpen() {
+        return access().security() != Security.REQUIRED
+                && Stream.concat(
+                                Stream.of(options.host()),
+                                loop.core().map().workers().values().stream()
+                                        .map(worker -> String.valueOf(Urls.host(worker.http()))))
+                        .anyMatch(Authenticator::isExposed);
+    }
+}

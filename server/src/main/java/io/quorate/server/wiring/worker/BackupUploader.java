@@ -1,0 +1,231 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.core.backup.BackupFile;
+import io.quorate.core.backup.BackupFile.FullCopy;
+import io.quorate.core.backup.BackupFile.Increment;
+import io.quorate.core.backup.BackupPlan;
+import io.quorate.core.log.Entry;
+import io.quorate.core.message.BackupMessage;
+import io.quorate.core.message.BackupMessage.Round;
+import io.quorate.core.port.DamagedException;
+import io.quorate.server.backup.Archive;
+import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.backup.Spool;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Brings a worker's share of a backup to the target. Three chores run side by side, so that none waits for another:
+ * increments go to the spool, the spool goes to the target, and full copies are made. Each does what the last round
+ * asks for, and tries again with the next one. Thread-safe.
+ */
+final class BackupUploader {
+    /** The most files that wait for the catalog, and the most ranges of them in one report. */
+    private static final int MAX_UNCATALOGUED = 512;
+
+    private static final int MAX_REPORTED_RANGES = 1 << 16;
+
+    /** More increments than these, waiting for the target, are a backlog. */
+    private static final int BACKLOG_THRESHOLD = 3;
+
+    /** One at a time, increments would never catch up with a target that takes a second to answer. */
+    private static final int CONCURRENT_UPLOADS = 4;
+
+    /** After a full copy has failed, its problem stands for so long before the next attempt. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A target that was proved to be that of the controller with this token. */
+    private record VerifiedTarget(long token, Archive archive) {}
+
+    private final BackupSecrets secrets;
+    private final StoreExecutor store;
+    private final Spool spool;
+    private final BackgroundTask spooling;
+    private final BackgroundTask uploading;
+    private final BackgroundTask copying;
+    private final Map<String, BackupFile> stored = new ConcurrentSkipListMap<>();
+    private final Set<String> catalogued = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Round> round = Optional.empty();
+    private volatile Optional<VerifiedTarget> verified = Optional.empty();
+    private long throttleNanos;
+
+    BackupUploader(String worker, Path directory, WorkerOptions options, StoreExecutor store) {
+        this.secrets = options.backupSecrets();
+        this.store = store;
+        this.spool = new Spool(directory, secrets, options.spoolBytes(), 2 * options.diskReserveBytes());
+        this.uploading = new BackgroundTask(worker, "backup", this::upload);
+        this.spooling = new BackgroundTask(worker, "spool", this::cut);
+        this.copying = new BackgroundTask(worker, "full copy", this::copy);
+    }
+
+    void add(int partition, Entry entry) {
+        if (spool.add(partition, entry)) {
+            spooling.wake();
+        }
+    }
+
+    /** Takes a round, and answers it with what is stored so far. */
+    synchronized BackupMessage.Stored handleRound(Round next) {
+        if (!isCurrent(next.plan())) {
+            stored.clear();
+        }
+        round = Optional.of(next);
+        catalogued.addAll(next.catalogued());
+        next.catalogued().forEach(stored::remove);
+        boolean backlog = notUploaded().skip(BACKLOG_THRESHOLD).findAny().isPresent();
+        String problem =
+                uploading.problem().or(copying::problem).or(spooling::problem).orElse("");
+        return new BackupMessage.Stored(next.token(), reported(), spool.bytes(), backlog, problem);
+    }
+
+    private List<BackupFile> reported() {
+        List<BackupFile> files = new ArrayList<>();
+        Iterator<BackupFile> each = stored.values().iterator();
+        for (int ranges = 0; ranges < MAX_REPORTED_RANGES && each.hasNext(); ) {
+            files.add(each.next());
+            ranges += files.getLast() instanceof Increment increment
+                    ? increment.ranges().size()
+                    : 0;
+        }
+        return files;
+    }
+
+    /** Ends the increment that is being gathered, and sends it on its way. */
+    void flush() {
+        spooling.wake();
+    }
+
+    synchronized void stop() {
+        round = Optional.empty();
+        stored.clear();
+        spooling.wake();
+    }
+
+    private boolean isCurrent(BackupPlan plan) {
+        return round.filter(last -> last.plan().equals(plan)).isPresent();
+    }
+
+    /** A file for an earlier plan may be in another target, and must not get into this one's catalog. */
+    private synchronized void stored(BackupPlan plan, BackupFile file) {
+        if (isCurrent(plan)) {
+            stored.put(file.name(), file);
+        }
+    }
+
+    private void cut() {
+        try {
+            round.ifPresentOrElse(_ -> spool.flush(), spool::clear);
+        } finally {
+            uploading.wake();
+        }
+    }
+
+    private Stream<String> notUploaded() {
+        return spool.names().stream().filter(name -> !stored.containsKey(name) && !catalogued.contains(name));
+    }
+
+    private void upload() {
+        for (String name : List.copyOf(catalogued)) {
+            spool.remove(name);
+            catalogued.remove(name);
+        }
+        round.filter(Round::labelled).ifPresent(last -> {
+            upload(last.plan(), verifyTarget(last));
+            if (copying.problem().isEmpty() || copying.lastFailureOlderThan(RETRY_NANOS)) {
+                copying.wake();
+            }
+        });
+    }
+
+    /** Takes only what waits now, so that catalogued files leave the spool however busy the target is. */
+    private void upload(BackupPlan plan, Archive target) {
+        List<String> waiting = notUploaded()
+                .limit(Math.max(0, MAX_UNCATALOGUED - stored.size()))
+                .toList();
+        waiting.stream()
+                .takeWhile(_ -> isCurrent(plan))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_UPLOADS, name -> spool.upload(name, target)))
+                .flatMap(Optional::stream)
+                .forEach(increment -> stored(plan, increment));
+    }
+
+    private Archive verifyTarget(Round last) {
+        return verifiedFor(last).orElseGet(() -> {
+            Archive target = Archive.at(last.plan().target(), secrets);
+            target.checkToken(last.token());
+            verified = Optional.of(new VerifiedTarget(last.token(), target));
+            return target;
+        });
+    }
+
+    private Optional<Archive> verifiedFor(Round last) {
+        return verified.filter(known -> known.token() == last.token()).map(VerifiedTarget::archive);
+    }
+
+    private void copy() {
+        throttleNanos = System.nanoTime();
+        round.ifPresent(last -> verifiedFor(last)
+                .ifPresent(target -> last.toCopy().stream()
+                        .filter(this::needsFullBackup)
+                        .forEach(partition -> copy(last.plan(), partition, target))));
+    }
+
+    private synchronized boolean needsFullBackup(int partition) {
+        return round.filter(last -> last.toCopy().contains(partition)).isPresent()
+                && stored.size() < MAX_UNCATALOGUED
+                && stored.values().stream()
+                        .noneMatch(file -> file instanceof FullCopy copy && copy.partition() == partition);
+    }
+
+    private void copy(BackupPlan plan, int partition, Archive target) {
+        try {
+            store.snapshots
+                    .read(
+                            partition,
+                            loan -> target.copy(
+                                            partition,
+                                            loan.request().position(),
+                                            loan.request().logTimeMillis(),
+                                            loan.source(),
+                                            bytes -> throttle(plan, bytes))
+                                    .with(loan.request().clockOffset()))
+                    .ifPresent(copy -> stored(plan, copy));
+        } catch (DamagedException damage) {
+            store.damaged(damage);
+        }
+    }
+
+    /** Keeps to the plan's rate, and makes up for a tenth of a second at most. */
+    private void throttle(BackupPlan plan, int bytes) {
+        long second = TimeUnit.SECONDS.toNanos(1);
+        throttleNanos =
+                Math.max(throttleNanos, System.nanoTime() - second / 10) + bytes * second / plan.bytesPerSecond();
+        do {
+            LockSupport.parkNanos(Math.min(second, throttleNanos - System.nanoTime()));
+            if (!isCurrent(plan)) {
+                throw new CancellationException();
+            }
+        } while (throttleNanos > System.nanoTime());
+    }
+
+    /** Leaves what was gathered in the spool, for the next start. */
+    void close() throws InterruptedException {
+        round.ifPresent(_ -> spooling.wake());
+        spooling.close();
+        round = Optional.empty();
+        copying.close();
+        uploading.close();
+    }
+}

@@ -1,0 +1,309 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
+import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.worker.HeartbeatSchedule;
+import io.quorate.server.access.Authenticator;
+import io.quorate.server.http.outgoing.HeartbeatClient;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports this worker's state to the controller, regularly and at once when something is wrong, and takes its answers.
+ */
+final class HeartbeatSender {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
+    private static final int MAX_REPORTS = 1_024;
+    private static final long DUPLICATE_TIMEOUT_NANOS = 10_000_000_000L;
+
+    /** Hears the answers that are about the worker itself. */
+    interface Listener {
+        /** A controller of this cluster has registered this start; returns whether that was recorded on disk. */
+        boolean registered(java.util.UUID cluster);
+
+        /** These are the rules of access from now on. */
+        void accessChanged(AccessRules rules);
+
+        /** The controller refuses the worker for good. */
+        void rejected(HeartbeatResponse.Rejected rejection);
+    }
+
+    private final Vertx vertx;
+    private final HeartbeatClient client;
+    private final CompactHeartbeats compact;
+    private final WorkerLoop loop;
+    private final WorkerOptions options;
+    private final WorkerAddress address;
+    private final Supplier<Identity> identity;
+    private final WorkerHealth health;
+    private final Authenticator authenticator;
+    private final Supplier<Software> software;
+    private final HeartbeatSchedule pace;
+    private final Listener listener;
+    private final TreeSet<String> unreachable = new TreeSet<>();
+    private long timer = -1;
+    private long sequence;
+    private boolean full = true;
+    private boolean inFlight;
+    private boolean resend;
+    private boolean warned;
+    private long duplicateSinceNanos;
+    private boolean stopped;
+    private String loggedReason = "";
+
+    /** The watermark of the last complete heartbeat, unless that was lost. A short heartbeat cannot carry another. */
+    private Watermark reported = Watermark.NONE;
+
+    HeartbeatSender(
+            Vertx vertx,
+            HeartbeatClient client,
+            CompactHeartbeats compact,
+            WorkerLoop loop,
+            WorkerOptions options,
+            WorkerAddress address,
+            Supplier<Identity> identity,
+            WorkerHealth health,
+            Authenticator authenticator,
+            Supplier<Software> software,
+            Listener listener) {
+        this.vertx = vertx;
+        this.client = client;
+        this.compact = compact;
+        this.loop = loop;
+        this.options = options;
+        this.address = address;
+        this.identity = identity;
+        this.health = health;
+        this.authenticator = authenticator;
+        this.software = software;
+        this.pace = new HeartbeatSchedule(options.heartbeatIntervalMillis());
+        this.listener = listener;
+    }
+
+    void start() {
+        timer = vertx.setTimer(1, _ -> tick());
+    }
+
+    private void tick() {
+        long interval = options.heartbeatIntervalMillis();
+        if (compact.isLost(loop.now().monotonicNanos())) {
+            inFlight = false;
+        }
+        if (pace.dueInMillis(loop.core(), loop.now()) <= interval / 2) {
+            send();
+        }
+        long dueMillis = pace.dueInMillis(loop.core(), loop.now());
+        schedule(inFlight ? Math.max(interval, compact.isInFlight() ? dueMillis : 0) : dueMillis);
+    }
+
+    private void schedule(long delayMillis) {
+        timer = vertx.setTimer(Math.max(1, delayMillis), _ -> tick());
+    }
+
+    /** Something may have happened: a pause that was announced ends, once, when there is news. */
+    void checkForChanges() {
+        if (!stopped && pace.endPause(loop.core()) && vertx.cancelTimer(timer)) {
+            schedule(pace.dueInMillis(loop.core(), loop.now()));
+        }
+    }
+
+    /** Sends at once, or right after the one under way. */
+    void sendNow() {
+        resend = true;
+        loop.post(_ -> {
+            if (resend) {
+                send();
+            }
+        });
+    }
+
+    /** Notes that nothing listens at another worker's address any more, and reports it at once. */
+    void connectionRefused(String worker) {
+        if (unreachable.add(worker)) {
+            sendNow();
+        }
+    }
+
+    void reached(String worker) {
+        unreachable.remove(worker);
+    }
+
+    private void send() {
+        if (!stopped && !inFlight) {
+            inFlight = true;
+            resend = false;
+            Heartbeat heartbeat = heartbeat();
+            boolean known = heartbeat.watermark().equals(reported);
+            if (!known || !compact.send(heartbeat, loop.now().monotonicNanos())) {
+                reported = heartbeat.watermark();
+                client.send(heartbeat, this::handleResponse);
+            }
+        }
+    }
+
+    /** Takes the addresses of all controllers from the active one. */
+    void controllers(List<String> addresses) {
+        client.updateControllers(addresses);
+        sendNow();
+    }
+
+    /** Takes a controller's answer on its link, which says whether short heartbeats will do. */
+    void acknowledged(String controller, Message.HeartbeatAck heard) {
+        if (compact.acknowledged(controller, heard) && !stopped) {
+            inFlight = false;
+            if (heard.idleAllowed()) {
+                authenticator.renewRules(options.accessLifetimeMillis());
+                health.markControllerResponded();
+            }
+            if (resend || !heard.idleAllowed()) {
+                send();
+            }
+        }
+    }
+
+    private Heartbeat heartbeat() {
+        Identity self = identity.get();
+        List<Integer> stalled = loop.core().stalled(loop.now());
+        boolean fullReport = full || loop.core().fullReportDue();
+        boolean idle = !fullReport && !warned && !health.draining() && unreachable.isEmpty() && stalled.isEmpty();
+        long quietMillis = pace.sent(loop.core(), idle, loop.now());
+        List<PartitionReport> reports =
+                fullReport ? loop.core().fullReport() : loop.core().takeReports(MAX_REPORTS);
+        sequence++;
+        return new Heartbeat(
+                self.worker(),
+                self.cluster(),
+                self.disk(),
+                self.incarnation(),
+                address,
+                options.zone(),
+                health.draining(),
+                options.writeQuorum(),
+                loop.now().wallMillis(),
+                loop.core().map().version(),
+                quietMillis,
+                sequence,
+                fullReport,
+                reports,
+                List.copyOf(unreachable),
+                stalled,
+                software.get(),
+                self.stopped(),
+                health.diskLow(),
+                authenticator.rules().version(),
+                new Watermark(self.confirmed(), loop.core().durableSequence()));
+    }
+
+    private void handleResponse(HeartbeatClient.Reply reply) {
+        inFlight = false;
+        if (stopped) {
+            return;
+        }
+        if (!(reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.Accepted _))) {
+            loop.core().reportsLost();
+            reported = Watermark.NONE;
+        }
+        if (reply instanceof HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.NotReady(String reason))
+                && !reason.equals(loggedReason)) {
+            // A new reason may be the one that needs an operator.
+            loggedReason = reason;
+            warned = false;
+        }
+        describeFailure(reply).ifPresent(this::warnOnce);
+        if (reply instanceof HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse answer)) {
+            handleAnswer(controller, answer);
+        }
+        if (resend) {
+            send();
+        }
+    }
+
+    private void handleAnswer(String controller, HeartbeatResponse answer) {
+        switch (answer) {
+            case HeartbeatResponse.Accepted heard -> acknowledged(controller, heard);
+            case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
+            case HeartbeatResponse.Rejected refused -> rejected(refused);
+        }
+    }
+
+    /** What the log says of a heartbeat that no controller took in, though none refused the worker. */
+    static Optional<String> describeFailure(HeartbeatClient.Reply reply) {
+        return switch (reply) {
+            case HeartbeatClient.Reply.Unanswered(String detail) ->
+                Optional.of("no controller answers (" + detail + "); it serves on and keeps trying");
+            case HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.NotActive _) ->
+                Optional.of("no controller is active; it serves on and keeps trying. If this persists, 'quorate status'"
+                        + " names the missing controllers and what to do");
+            case HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse.NotReady(String reason)) ->
+                Optional.of(
+                        "the controller at " + controller + " does not take it yet: " + reason + "; it keeps trying");
+            case HeartbeatClient.Reply.Answered _ -> Optional.empty();
+        };
+    }
+
+    /** A worker that comes back on another disk is taken for a second one until the first has been silent for long. */
+    private void rejected(HeartbeatResponse.Rejected rejection) {
+        long now = loop.now().monotonicNanos();
+        boolean duplicate = rejection.kind() == HeartbeatResponse.Rejected.Kind.DUPLICATE_ID;
+        if (!duplicate) {
+            listener.rejected(rejection);
+        } else if (duplicateSinceNanos == 0) {
+            duplicateSinceNanos = now;
+            LOG.warn("{}; trying again for {} s", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
+        } else if (now - duplicateSinceNanos > DUPLICATE_TIMEOUT_NANOS) {
+            listener.rejected(rejection);
+        }
+    }
+
+    private void acknowledged(String controller, HeartbeatResponse.Accepted heard) {
+        full = heard.fullReportWanted();
+        health.markControllerResponded();
+        duplicateSinceNanos = 0;
+        if (warned || heard.sequence() == 1) {
+            LOG.info(
+                    "Worker {}: the controller at {} takes its heartbeats",
+                    identity.get().worker(),
+                    controller);
+            warned = false;
+        }
+        heard.access().ifPresent(listener::accessChanged);
+        authenticator.renewRules(options.accessLifetimeMillis());
+        if (identity.get().confirmed() != identity.get().incarnation()) {
+            if (!listener.registered(heard.cluster())) {
+                return;
+            }
+            // The controller repeats its orders when it receives the confirmation.
+            resend = true;
+        }
+        loop.input(core -> {
+            core.level(heard.level());
+            core.registered(loop.now());
+            heard.map().ifPresent(map -> core.map(map, loop.now()));
+        });
+    }
+
+    /** Says once that no controller takes its heartbeats; the data path goes on without. */
+    private void warnOnce(String line) {
+        if (!warned) {
+            LOG.warn("Worker {}: {}", identity.get().worker(), line);
+            warned = true;
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        vertx.cancelTimer(timer);
+        client.close();
+    }
+}

@@ -1,0 +1,195 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.ReadRequest;
+import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanRequest;
+import io.quorate.api.WatchOutcome;
+import io.quorate.api.WatchRequest;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.access.Caller;
+import io.quorate.core.access.Denial;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.port.AccessService;
+import io.quorate.core.port.WorkerService;
+import io.quorate.core.port.WorkerService.KeyPage;
+import io.quorate.core.port.WorkerService.KeyQuery;
+import io.quorate.core.port.WorkerService.PullReport;
+import io.quorate.core.port.WorkerService.WorkerStatus;
+import io.quorate.server.wiring.KeyListing;
+import io.quorate.server.wiring.SecureLinks;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What a worker's front ends call: requests become inputs of the core, its effects become answers. */
+final class LocalWorkerService implements WorkerService {
+    private final WorkerLoop loop;
+    private final StoreExecutor store;
+    private final Supplier<Identity> identity;
+    private final WorkerHealth health;
+    private final SecureLinks secure;
+    private final AccessService access;
+    private final Caller caller;
+
+    LocalWorkerService(
+            WorkerLoop loop,
+            StoreExecutor store,
+            Supplier<Identity> identity,
+            WorkerHealth health,
+            SecureLinks secure,
+            AccessService access,
+            Caller caller) {
+        this.loop = loop;
+        this.store = store;
+        this.identity = identity;
+        this.health = health;
+        this.secure = secure;
+        this.access = access;
+        this.caller = caller;
+    }
+
+    @Override
+    public WorkerService as(Caller other) {
+        return other.equals(caller)
+                ? this
+                : new LocalWorkerService(loop, store, identity, health, secure, access, other);
+    }
+
+    private void request(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        if (request.isAllowedBy(access.of(caller))) {
+            loop.request(
+                    caller.user(),
+                    request,
+                    timeoutMillis,
+                    access.authenticates() || access.auditsAllRequests() ? audited(request, callback) : callback);
+        } else {
+            Denial rejection = access.deny(caller, request.describe());
+            loop.post(_ -> callback.accept(request.rejected(rejection.problem(), rejection.detail())));
+        }
+    }
+
+    private Consumer<ClientReply> audited(ClientRequest request, Consumer<ClientReply> callback) {
+        return answer -> {
+            String outcome = outcome(answer);
+            if (outcome.equals(Problem.FORBIDDEN.type())) {
+                access.audit("refused", caller, request.describe(), outcome);
+            } else if (access.auditsAllRequests()) {
+                access.audit("asked", caller, request.describe(), outcome);
+            }
+            callback.accept(answer);
+        };
+    }
+
+    private static String outcome(ClientReply answer) {
+        return switch (answer) {
+            case ClientReply.Written(Outcome.Applied _) -> "applied";
+            case ClientReply.Written(Outcome.ConditionFailed _) -> Problem.CONDITION_FAILED.type();
+            case ClientReply.Written(Outcome.NotApplied(Problem problem, String _)) -> problem.type();
+            case ClientReply.Written(Outcome.Unknown _) -> "unknown";
+            case ClientReply.Read(ReadOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Scanned(ScanOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Watched(WatchOutcome.NotServed(Problem problem, String _)) -> problem.type();
+            case ClientReply.Read _, ClientReply.Scanned _, ClientReply.Watched _ -> "served";
+        };
+    }
+
+    @Override
+    public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
+        request(
+                new ClientRequest.Write(request),
+                timeoutMillis,
+                answer -> callback.accept(((ClientReply.Written) answer).outcome()));
+    }
+
+    @Override
+    public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {
+        request(
+                new ClientRequest.Read(request),
+                timeoutMillis,
+                answer -> callback.accept(((ClientReply.Read) answer).outcome()));
+    }
+
+    @Override
+    public void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback) {
+        request(
+                new ClientRequest.Scan(request),
+                timeoutMillis,
+                answer -> callback.accept(((ClientReply.Scanned) answer).outcome()));
+    }
+
+    @Override
+    public void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback) {
+        request(
+                new ClientRequest.Watch(request),
+                timeoutMillis,
+                answer -> callback.accept(((ClientReply.Watched) answer).outcome()));
+    }
+
+    @Override
+    public void keys(KeyQuery query, Consumer<KeyPage> callback) {
+        loop.input(core -> {
+            var ranges = core.ranges(query.prefix());
+            store.read(stored -> {
+                KeyPage page = KeyListing.page(stored, ranges, query);
+                loop.post(_ -> callback.accept(page));
+            });
+        });
+    }
+
+    @Override
+    public void pull(Consumer<PullReport> callback) {
+        long requestId = loop.pull(callback);
+        loop.input(core -> core.pull(requestId, loop.now()));
+    }
+
+    /** The figures on damage in the store. Thread-safe. */
+    StoreStats storeStats() {
+        return store.stats();
+    }
+
+    @Override
+    public ClusterMap map() {
+        return loop.core().map();
+    }
+
+    @Override
+    public WorkerStatus status() {
+        Identity self = identity.get();
+        List<PartitionReport.Role> roles = loop.core().roles();
+        SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
+        checks.put("controller has answered", health.controllerResponded());
+        checks.put("map is known", map().version() > 0);
+        checks.put("not draining", !health.draining());
+        checks.put("disk has room", !health.diskLow());
+        return new WorkerStatus(
+                self.worker(),
+                self.cluster(),
+                self.incarnation(),
+                roles.size(),
+                (int) roles.stream()
+                        .filter(role -> role == PartitionReport.Role.LEADER)
+                        .count(),
+                health.draining(),
+                checks,
+                secure.software());
+    }
+
+    @Override
+    public SequencedMap<String, Boolean> rolloutChecks() {
+        Member self = new Member(identity.get().worker(), identity.get().disk());
+        SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
+        checks.put("controller has answered", health.controllerResponded());
+        checks.put("replicas have caught up", health.catchUp().isComplete(self, loop.core(), loop.now()));
+        checks.put("not draining", !health.draining());
+        return checks;
+    }
+}

@@ -1,0 +1,179 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Problem;
+import io.quorate.api.WatchOutcome;
+import io.quorate.core.log.Entry;
+import io.quorate.core.message.ClientReply;
+import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.Replication;
+import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.EntryCodecV1;
+import io.quorate.core.wire.MessageCodecV1;
+import io.quorate.server.peer.PeerLimits;
+import io.quorate.server.peer.PeerLinks;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+
+/** Gathers the messages of one turn, so that each process gets them in few frames, in the order of their making. */
+final class MessageBatcher {
+    /** The size of its messages at which a frame is closed. */
+    private static final long FRAME_BYTES = 2L << 20;
+
+    /** The number of messages at which a frame is closed, since small ones do not make it large. */
+    private static final int FRAME_MESSAGES = 16_384;
+
+    private static final class Batch<T> {
+        private List<T> items = new ArrayList<>();
+        private long bytes;
+    }
+
+    private record Watched(long requestId, WatchOutcome outcome) {}
+
+    private final PeerLinks links;
+    private final LongConsumer forwardDropped;
+    private final ByteWriter writer = new ByteWriter();
+    private final Map<String, Batch<Replication.Request>> requests = new LinkedHashMap<>();
+    private final Map<String, Batch<Replication.Reply>> replies = new LinkedHashMap<>();
+    private final Map<String, Batch<DirectiveReply>> answers = new LinkedHashMap<>();
+    private final Map<String, List<Watched>> watched = new LinkedHashMap<>();
+
+    /**
+     * @param forwardDropped told the ticket of a forwarded request that could not be sent
+     */
+    MessageBatcher(PeerLinks links, LongConsumer forwardDropped) {
+        this.links = links;
+        this.forwardDropped = forwardDropped;
+    }
+
+    void request(String worker, Replication.Request request) {
+        Batch<Replication.Request> batch = requests.computeIfAbsent(worker, _ -> new Batch<>());
+        batch.items.add(request);
+        batch.bytes += sizeOf(request);
+        if (batch.bytes > FRAME_BYTES || batch.items.size() >= FRAME_MESSAGES) {
+            flushRequests(worker, batch);
+        }
+    }
+
+    private static long sizeOf(Replication.Request request) {
+        return switch (request) {
+            case Replication.Append append -> {
+                long bytes = 0;
+                for (Entry entry : append.entries()) {
+                    bytes += EntryCodecV1.upperBoundBytes(entry);
+                }
+                yield bytes;
+            }
+            case Replication.SnapshotChunk chunk -> chunk.data().length();
+            case Replication.LeaseRequest _,
+                    Replication.ChecksumRequest _,
+                    Replication.RepairRequest _,
+                    Replication.Trace _ -> 64;
+        };
+    }
+
+    void reply(String worker, Replication.Reply reply) {
+        Batch<Replication.Reply> batch = replies.computeIfAbsent(worker, _ -> new Batch<>());
+        batch.items.add(reply);
+        if (batch.items.size() >= FRAME_MESSAGES) {
+            flushReplies(worker, batch);
+        }
+    }
+
+    void answer(String controller, DirectiveReply answer) {
+        Batch<DirectiveReply> batch = answers.computeIfAbsent(controller, _ -> new Batch<>());
+        batch.items.add(answer);
+        if (batch.items.size() >= FRAME_MESSAGES) {
+            flushAnswers(controller, batch);
+        }
+    }
+
+    /** @param user for whom the request is; empty for nobody */
+    void forward(String worker, String user, ForwardedRequest request) {
+        Message message = user.isEmpty() ? new Message.Forward(request) : new Message.ForwardAsUser(user, request);
+        if (!links.request(worker, encode(message))) {
+            forwardDropped.accept(request.requestId());
+        }
+    }
+
+    /** Sends a reply. Those to watches come last and not all at once, since many may watch the same change. */
+    void forwardReply(String worker, ForwardedReply reply) {
+        if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched(WatchOutcome outcome))) {
+            watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, outcome));
+        } else {
+            links.reply(worker, encoded(reply));
+        }
+    }
+
+    private void sendWatched(String worker, Watched reply) {
+        boolean isSmall =
+                !(reply.outcome() instanceof WatchOutcome.Changes(var changes, var _, var _)) || changes.isEmpty();
+        Bytes encoded = isSmall || links.replyWritable(worker)
+                ? encoded(reply)
+                : encoded(notServed(reply, Problem.OVERLOADED, "the link between the workers is behind"));
+        links.reply(
+                worker,
+                encoded.length() <= PeerLimits.MAX_FRAME_BYTES
+                        ? encoded
+                        : encoded(notServed(
+                                reply, Problem.INTERNAL, "the changes of one entry do not fit into a message")));
+    }
+
+    private static Watched notServed(Watched reply, Problem problem, String detail) {
+        return new Watched(reply.requestId(), new WatchOutcome.NotServed(problem, detail));
+    }
+
+    private Bytes encoded(Watched reply) {
+        return encoded(new ForwardedReply.Replied(reply.requestId(), new ClientReply.Watched(reply.outcome())));
+    }
+
+    private Bytes encoded(ForwardedReply reply) {
+        return encode(new Message.ForwardReply(reply));
+    }
+
+    /** Sends everything that was gathered. */
+    void flush() {
+        requests.forEach(this::flushRequests);
+        replies.forEach(this::flushReplies);
+        answers.forEach(this::flushAnswers);
+        watched.forEach((worker, waiting) -> waiting.forEach(reply -> sendWatched(worker, reply)));
+        watched.clear();
+    }
+
+    private void flushRequests(String worker, Batch<Replication.Request> batch) {
+        if (!batch.items.isEmpty()) {
+            links.request(worker, encode(new Message.ReplicationRequests(drain(batch))));
+        }
+    }
+
+    private void flushReplies(String worker, Batch<Replication.Reply> batch) {
+        if (!batch.items.isEmpty()) {
+            links.reply(worker, encode(new Message.ReplicationReplies(drain(batch))));
+        }
+    }
+
+    private void flushAnswers(String controller, Batch<DirectiveReply> batch) {
+        if (!batch.items.isEmpty()) {
+            links.reply(controller, encode(new Message.DirectiveReplies(drain(batch))));
+        }
+    }
+
+    private Bytes encode(Message message) {
+        writer.clear();
+        MessageCodecV1.write(writer, message);
+        return writer.toBytes();
+    }
+
+    private static <T> List<T> drain(Batch<T> batch) {
+        List<T> items = batch.items;
+        batch.items = new ArrayList<>();
+        batch.bytes = 0;
+        return items;
+    }
+}

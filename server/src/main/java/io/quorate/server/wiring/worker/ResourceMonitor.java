@@ -1,0 +1,204 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.core.cluster.AlignedTicks;
+import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.SteadyClock;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.core.worker.ReplicaTotals;
+import io.quorate.server.log.SegmentInfo;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a worker looks at once in a while: the clock, memory, log and disk sizes, and whether the map changed. */
+final class ResourceMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceMonitor.class);
+    private static final long CHECK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 20;
+    private static final long MEMORY_SHARE_BEFORE_FLUSH = 4;
+    private static final long MEMORY_SHARE_BETWEEN_CHECKS = 16;
+    private static final int MAX_CHECKS_PER_COUNT = 10;
+
+    private final Vertx vertx;
+    private final WorkerLoop loop;
+    private final WorkerDisk disk;
+    private final WorkerOptions options;
+    private final WorkerHealth health;
+    private final SteadyClock clock = new SteadyClock();
+    private long timer = -1;
+    private ReplicaTotals holdings = ReplicaTotals.NONE;
+    private long countedEffects = -1;
+    private int checksSinceCount;
+    private long writtenBytes;
+    private long freeBytes;
+    private volatile WorkerStats stats = WorkerStats.NONE;
+
+    ResourceMonitor(Vertx vertx, WorkerLoop loop, WorkerDisk disk, WorkerOptions options, WorkerHealth health) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.disk = disk;
+        this.options = options;
+        this.health = health;
+    }
+
+    void start(Consumer<ClusterMap> mapChanged) {
+        timer = vertx.setTimer(1, _ -> {
+            check();
+            long delayMillis = AlignedTicks.untilNextMillis(loop.now().monotonicNanos(), CHECK_MILLIS);
+            timer = vertx.setPeriodic(delayMillis, CHECK_MILLIS, _ -> check());
+        });
+        loop.onMapChange(mapChanged);
+    }
+
+    private void check() {
+        checkClock();
+        checkDisk();
+        count();
+        checkSizes();
+        stats = currentStats();
+    }
+
+    /** Memory can fill up long before the next look: told after every turn, it looks when much was written meanwhile. */
+    void checkGrowth() {
+        long grown = loop.core().writtenBytes() - writtenBytes;
+        if (grown > options.memory().tableBytes() / MEMORY_SHARE_BETWEEN_CHECKS
+                || loop.core().memoryIsShort()) {
+            count();
+            checkSizes();
+        }
+    }
+
+    private void checkClock() {
+        long step = clock.read(loop.now());
+        if (step != 0) {
+            LOG.warn(
+                    "The clock of worker {} was stepped {}. TTLs keep counting down; absolute times follow the new"
+                            + " clock.",
+                    disk.identity().worker(),
+                    SteadyClock.describe(step));
+        }
+    }
+
+    private void checkDisk() {
+        freeBytes = disk.log().freeBytes();
+        // What is on its way while leaderships change could take the last of it again.
+        long reserve = health.diskLow() ? options.diskReserveBytes() / 8 * 9 : options.diskReserveBytes();
+        boolean low = freeBytes >= 0 && freeBytes < reserve;
+        if (low != health.diskLow()) {
+            logDiskState(low);
+        }
+        health.updateDiskLow(low);
+        boolean full = !disk.log().hasCapacity() || logBytes() > options.logMaxBytes();
+        loop.input(core -> core.disk(low, full));
+    }
+
+    private void logDiskState(boolean low) {
+        String worker = disk.identity().worker();
+        long freeMebibytes = freeBytes >> 20;
+        if (low) {
+            LOG.warn(
+                    "The disk of {} has {} MiB left, less than DISK_RESERVE: it refuses new values, and others with"
+                            + " more room are to lead",
+                    worker,
+                    freeMebibytes);
+        } else {
+            LOG.info("The disk of {} has room again: {} MiB", worker, freeMebibytes);
+        }
+    }
+
+    private long logBytes() {
+        return disk.log().segments().stream().mapToLong(SegmentInfo::sizeBytes).sum();
+    }
+
+    /**
+     * Counts what the replicas hold, but rarely while nothing happens: with thousands of partitions that walk would be
+     * most of a quiet worker's work.
+     */
+    private void count() {
+        long effects = loop.effects();
+        if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
+            countedEffects = effects;
+            checksSinceCount = 0;
+            holdings = loop.core().limitMemory(options.memory().tableBytes());
+            writtenBytes = loop.core().writtenBytes();
+        }
+    }
+
+    private void checkSizes() {
+        if (shouldFlush(holdings.unflushedBytes()) || logBytes() > options.logMaxBytes() / 2) {
+            loop.input(core -> core.checkpoint(loop.now()));
+        }
+    }
+
+    /** Deletions free space only in the store, so that with a full disk nothing waits for more. */
+    private boolean shouldFlush(long newBytes) {
+        long threshold = health.diskLow() ? 0 : options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH;
+        return newBytes > threshold || holdings.awaitsClearing();
+    }
+
+    /** The figures of the last look; from any thread. */
+    WorkerStats stats() {
+        return stats;
+    }
+
+    private WorkerStats currentStats() {
+        return new WorkerStats(
+                holdings.replicas(),
+                holdings.led(),
+                holdings.tableBytes(),
+                holdings.idempotencyRecords(),
+                logBytes(),
+                freeBytes,
+                health.diskLow(),
+                loop.core().map().version(),
+                clock.steppedMillis(),
+                disk.log().stats(),
+                0,
+                0,
+                0,
+                StoreStats.NONE);
+    }
+
+    /** Waits, off the event loop, until this worker leads nothing; the only worker of a cluster does not wait. */
+    void awaitNoLeadership(long limitNanos) {
+        await(
+                () -> loop.core().map().workers().size() < 2
+                        || loop.core().roles().stream().noneMatch(role -> role == PartitionReport.Role.LEADER),
+                limitNanos);
+    }
+
+    /** Flushes everything into the store and waits, off the event loop, until that is durable. */
+    void awaitFlushed(long limitNanos) {
+        loop.post(core -> core.checkpoint(loop.now()));
+        await(() -> !loop.core().isCheckpointRunning(), limitNanos);
+    }
+
+    private void await(BooleanSupplier condition, long limitNanos) {
+        CountDownLatch reached = new CountDownLatch(1);
+        loop.post(_ -> poll(condition, reached, limitNanos / POLL_MILLIS / 1_000_000));
+        try {
+            boolean inTime = reached.await(limitNanos, TimeUnit.NANOSECONDS);
+            if (!inTime) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void poll(BooleanSupplier condition, CountDownLatch reached, long left) {
+        if (condition.getAsBoolean() || left <= 0) {
+            reached.countDown();
+        } else {
+            vertx.setTimer(POLL_MILLIS, _ -> poll(condition, reached, left - 1));
+        }
+    }
+
+    void stop() {
+        vertx.cancelTimer(timer);
+    }
+}

@@ -1,0 +1,281 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.port.DamagedException;
+import io.quorate.core.port.Expiries;
+import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.port.SnapshotSink;
+import io.quorate.core.port.SnapshotSource;
+import io.quorate.core.replica.state.Effect;
+import io.quorate.core.worker.WorkerCore;
+import io.quorate.server.wiring.Clock;
+import io.quorate.server.wiring.Scrubber;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does a worker's work on its store: writes, snapshots and searches for what has expired one after the other on one
+ * thread, reads beside them on a few, and scans, which take longer, on one of their own.
+ */
+final class StoreExecutor {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreExecutor.class);
+    private static final int READERS = 2;
+    private static final int CHUNK_BYTES = 512 << 10;
+    private static final long CLOSE_SECONDS = 10;
+
+    /** Hands an input to the core on its event loop. */
+    interface Core {
+        void post(Consumer<WorkerCore> input);
+
+        void failed(Throwable cause);
+    }
+
+    private static final class OpenSource {
+        private final SnapshotSource source;
+        private Optional<Bytes> next;
+
+        OpenSource(SnapshotSource source) {
+            this.source = source;
+            this.next = source.next(CHUNK_BYTES);
+        }
+
+        Bytes take() {
+            Bytes chunk = next.orElse(Bytes.EMPTY);
+            next = source.next(CHUNK_BYTES);
+            return chunk;
+        }
+    }
+
+    final SnapshotReader snapshots;
+    private final KeyValueStore store;
+    private final Core core;
+    private final Clock clock;
+    private final ExecutorService writer;
+    private final ExecutorService readers;
+    private final ExecutorService scanner;
+    private final Map<Long, OpenSource> sources = new HashMap<>();
+    private final Map<Integer, SnapshotSink> sinks = new HashMap<>();
+    private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
+    private final Scrubber scrubber;
+
+    StoreExecutor(String name, KeyValueStore store, Core core, Clock clock) {
+        this.store = store;
+        this.core = core;
+        this.snapshots = new SnapshotReader(core);
+        this.clock = clock;
+        this.writer = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name(name + "-store").factory());
+        this.scanner = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name(name + "-scan").factory());
+        this.scrubber = new Scrubber(name, store, this::damaged, clock);
+        this.readers = Executors.newFixedThreadPool(
+                READERS, Thread.ofPlatform().daemon().name(name + "-read-", 0).factory());
+        scrubber.start();
+    }
+
+    void load(Effect.Load load) {
+        run(readers, () -> {
+            try {
+                var record = store.read(load.partition(), load.space(), load.key());
+                core.post(running -> running.loaded(load.partition(), load.load(), record, clock.now()));
+            } catch (DamagedException damage) {
+                readFailed(load.partition(), load.load(), damage);
+            }
+        });
+    }
+
+    void scan(Effect.Scan scan) {
+        run(scanner, () -> {
+            try {
+                var page = scan.memory()
+                        .page(scan.request(), (from, limit) -> store.recordsFrom(scan.partition(), from, limit));
+                core.post(running -> running.scanned(scan.partition(), scan.load(), page, clock.now()));
+            } catch (DamagedException damage) {
+                readFailed(scan.partition(), scan.load(), damage);
+            }
+        });
+    }
+
+    private void readFailed(int partition, long load, DamagedException damage) {
+        damaged(damage);
+        core.post(running -> running.loadFailed(partition, load, clock.now()));
+    }
+
+    /** Reports damage to the core, as damage of one replica. */
+    void damaged(DamagedException damage) {
+        int partition = damage.partition();
+        if (damaged.add(partition)) {
+            LOG.error(
+                    "The replica of partition {} is damaged, its leader's state will take its place: {}",
+                    partition,
+                    damage.getMessage());
+            run(writer, this::maintain);
+        }
+        core.post(running -> running.damaged(partition, clock.now()));
+    }
+
+    /** Runs something that reads from the store. */
+    void read(Consumer<KeyValueStore> reading) {
+        run(readers, () -> reading.accept(store));
+    }
+
+    void sync(Effect.SyncStore sync) {
+        run(writer, () -> {
+            store.sync();
+            core.post(running -> running.storeSynced(sync.checkpoint(), clock.now()));
+            maintain();
+        });
+    }
+
+    void work(Effect.StoreWork work) {
+        run(writer, () -> execute(work));
+    }
+
+    private void execute(Effect.StoreWork work) {
+        int partition = work.partition();
+        switch (work) {
+            case Effect.Flush flush -> {
+                store.write(flush.meta(), flush.table().clears(), flush.table().sorted());
+                if (!flush.meta().present()) {
+                    damaged.remove(partition);
+                }
+                core.post(running -> running.flushed(partition, flush.table(), clock.now()));
+                measure(partition);
+            }
+            case Effect.OpenSnapshot open -> {
+                sources.put(open.transfer(), new OpenSource(store.openSnapshot(partition)));
+                readChunk(partition, open.transfer());
+            }
+            case Effect.OpenBackupSnapshot lend -> snapshots.deliver(lend, store.openSnapshot(partition));
+            case Effect.ReadChunk read -> readChunk(partition, read.transfer());
+            case Effect.CloseSnapshot close -> {
+                OpenSource closed = sources.remove(close.transfer());
+                if (closed != null) {
+                    closed.source.close();
+                }
+            }
+            case Effect.StageChunk stage -> stage(stage);
+            case Effect.InstallSnapshot install -> {
+                SnapshotSink sink = sinks.remove(partition);
+                if (sink != null) {
+                    sink.install(install.meta());
+                    repaired(partition);
+                    maintain();
+                    core.post(running -> running.snapshotInstalled(partition, install.transfer(), clock.now()));
+                    measure(partition);
+                }
+            }
+            case Effect.AbandonSnapshot _ -> abandon(partition);
+            case Effect.FindExpired find -> {
+                Expiries expiries = store.expired(partition, find.logTimeMillis(), find.limit());
+                core.post(running -> running.expired(partition, find.logTimeMillis(), expiries, clock.now()));
+            }
+            case Effect.Digest digest -> {
+                long value = store.digest(partition);
+                core.post(running ->
+                        running.digested(partition, digest.comparison(), digest.index(), value, clock.now()));
+            }
+        }
+    }
+
+    private void measure(int partition) {
+        long sizeBytes = store.sizeBytes(partition);
+        core.post(running -> running.measured(partition, sizeBytes));
+    }
+
+    private void readChunk(int partition, long transfer) {
+        OpenSource open = sources.get(transfer);
+        if (open != null) {
+            Bytes chunk = open.take();
+            boolean last = open.next.isEmpty();
+            long estimate = open.source.estimatedBytes();
+            core.post(running -> running.chunkRead(partition, transfer, chunk, last, estimate, clock.now()));
+        }
+    }
+
+    private void stage(Effect.StageChunk stage) {
+        if (stage.sequence() == 0) {
+            abandon(stage.partition());
+            sinks.put(stage.partition(), store.stageSnapshot(stage.partition()));
+        }
+        SnapshotSink sink = sinks.get(stage.partition());
+        if (sink != null) {
+            if (!stage.chunk().isEmpty()) {
+                sink.add(stage.chunk());
+            }
+            core.post(
+                    running -> running.chunkStaged(stage.partition(), stage.transfer(), stage.sequence(), clock.now()));
+        }
+    }
+
+    /** Lets the store do a part of its own work. Other work has its turn before the next part. */
+    private void maintain() {
+        boolean more;
+        try {
+            more = sources.isEmpty() && sinks.isEmpty() && snapshots.isEmpty() && store.maintain();
+        } catch (DamagedException found) {
+            damaged(found);
+            more = true;
+        }
+        if (more) {
+            run(writer, this::maintain);
+        }
+    }
+
+    private void repaired(int partition) {
+        if (damaged.remove(partition)) {
+            LOG.info("The replica of partition {} has its leader's state in place of the damaged one", partition);
+        }
+    }
+
+    private void abandon(int partition) {
+        SnapshotSink sink = sinks.remove(partition);
+        if (sink != null) {
+            sink.abandon();
+        }
+    }
+
+    private void run(ExecutorService executor, Runnable work) {
+        try {
+            executor.execute(() -> {
+                try {
+                    work.run();
+                } catch (DamagedException damage) {
+                    damaged(damage);
+                } catch (RuntimeException | Error e) {
+                    core.failed(e);
+                }
+            });
+        } catch (RejectedExecutionException closing) {
+            // The worker stops: what was not flushed is in the log.
+            return;
+        }
+    }
+
+    /** The figures on damage. Thread-safe. */
+    StoreStats stats() {
+        return new StoreStats(damaged.size(), scrubber.bytes(), scrubber.completedMillis());
+    }
+
+    /** Finishes what was begun, for a bounded time. */
+    void close() throws InterruptedException {
+        scrubber.close();
+        readers.shutdown();
+        scanner.shutdown();
+        writer.shutdown();
+        readers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        scanner.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        sources.values().forEach(open -> open.source.close());
+    }
+}

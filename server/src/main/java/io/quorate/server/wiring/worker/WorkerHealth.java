@@ -1,0 +1,39 @@
+package io.quorate.server.wiring.worker;
+
+import io.quorate.core.worker.InitialCatchUp;
+
+/** What a worker's parts know of its condition; read and written on its event loop. */
+final class WorkerHealth {
+    private boolean controllerResponded;
+    private boolean draining;
+    private boolean diskLow;
+    private final InitialCatchUp catchUp = new InitialCatchUp();
+
+    InitialCatchUp catchUp() {
+        return catchUp;
+    }
+
+    boolean controllerResponded() {
+        return controllerResponded;
+    }
+
+    void markControllerResponded() {
+        controllerResponded = true;
+    }
+
+    boolean draining() {
+        return draining;
+    }
+
+    void drain() {
+        draining = true;
+    }
+
+    boolean diskLow() {
+        return diskLow;
+    }
+
+    void updateDiskLow(boolean low) {
+        diskLow = low;
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemoryBudgetTest {
+    private static final long MEBI = 1L << 20;
+    private static final long MEMORY = 128 * MEBI;
+
+    @ParameterizedTest
+    @CsvSource({"128, 512, 4", "256, 1024, 4", "512, 2048, 4", "307, 512, 1", "614, 1024, 1", "6144, 24576, 99"})
+    void allSharesTogetherFitIntoHalfTheHeapAndTheRestOfTheMachine(int heap, int machine, int workers)
+            throws InvalidSettingsException {
+        MemoryBudget share = MemoryBudget.of(heap * MEBI, machine * MEBI, workers, MEMORY);
+
+        assertThat(workers * (share.tableBytes() + share.workBytes())).isLessThan(heap * MEBI / 2);
+        assertThat(workers * share.storeBytes()).isLessThanOrEqualTo((machine - heap) * MEBI / 2);
+    }
+
+    @Test
+    void anOrdinaryMachineHasAllThatIsAskedFor() throws InvalidSettingsException {
+        MemoryBudget share = MemoryBudget.of(2_048 * MEBI, 8_192 * MEBI, 4, MEMORY);
+
+        assertThat(share.tableBytes()).isEqualTo(MEMORY);
+        assertThat(share.storeBytes()).isEqualTo(96 * MEBI);
+        assertThat(share.shortage(4, MEMORY)).isEmpty();
+    }
+
+    @Test
+    void moreThanThereIsIsLoweredAndTheLineSaysWhatWouldDo() throws InvalidSettingsException {
+        MemoryBudget share = MemoryBudget.of(512 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI);
+
+        assertThat(share.tableBytes()).isEqualTo(145 * MEBI);
+        assertThat(share.shortage(1, 1_024 * MEBI))
+                .contains(
+                        "MEMORY is 1024 MiB, and the heap of the JVM has room for 145 MiB, which is used. For all of it:"
+                                + " QUORATE_JAVA_OPTS=-Xmx3325m.");
+        assertThat(MemoryBudget.of(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).shortage(1, 1_024 * MEBI))
+                .isEmpty();
+    }
+
+    @Test
+    void aWorkerThatIsAProcessHasAHeapForItsMemoryIfTheMachineAllowsIt() throws InvalidSettingsException {
+        assertThat(MemoryBudget.heapOfProcess(24_576 * MEBI, 4, MEMORY)).isEqualTo(512 * MEBI);
+        assertThat(MemoryBudget.heapOfProcess(2_048 * MEBI, 4, MEMORY)).isEqualTo(256 * MEBI);
+        long heap = MemoryBudget.heapOfProcess(32_768 * MEBI, 4, 1_024 * MEBI);
+        assertThat(MemoryBudget.of(heap, 32_768 * MEBI, 1, 1_024 * MEBI).tableBytes())
+                .isEqualTo(1_024 * MEBI);
+    }
+
+    @Test
+    void tooManyWorkersForAHeapAreRefused() {
+        assertThatThrownBy(() -> MemoryBudget.of(256 * MEBI, 1_024 * MEBI, 20, MEMORY))
+                .hasMessage("A heap of 256 MiB is too small for 20 workers: give the JVM at least 368 MiB,"
+                        + " QUORATE_JAVA_OPTS=-Xmx368m.");
+    }
+}

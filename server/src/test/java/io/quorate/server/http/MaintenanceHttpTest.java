@@ -1,0 +1,59 @@
+package io.quorate.server.http;
+
+import static io.quorate.server.http.HttpFixture.send;
+import static io.quorate.server.http.HttpFixture.sendBody;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the paths for plans, salvages and changes of the group take. */
+class MaintenanceHttpTest {
+    private static final String JSON = "Content-Type: application/json";
+
+    private final HttpFixture fixture = new HttpFixture();
+    private final int port = fixture.controller(new FakeControllerService());
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void aPlanIsAboutOneChange() throws IOException {
+        assertThat(send(port, "GET", "/admin/plan?drain=w1,w2").text()).contains("Drain[workers=[w1, w2]]");
+        assertThat(send(port, "GET", "/admin/plan?writeQuorum=3").text())
+                .contains("replicas=Optional.empty, writeQuorum=Optional[3]");
+        assertThat(send(port, "GET", "/admin/plan?lostZone=a").text()).contains("LoseZone[zone=a]");
+        for (String query : List.of("", "?drain=w1&lostZone=a", "?replicas=8")) {
+            assertThat(send(port, "GET", "/admin/plan" + query).text())
+                    .contains("bad-request")
+                    .doesNotContain("asked");
+        }
+    }
+
+    @Test
+    void bodiesOfAnotherFormAreRefused() throws IOException {
+        for (String body : List.of(
+                "{}",
+                "[]",
+                "{\"add\":\"c4\"}",
+                "{\"add\":{}}",
+                "{\"remove\":1}",
+                "{\"gone\":[1]}",
+                "{\"add\":\"http://127.0.0.1:1\",\"remove\":\"c1\"}")) {
+            for (String path : List.of("/admin/controllers", "/admin/salvage")) {
+                assertThat(sendBody(port, "POST", path, body, JSON).text()).contains("bad-request", "The body is");
+            }
+        }
+    }
+
+    @Test
+    void aChangeThatWasNotSeenThroughHasAnUnknownOutcome() throws IOException {
+        assertThat(sendBody(port, "POST", "/admin/controllers", "{\"add\":\"http://127.0.0.1:1\"}", JSON)
+                        .text())
+                .contains("\"outcome\":\"unknown\"");
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CommandPermitsTest {
+    private final Deque<Runnable> turns = new ArrayDeque<>();
+    private final CommandPermits permits = new CommandPermits(2, turns::addLast);
+    private final List<String> called = new ArrayList<>();
+
+    private void comes(String name) {
+        if (permits.isFull()) {
+            permits.await(() -> {
+                called.add(name);
+                permits.adjust(1);
+            });
+        } else {
+            permits.adjust(1);
+        }
+    }
+
+    private void runTurns() {
+        while (!turns.isEmpty()) {
+            turns.removeFirst().run();
+        }
+    }
+
+    @Test
+    void thoseWhoFindNoneAreCalledInTurnAsOthersLeave() {
+        List.of("a", "b", "c", "d", "e").forEach(this::comes);
+        runTurns();
+        assertThat(called).isEmpty();
+
+        permits.adjust(-1);
+        assertThat(called).as("not amid another's step").isEmpty();
+        runTurns();
+        assertThat(called).containsExactly("c");
+
+        permits.adjust(-2);
+        runTurns();
+        assertThat(called).containsExactly("c", "d", "e");
+        assertThat(permits.isFull()).isTrue();
+    }
+
+    @Test
+    void whoTakesNoneLeavesThePlaceToTheNext() {
+        permits.adjust(2);
+        permits.await(() -> called.add("has closed"));
+        comes("b");
+        permits.adjust(-1);
+        runTurns();
+        assertThat(called).containsExactly("has closed", "b");
+    }
+}

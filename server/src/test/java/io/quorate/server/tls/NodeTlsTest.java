@@ -1,0 +1,237 @@
+package io.quorate.server.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Bytes;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetServer;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NodeTlsTest {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final Subject W1 = new Subject(Subject.Kind.WORKER, "w1");
+
+    @TempDir
+    private Path directory;
+
+    private final Vertx vertx = Vertx.vertx();
+    private CertificateAuthority authority;
+
+    @BeforeEach
+    void anAuthority() throws Exception {
+        authority = CertificateAuthority.create("Test", DAY);
+    }
+
+    @AfterEach
+    void close() {
+        vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    private X509Certificate put(CertificateAuthority.Issued issued) throws InvalidCertificateException {
+        new PemDirectory(directory).write(authority, issued);
+        return issued.certificate();
+    }
+
+    private CertificateAuthority.Issued issued(String... names) throws Exception {
+        return authority.issue(W1, List.of(names), DAY);
+    }
+
+    private int echo(NodeTls encryption) {
+        NetServer server = vertx.createNetServer().connectHandler(socket -> {
+            encryption.offer(
+                    ((NetSocketInternal) socket).channelHandlerContext().pipeline(), Bytes.utf8("TLS!"));
+            socket.handler(socket::write);
+        });
+        return server.listen(0, "127.0.0.1")
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .actualPort();
+    }
+
+    private static String said(Socket socket) throws IOException {
+        socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
+        return new String(socket.getInputStream().readNBytes(5), StandardCharsets.US_ASCII);
+    }
+
+    private SSLSocket secure(int port, String version) throws Exception {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        store.setCertificateEntry("authority", authority.certificate());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+        SSLParameters parameters = new SSLParameters();
+        parameters.setProtocols(new String[] {version});
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    private BigInteger shown(int port) throws Exception {
+        try (SSLSocket socket = secure(port, "TLSv1.3")) {
+            socket.startHandshake();
+            return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
+        }
+    }
+
+    @Test
+    void clientsComeWithTlsOrWithoutOnOnePort() throws Exception {
+        put(issued("localhost", "127.0.0.1"));
+        int port = echo(NodeTls.with(directory, Optional.of("localhost")));
+
+        for (String version : List.of("TLSv1.2", "TLSv1.3")) {
+            try (SSLSocket socket = secure(port, version)) {
+                assertThat(said(socket)).isEqualTo("hello");
+                assertThat(socket.getSession().getProtocol()).isEqualTo(version);
+            }
+        }
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            assertThat(said(socket)).isEqualTo("hello");
+        }
+    }
+
+    @Test
+    void aClientRefusesAnotherName() throws Exception {
+        put(issued("elsewhere"));
+        int port = echo(NodeTls.with(directory, Optional.empty()));
+
+        try (SSLSocket socket = secure(port, "TLSv1.3")) {
+            assertThatThrownBy(socket::startHandshake).isInstanceOf(SSLHandshakeException.class);
+        }
+    }
+
+    @Test
+    void newFilesAreTakenUpAndBrokenOnesAreNot() throws Exception {
+        BigInteger first = put(issued("localhost", "127.0.0.1")).getSerialNumber();
+        NodeTls encryption = NodeTls.with(directory, Optional.empty());
+        int port = echo(encryption);
+        assertThat(shown(port)).isEqualTo(first);
+
+        Files.writeString(directory.resolve("tls.crt"), "half of");
+        Files.setLastModifiedTime(directory.resolve("tls.crt"), FileTime.fromMillis(1_000));
+        encryption.reload();
+        assertThat(shown(port)).isEqualTo(first);
+
+        BigInteger second = put(issued("localhost", "127.0.0.1")).getSerialNumber();
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        BigInteger now = shown(port);
+        while (!now.equals(second) && System.nanoTime() < deadline) {
+            now = shown(port);
+        }
+        assertThat(now).isEqualTo(second);
+    }
+
+    @Test
+    void theKeyOfAnotherCertificateIsRefused() throws Exception {
+        put(issued("localhost"));
+        byte[] key = Files.readAllBytes(directory.resolve("tls.key"));
+        put(issued("localhost"));
+        Files.write(directory.resolve("tls.key"), key);
+
+        assertThatThrownBy(() -> NodeTls.with(directory, Optional.empty()))
+                .isInstanceOf(InvalidCertificateException.class)
+                .hasMessageContaining("is not the key of the certificate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END",
+                "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END"
+            })
+    void aKeyThatCannotBeReadIsRefusedWithWhatToDo(String text) throws Exception {
+        put(issued("localhost"));
+        Files.writeString(directory.resolve("tls.key"), text);
+
+        assertThatThrownBy(() -> NodeTls.with(directory, Optional.empty()))
+                .isInstanceOf(InvalidCertificateException.class)
+                .hasMessageContaining("tls.key holds")
+                .hasMessageContaining("has to");
+    }
+
+    @Test
+    void aFolderWithoutFilesIsRefused() {
+        assertThatThrownBy(() -> NodeTls.with(directory, Optional.empty()))
+                .isInstanceOf(InvalidCertificateException.class)
+                .hasMessageContaining("tls.crt does not exist");
+    }
+
+    @Test
+    void whoBeginsInPlainIsToldSoOnceTlsIsRequired() throws Exception {
+        put(issued("localhost", "127.0.0.1"));
+        Path kept = directory.resolve("required");
+        NodeTls encryption = NodeTls.with(directory, Optional.empty());
+        encryption.join(W1, kept, false);
+        int port = echo(encryption);
+
+        try (Socket before = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            assertThat(said(before)).isEqualTo("hello");
+            encryption.require(true);
+            assertThat(before.getInputStream().read()).isEqualTo(-1);
+        }
+        try (Socket after = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            after.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
+            assertThat(after.getInputStream().readAllBytes()).asString().isEqualTo("TLS!");
+        }
+        try (SSLSocket socket = secure(port, "TLSv1.3")) {
+            assertThat(said(socket)).isEqualTo("hello");
+        }
+
+        NodeTls restarted = NodeTls.with(directory, Optional.empty());
+        restarted.join(W1, kept, false);
+        assertThat(restarted.required()).isTrue();
+        restarted.require(false);
+        assertThat(kept).doesNotExist();
+    }
+
+    @Test
+    void aProcessThatCannotDoWhatIsRequiredIsToldWhatToDo() throws Exception {
+        put(issued("localhost"));
+        NodeTls encryption = NodeTls.with(directory, Optional.empty());
+        Subject c1 = new Subject(Subject.Kind.CONTROLLER, "c1");
+
+        encryption.join(c1, directory.resolve("required"), false);
+        assertThat(encryption.ready()).isFalse();
+        assertThatThrownBy(() -> encryption.join(c1, directory.resolve("required"), true))
+                .isInstanceOf(InvalidCertificateException.class)
+                .hasMessageContaining("it is for worker w1, not for controller c1")
+                .hasMessageContaining("quorate cert controller c1");
+    }
+
+    @Test
+    void aCertificateThatEndsSoonIsSaid() throws Exception {
+        put(issued("localhost"));
+        assertThat(NodeTls.with(directory, Optional.empty()).expiresSoon()).isPresent();
+        put(authority.issue(W1, List.of("localhost"), DAY.multipliedBy(31)));
+        assertThat(NodeTls.with(directory, Optional.empty()).expiresSoon()).isEmpty();
+    }
+}

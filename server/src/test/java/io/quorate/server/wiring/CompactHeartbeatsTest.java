@@ -1,0 +1,157 @@
+package io.quorate.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.Watermark;
+import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.PartitionReport;
+import io.quorate.server.peer.PeerIdentity;
+import io.quorate.server.peer.PeerRole;
+import io.quorate.server.wiring.controller.IdleHeartbeats;
+import io.quorate.server.wiring.worker.CompactHeartbeats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** A worker without news says so in few words, to a controller that knows the rest. */
+class CompactHeartbeatsTest {
+    private static final UUID CLUSTER = new UUID(1, 2);
+    private static final UUID DISK = new UUID(3, 4);
+    private static final PartitionReport REPORT = new PartitionReport(
+            1, 2, PartitionReport.Role.FOLLOWER, false, LogPosition.START, 0, 0, 0, false, List.of());
+
+    private final List<Message> toController = new ArrayList<>();
+    private final List<Message> toWorker = new ArrayList<>();
+    private final List<Heartbeat> heard = new ArrayList<>();
+    private boolean linked = true;
+    private HeartbeatResponse answer = heardAs(0, false);
+
+    private final CompactHeartbeats worker = new CompactHeartbeats((_, message) -> linked && toController.add(message));
+    private final IdleHeartbeats controller = new IdleHeartbeats(
+            (heartbeat, callback) -> {
+                heard.add(heartbeat);
+                callback.accept(answer);
+            },
+            (_, message) -> toWorker.add(message));
+
+    private static HeartbeatResponse heardAs(long sequence, boolean fullReportWanted) {
+        return new HeartbeatResponse.Accepted(
+                CLUSTER, sequence, fullReportWanted, Optional.empty(), Optional.empty(), 0);
+    }
+
+    private static PeerIdentity identity(long incarnation) {
+        return new PeerIdentity(Optional.of(CLUSTER), "w1", PeerRole.WORKER, DISK, incarnation);
+    }
+
+    private static Heartbeat heartbeat(long sequence, List<PartitionReport> reports) {
+        return new Heartbeat(
+                "w1",
+                Optional.of(CLUSTER),
+                DISK,
+                5,
+                new WorkerAddress("http://127.0.0.1:8001", "127.0.0.1:9001"),
+                "",
+                false,
+                Optional.empty(),
+                1_000 + sequence,
+                7,
+                1_800,
+                sequence,
+                false,
+                reports,
+                List.of(),
+                List.of(),
+                Release.SOFTWARE,
+                0,
+                false,
+                0,
+                Watermark.NONE);
+    }
+
+    /** A request of the worker is answered, and the controller's word on the link arrives. */
+    private void requestAnswered(long sequence) {
+        controller.record(heartbeat(sequence, List.of()), heardAs(sequence, false));
+        assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.removeLast()))
+                .isFalse();
+    }
+
+    @Test
+    void aControllerThatHeardEverythingTakesAWordForTheRest() {
+        assertThat(worker.send(heartbeat(1, List.of()), 0)).isFalse();
+        requestAnswered(1);
+
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+        controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());
+
+        assertThat(heard).containsExactly(heartbeat(2, List.of()));
+        assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
+                .isTrue();
+        assertThat(worker.isInFlight()).isFalse();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isTrue();
+    }
+
+    @Test
+    void newsAreARequest() {
+        requestAnswered(1);
+
+        assertThat(worker.send(heartbeat(2, List.of(REPORT)), 0)).isFalse();
+        assertThat(toController).isEmpty();
+    }
+
+    @Test
+    void aControllerThatDoesNotKnowTheWorkerAsksForEverything() {
+        controller.received(identity(5), new Message.IdleHeartbeat(9, 0, 7, 1_800));
+
+        assertThat(heard).isEmpty();
+        assertThat(toWorker).containsExactly(new Message.HeartbeatAck(9, false));
+    }
+
+    @Test
+    void anotherStartOfTheWorkerIsNotTakenForTheOneBefore() {
+        requestAnswered(1);
+
+        controller.received(identity(6), new Message.IdleHeartbeat(2, 0, 7, 1_800));
+
+        assertThat(heard).isEmpty();
+        assertThat(toWorker).containsExactly(new Message.HeartbeatAck(2, false));
+    }
+
+    @Test
+    void anAnswerWithMoreInItIsAskedForAgainAsARequest() {
+        requestAnswered(1);
+        answer = heardAs(2, true);
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+
+        controller.received(identity(5), (Message.IdleHeartbeat) toController.getLast());
+
+        assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.getLast()))
+                .isTrue();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
+    }
+
+    @Test
+    void whatIsNotAnsweredWithinASecondIsLost() {
+        requestAnswered(1);
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
+
+        assertThat(worker.isLost(999 * Now.NANOS_PER_MILLI)).isFalse();
+        assertThat(worker.isLost(1_000 * Now.NANOS_PER_MILLI)).isTrue();
+        assertThat(worker.send(heartbeat(3, List.of()), 0)).isFalse();
+    }
+
+    @Test
+    void withoutALinkItIsARequest() {
+        requestAnswered(1);
+        linked = false;
+
+        assertThat(worker.send(heartbeat(2, List.of()), 0)).isFalse();
+        assertThat(worker.isInFlight()).isFalse();
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorate.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.ReplicaMeta;
+import io.quorate.core.port.StoredChange;
+import io.quorate.server.store.json.JsonStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScrubberTest {
+    private static final int KEYS = 12;
+
+    private static void write(JsonStore store, int partition) {
+        List<StoredChange> changes = new ArrayList<>();
+        for (int i = 0; i < KEYS; i++) {
+            Record record = new Record(Value.json("v".repeat(100_000)), new Revision(1, 1), 0, Record.NEVER, "");
+            Bytes key = Bytes.utf8("p%d-%02d".formatted(partition, i));
+            changes.add(new StoredChange(Space.KEYS, key, Optional.of(record)));
+        }
+        store.write(new ReplicaMeta(partition, 0, true, 1, new LogPosition(1, 1), 0, 0), changes);
+    }
+
+    @Test
+    void everythingIsReadSlowlyAndDamageIsTold(@TempDir Path directory) throws Exception {
+        List<Integer> damaged = new ArrayList<>();
+        try (JsonStore store = JsonStore.open(directory)) {
+            for (int partition = 0; partition < 3; partition++) {
+                write(store, partition);
+            }
+            Files.writeString(directory.resolve("p1-11"), "{");
+            Scrubber reading = new Scrubber("w1", store, found -> damaged.add(found.partition()), () -> new Now(0, 77));
+
+            long pauses = 0;
+            while (reading.completedMillis() == 0) {
+                pauses += reading.step();
+            }
+
+            assertThat(damaged).containsExactly(1);
+            assertThat(reading.completedMillis()).isEqualTo(77);
+            assertThat(reading.bytes()).isGreaterThan(2 * KEYS * 100_000L);
+            assertThat(pauses).isGreaterThan(reading.bytes() / Scrubber.BYTES_PER_SECOND * 1_000);
+            reading.close();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.quorate.server.wiring.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.server.http.outgoing.HeartbeatClient.Reply;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a worker's log says of its heartbeats. */
+class HeartbeatSenderTest {
+    private static String trouble(HeartbeatResponse answer) {
+        return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", answer))
+                .orElse("none");
+    }
+
+    @Test
+    void aControllerThatAnsweredIsNotSaidToBeSilent() {
+        assertThat(trouble(new HeartbeatResponse.NotReady("it is being registered")))
+                .isEqualTo("the controller at http://c1:8000 does not take it yet: it is being registered;"
+                        + " it keeps trying");
+        assertThat(trouble(new HeartbeatResponse.NotActive(Optional.empty()))).startsWith("no controller is active;");
+        assertThat(HeartbeatSender.describeFailure(new Reply.Unanswered("http://c1:8000: timeout")))
+                .hasValueSatisfying(
+                        line -> assertThat(line).startsWith("no controller answers (http://c1:8000: timeout)"));
+    }
+}

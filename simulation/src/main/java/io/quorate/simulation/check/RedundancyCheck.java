@@ -1,0 +1,55 @@
+package io.quorate.simulation.check;
+
+import io.quorate.core.cluster.Member;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Violation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Whether a drain leaves every partition with as many copies as it had: looked at with each decision. */
+public final class RedundancyCheck {
+    private record Seen(PartitionState state, long committedIndex, Set<String> drained) {}
+
+    private final SimulatedCluster cluster;
+    private final ReplicaChecks replicas;
+    private final Map<Integer, Seen> seen = new HashMap<>();
+
+    public RedundancyCheck(SimulatedCluster cluster, ReplicaChecks replicas) {
+        this.cluster = cluster;
+        this.replicas = replicas;
+    }
+
+    /** Something was decided about the partition. */
+    public void check(int partition) {
+        ClusterState decided = cluster.controllers().decided();
+        PartitionState now = decided.partition(partition).orElseThrow();
+        Seen before = seen.get(partition);
+        long committedIndex = before != null && before.state.learners().equals(now.learners())
+                ? before.committedIndex
+                : replicas.committed(partition).last();
+        seen.put(partition, new Seen(now, committedIndex, Set.copyOf(decided.drained())));
+        if (before == null || !before.state.inLearningPhase() || !now.inLastPhase()) {
+            return;
+        }
+        boolean drains = before.state.configuration().members().stream()
+                .filter(member -> !now.configuration().contains(member))
+                .map(Member::worker)
+                .anyMatch(id -> before.drained.contains(id) && decided.drained().contains(id));
+        for (Member successor : before.state.learners()) {
+            SimulatedWorker worker = cluster.worker(successor.worker());
+            if (drains
+                    && worker.runsOn(successor)
+                    && worker.lastOnDisk(partition).index() < before.committedIndex) {
+                throw new Violation(
+                        Invariant.DRAIN_COPIES_FIRST,
+                        "partition %d: %s takes a drained replica's place with %s, but %d was committed"
+                                .formatted(partition, worker.id, worker.lastOnDisk(partition), before.committedIndex));
+            }
+        }
+    }
+}

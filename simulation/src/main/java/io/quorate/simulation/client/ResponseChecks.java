@@ -1,0 +1,209 @@
+package io.quorate.simulation.client;
+
+import io.quorate.api.Command;
+import io.quorate.api.Consistency;
+import io.quorate.api.ItemResult;
+import io.quorate.api.Outcome;
+import io.quorate.api.Problem;
+import io.quorate.api.ReadOutcome;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.api.WriteRequest;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.wire.ItemResultsV1;
+import io.quorate.simulation.check.CommittedLog;
+import io.quorate.simulation.check.DurabilityCheck;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.StateKey;
+import io.quorate.simulation.machine.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares what clients were told with the committed log. */
+public final class ResponseChecks {
+    private final SimulatedCluster cluster;
+    private final ReplicaChecks invariants;
+    private final DurabilityCheck durability;
+    private final List<PendingCall> rejected = new ArrayList<>();
+
+    public ResponseChecks(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
+        this.cluster = cluster;
+        this.invariants = invariants;
+        this.durability = durability;
+    }
+
+    public void written(PendingCall call, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Applied applied -> applied(call, applied);
+            case Outcome.ConditionFailed failed -> conditionFailed(call, failed);
+            case Outcome.NotApplied rejection -> notApplied(call, rejection);
+            case Outcome.Unknown unknown
+            when unknown.forgotten() -> cluster.coverage().record(Coverage.RareEvent.OUTCOME_DISCARDED);
+            case Outcome.Unknown _ -> {
+                cluster.coverage().record(Coverage.RareEvent.OUTCOME_UNKNOWN);
+                requireFaults(call, outcome.toString());
+            }
+        }
+    }
+
+    private static void requireFaults(PendingCall call, String response) {
+        if (call.faultFree()) {
+            throw new Violation(Invariant.CALM_SUCCEEDS, "without faults %s was answered %s".formatted(call, response));
+        }
+    }
+
+    private void notApplied(PendingCall call, Outcome.NotApplied rejection) {
+        cluster.coverage()
+                .record(
+                        switch (rejection.problem()) {
+                            case DISK_FULL -> Coverage.RareEvent.REJECTED_DISK_FULL;
+                            case IDEMPOTENCY_FULL -> Coverage.RareEvent.IDEMPOTENCY_FULL;
+                            case SESSION_ENDED -> Coverage.RareEvent.SESSION_ENDED;
+                            default -> Coverage.RareEvent.WRITE_REJECTED;
+                        });
+        if (call.attempt() == 1) {
+            rejected.add(call);
+        }
+        if (rejection.problem() != Problem.IDEMPOTENCY_FULL && rejection.problem() != Problem.SESSION_ENDED) {
+            requireFaults(call, rejection.toString());
+        }
+    }
+
+    private void applied(PendingCall call, Outcome.Applied applied) {
+        CommittedLog log = invariants.committed(call.partition());
+        long index = applied.revision().index();
+        Optional<Entry> entry =
+                log.at(index).filter(found -> found.term() == applied.revision().term());
+        List<ItemResult> items = items(call, applied);
+        for (int i = 0; i < items.size(); i++) {
+            Command command = call.commands().get(i);
+            Optional<Record> before = log.visible(command.key(), index - 1, log.logTime(index));
+            Optional<Record> shown = entry.flatMap(found -> before.map(found.clockOffset()::toWallTime));
+            if (entry.filter(found -> ExpectedEffects.isInEntry(found, call, command, applied, before))
+                    .isEmpty()) {
+                throw new Violation(
+                        Invariant.ACKNOWLEDGED_IS_COMMITTED,
+                        "%s was acknowledged as %s over %s but %s is committed there"
+                                .formatted(call, applied, before, entry));
+            }
+            if (command instanceof Command.Clear) {
+                cluster.coverage().record(Coverage.RareEvent.PARTITION_CLEARED);
+            } else if (before.isPresent() != items.get(i).existed()
+                    || !returnsPreviousValue(command, items.get(i), shown)
+                    || !ExpectedEffects.holds(command, shown)) {
+                throw new Violation(
+                        Invariant.CONDITIONS_FOLLOW_THE_LOG,
+                        "%s was told %s, but before it there was %s".formatted(call, applied, before));
+            }
+        }
+        durability.acknowledged(call.partition(), applied.revision());
+        if (call.write().filter(write -> write.acks() == WriteRequest.ALL).isPresent()
+                && applied.acks() < applied.replicas()) {
+            cluster.coverage().record(Coverage.RareEvent.TOO_FEW_ACKS);
+            if (!isReplaced(call.partition(), applied.revision().term())) {
+                requireFaults(call, applied.toString());
+            }
+        }
+        if (applied.explanation().isPresent()) {
+            cluster.coverage().record(Coverage.RareEvent.WRITE_EXPLAINED);
+        }
+    }
+
+    /** A leader that is asked to make room for another answers with what it knows, and without faults too. */
+    private boolean isReplaced(int partition, long term) {
+        return cluster.workers().stream()
+                .flatMap(worker -> worker.core().stream())
+                .flatMap(core -> core.inspect().stream())
+                .anyMatch(replica -> replica.partition() == partition && replica.term() > term);
+    }
+
+    /** The result of each command of a write. */
+    static List<ItemResult> items(PendingCall call, Outcome.Applied applied) {
+        return ItemResultsV1.of(call.write().orElseThrow(), applied);
+    }
+
+    /** No other command of the write is about its key. */
+    private static boolean returnsPreviousValue(Command command, ItemResult item, Optional<Record> before) {
+        return item.found().equals(command instanceof Command.Get ? before : Optional.empty());
+    }
+
+    private void conditionFailed(PendingCall call, Outcome.ConditionFailed failed) {
+        cluster.coverage().record(Coverage.RareEvent.CONDITION_FAILED);
+        CommittedLog log = invariants.committed(call.partition());
+        Revision current = failed.current();
+        Command command = call.commands().get(failed.item());
+        long acknowledged =
+                command.key().equals(call.key()) ? call.acknowledged().index() : 0;
+        boolean correct;
+        if (current.equals(Revision.NONE)) {
+            correct = !ExpectedEffects.holds(command, Optional.empty()) && log.wasAbsent(command.key(), acknowledged);
+        } else {
+            Optional<Record> stored = log.state(new StateKey(Space.KEYS, command.key()), current.index());
+            correct = stored.filter(record -> record.revision().equals(current)).isPresent()
+                    && (mayDependOnOffset(command) || !ExpectedEffects.holds(command, stored))
+                    && current.index() >= acknowledged;
+        }
+        if (!correct) {
+            throw new Violation(
+                    Invariant.CONDITIONS_FOLLOW_THE_LOG,
+                    "%s was answered %s, and that was not so".formatted(call, failed));
+        }
+    }
+
+    /** A refusal logs nothing, so the clock offset with which a time was compared is not known. */
+    private boolean mayDependOnOffset(Command command) {
+        return command instanceof Command.Replicate && cluster.time.lastClockStepNanos() > 0;
+    }
+
+    public void read(PendingCall call, ReadOutcome outcome) {
+        switch (outcome) {
+            case ReadOutcome.Found found -> read(call, Optional.of(found.record()), found.served());
+            case ReadOutcome.Missing missing -> read(call, Optional.empty(), missing.served());
+            case ReadOutcome.NotServed rejection -> {
+                if (!call.local()) {
+                    requireFaults(call, rejection.toString());
+                }
+            }
+        }
+    }
+
+    private void read(PendingCall call, Optional<Record> record, ReadOutcome.Served served) {
+        CommittedLog log = invariants.committed(call.partition());
+        long applied = served.applied().index();
+        if (!invariants.matchesStored(call.partition(), applied, log.visible(call.key(), applied), record)) {
+            throw new Violation(
+                    Invariant.STATE_FOLLOWS_FROM_LOG,
+                    "%s saw %s at %s, but the log makes it %s"
+                            .formatted(call, record, served, log.visible(call.key(), applied)));
+        }
+        if (served.consistency() != Consistency.LINEARIZABLE) {
+            return;
+        }
+        if (served.applied().term() < call.establishedTerm()) {
+            throw new Violation(
+                    Invariant.READ_UNDER_LEASE,
+                    "%s was answered by %s after a leader of term %d had served"
+                            .formatted(call, served, call.establishedTerm()));
+        }
+        if (applied < call.acknowledged().index()) {
+            throw new Violation(
+                    Invariant.READ_IS_FRESH,
+                    "%s was answered by %s, after %s was acknowledged".formatted(call, served, call.acknowledged()));
+        }
+    }
+
+    /** Checks at the end that no write that was refused as surely not applied is in the committed log. */
+    public void checkRejected() {
+        for (PendingCall call : rejected) {
+            CommittedLog log = invariants.committed(call.partition());
+            if (ExpectedEffects.isInLog(log, call)) {
+                throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "refused, and committed: " + call);
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.simulation.client;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.core.cluster.Now;
+import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.check.WriteIds;
+import io.quorate.simulation.cluster.Coverage;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Violation;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What clients repeat: writes of which they do not know what became, and some of which they do. */
+final class Retries {
+    private static final int MAX_ATTEMPTS = 6;
+    private static final long MAX_RETRY_NANOS = 8_000 * Now.NANOS_PER_MILLI;
+    private static final double DUPLICATE_PROBABILITY = 0.1;
+
+    private final SimulatedCluster cluster;
+    private final ReplicaChecks invariants;
+    private final Map<Id, Outcome> firstOutcomes = new HashMap<>();
+
+    /** Tells writes apart; sessions of different partitions may be opened at the same place. */
+    private record Id(int partition, Bytes writeId) {}
+
+    Retries(SimulatedCluster cluster, ReplicaChecks invariants) {
+        this.cluster = cluster;
+        this.invariants = invariants;
+    }
+
+    /** Whether the client does not know what became of a write that it may repeat. */
+    boolean isUnresolved(PendingCall call, Outcome outcome) {
+        return call.isIdempotent()
+                && ((outcome instanceof Outcome.Unknown unknown && !unknown.forgotten())
+                        || (outcome instanceof Outcome.NotApplied && call.attempt() > 1));
+    }
+
+    boolean mayRetry(PendingCall call) {
+        return call.isIdempotent()
+                && !isDuplicate(call)
+                && call.attempt() < MAX_ATTEMPTS
+                && cluster.time.nanos() - call.startNanos() < MAX_RETRY_NANOS;
+    }
+
+    /** Whether a client repeats a write though it was answered. */
+    boolean shouldDuplicate(PendingCall call, Outcome outcome) {
+        boolean decided = outcome instanceof Outcome.Applied || outcome instanceof Outcome.ConditionFailed;
+        if (!decided || !mayRetry(call)) {
+            return false;
+        }
+        if (call.attempt() > 1) {
+            cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED);
+        }
+        boolean repeats = cluster.time.chance(DUPLICATE_PROBABILITY);
+        if (repeats) {
+            firstOutcomes.put(id(call), outcome);
+        }
+        return repeats;
+    }
+
+    /** Whether it repeats a write that was answered. */
+    boolean isDuplicate(PendingCall call) {
+        return call.isIdempotent() && firstOutcomes.containsKey(id(call));
+    }
+
+    private static Id id(PendingCall call) {
+        return new Id(call.partition(), call.write().flatMap(WriteIds::of).orElseThrow());
+    }
+
+    /** The answer to a repetition is the first. */
+    void check(PendingCall call, Outcome outcome) {
+        Outcome first = firstOutcomes.get(id(call));
+        boolean same = switch (outcome) {
+            case Outcome.Applied again ->
+                first instanceof Outcome.Applied before
+                        && again.revision().equals(before.revision())
+                        && again.existed() == before.existed()
+                        && again.result().equals(before.result());
+            case Outcome.ConditionFailed again -> again.equals(first);
+            case Outcome.NotApplied _, Outcome.Unknown _ -> true;
+        };
+        if (!same && !invariants.committed(call.partition()).wasReexecuted(id(call).writeId())) {
+            throw new Violation(
+                    Invariant.REPEATED_IS_DONE_ONCE,
+                    "%s was answered %s first and %s when it was repeated".formatted(call, first, outcome));
+        }
+        if (outcome instanceof Outcome.Applied done) {
+            cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED);
+            if (done.revision().term() < invariants.establishedTerm(call.partition())) {
+                cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED_AFTER_FAILOVER);
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.simulation.cluster;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Software;
+import io.quorate.core.cluster.Watermark;
+import io.quorate.core.controller.state.ClusterSettings;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.RetainedConfiguration;
+import io.quorate.core.message.PartitionReport.PeerProgress;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The rules of a controller, one of them made wrong if there is a plant. */
+record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRules {
+    private boolean is(InjectedBug candidate) {
+        return bug.filter(candidate::equals).isPresent();
+    }
+
+    @Override
+    public boolean fenceIsComplete(PartitionState partition, Set<Member> answered, Predicate<Member> lost) {
+        return (is(InjectedBug.SKIP_THE_FENCE) && !answered.isEmpty())
+                || (is(InjectedBug.FENCE_WITH_TOO_FEW) && almostAnswered(partition, answered))
+                || (is(InjectedBug.FENCE_ONE_CONFIGURATION) && lastAnswered(partition, answered))
+                || STANDARD.fenceIsComplete(partition, answered, lost);
+    }
+
+    private static boolean almostAnswered(PartitionState partition, Set<Member> answered) {
+        return partition.retained().stream()
+                .map(RetainedConfiguration::configuration)
+                .allMatch(each -> ControllerRules.count(each, answered) >= Math.max(1, each.fenceQuorum() - 1));
+    }
+
+    private static boolean lastAnswered(PartitionState partition, Set<Member> answered) {
+        if (partition.retained().isEmpty()) {
+            return false;
+        }
+        Configuration last = partition.retained().getLast().configuration();
+        return ControllerRules.count(last, answered) >= last.fenceQuorum();
+    }
+
+    @Override
+    public boolean isStaleDisk(Watermark started, Watermark reported) {
+        Watermark compared = new Watermark(
+                is(InjectedBug.WATERMARK_IGNORES_START) ? 0 : reported.confirmed(),
+                is(InjectedBug.WATERMARK_IGNORES_SEQUENCE) ? 0 : reported.sequence());
+        return !is(InjectedBug.OLD_DISK_VOTES) && STANDARD.isStaleDisk(started, compared);
+    }
+
+    @Override
+    public boolean provesLostMetadata(long decided, long reported) {
+        return !is(InjectedBug.SURVIVOR_DOES_NOT_LISTEN)
+                && !is(InjectedBug.TWO_CONTROLLERS_DECIDE)
+                && STANDARD.provesLostMetadata(decided, reported);
+    }
+
+    @Override
+    public boolean matchesSettings(Configuration configuration, ClusterSettings settings) {
+        return is(InjectedBug.QUORUM_STAYS)
+                ? configuration.members().size() == settings.replicas()
+                : STANDARD.matchesSettings(configuration, settings);
+    }
+
+    @Override
+    public boolean hasCaughtUp(PeerProgress learner, long fedFromIndex) {
+        return is(InjectedBug.DRAIN_BEFORE_COPY)
+                || STANDARD.hasCaughtUp(
+                        learner, is(InjectedBug.DRAIN_NEVER_SATISFIED) ? fedFromIndex + 1 : fedFromIndex);
+    }
+
+    @Override
+    public int level(Collection<Software> processes) {
+        return STANDARD.level(processes.stream()
+                .filter(runs -> !is(InjectedBug.LEVEL_IGNORES_THE_SILENT) || !runs.equals(Software.UNKNOWN))
+                .toList());
+    }
+
+    /** So few that partitions wait for their turn, though there are only four. */
+    @Override
+    public int maxConcurrentRepairs() {
+        return 2;
+    }
+}

@@ -1,0 +1,131 @@
+package io.quorate.simulation.cluster;
+
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.Entry;
+import io.quorate.core.message.Directive;
+import io.quorate.core.replica.rules.Rules;
+
+/** The rules of a replica, one of them made wrong. */
+record BuggyRules(InjectedBug bug) implements Rules {
+    private static final int TOO_LONG = 8;
+
+    private boolean is(InjectedBug candidate) {
+        return bug == candidate;
+    }
+
+    @Override
+    public long committed(Configuration configuration, long ownDurable, long[] others, long barrier) {
+        return switch (bug) {
+            case COMMIT_WITHOUT_QUORUM -> ownDurable >= barrier ? ownDurable : 0;
+            case COMMIT_WITHOUT_OWN_DISK -> {
+                long own = configuration.writeQuorum() == 1 ? ownDurable : Long.MAX_VALUE;
+                yield STANDARD.committed(configuration, own, others, barrier);
+            }
+            case COUNT_OLD_TERM_ENTRIES -> STANDARD.committed(configuration, ownDurable, others, 0);
+            default -> STANDARD.committed(configuration, ownDurable, others, barrier);
+        };
+    }
+
+    @Override
+    public boolean serves(long commitIndex, long barrier) {
+        return is(InjectedBug.SERVE_BEFORE_BARRIER) || STANDARD.serves(commitIndex, barrier);
+    }
+
+    @Override
+    public long acknowledged(long confirmed, long durable, long last) {
+        return switch (bug) {
+            case ACKNOWLEDGE_OLD_SUFFIX -> durable;
+            case ACKNOWLEDGE_BEFORE_SYNC -> confirmed;
+            default -> STANDARD.acknowledged(confirmed, durable, last);
+        };
+    }
+
+    @Override
+    public long confirmedAt(Configuration configuration, long nowNanos, long[] grants) {
+        return is(InjectedBug.READ_WITHOUT_LEASE) ? nowNanos : STANDARD.confirmedAt(configuration, nowNanos, grants);
+    }
+
+    @Override
+    public boolean leaseHolds(long confirmedAt, long nowNanos, long leaseNanos) {
+        long trusted = is(InjectedBug.LEASE_LONGER_THAN_PROMISED) ? TOO_LONG * leaseNanos : leaseNanos;
+        return STANDARD.leaseHolds(confirmedAt, nowNanos, trusted);
+    }
+
+    @Override
+    public boolean promisedBeforeStart() {
+        return !is(InjectedBug.RESTART_FORGETS_LEASE);
+    }
+
+    @Override
+    public boolean acceptsLead(Directive.Lead order, long term, long incarnation) {
+        long obeyed = is(InjectedBug.LEAD_AGAIN_AFTER_RESTART) ? order.incarnation() : incarnation;
+        return STANDARD.acceptsLead(order, term, obeyed);
+    }
+
+    @Override
+    public boolean conflicts(long held, long sent) {
+        return is(InjectedBug.TRUNCATE_TOO_MUCH)
+                || (!is(InjectedBug.TRUNCATE_TOO_LITTLE) && STANDARD.conflicts(held, sent));
+    }
+
+    @Override
+    public long committedAtStart(long known, long last) {
+        return is(InjectedBug.APPLY_BEYOND_COMMIT_AT_RESTART) ? last : STANDARD.committedAtStart(known, last);
+    }
+
+    @Override
+    public boolean countsUncommitted() {
+        return !is(InjectedBug.CONDITION_WITHOUT_TAIL);
+    }
+
+    @Override
+    public boolean waitsForLogTime() {
+        return !is(InjectedBug.EXPIRY_BY_LOCAL_CLOCK);
+    }
+
+    @Override
+    public long firstLogTime(long continuedMillis, long wallMillis) {
+        return is(InjectedBug.TERM_BEGINS_AT_WALL_CLOCK) ? wallMillis : continuedMillis;
+    }
+
+    @Override
+    public boolean mayCloseBetween() {
+        return is(InjectedBug.BATCH_HALF_APPLIED);
+    }
+
+    @Override
+    public long lowest(long kept, long said) {
+        return is(InjectedBug.SESSION_FORGETS_LOWEST) ? said : STANDARD.lowest(kept, said);
+    }
+
+    @Override
+    public boolean hasEnded(long endsMillis, long logTimeMillis) {
+        return !is(InjectedBug.ENDED_SESSION_WRITES) && STANDARD.hasEnded(endsMillis, logTimeMillis);
+    }
+
+    @Override
+    public long watchedAfter(long seen, long barrier) {
+        return is(InjectedBug.WATCH_SKIPS_AT_LEADER_CHANGE) ? Math.max(seen, barrier - 1) : seen;
+    }
+
+    @Override
+    public long watchedUpTo(long applied, long last) {
+        return is(InjectedBug.WATCH_SHOWS_UNCOMMITTED) ? last : applied;
+    }
+
+    @Override
+    public boolean isRetained(long seen, long base) {
+        return is(InjectedBug.WATCH_HIDES_THAT_IT_IS_GONE) || STANDARD.isRetained(seen, base);
+    }
+
+    @Override
+    public boolean endsWatches(Entry entry) {
+        return !is(InjectedBug.WATCH_PASSES_OVER_A_CLEAR) && STANDARD.endsWatches(entry);
+    }
+
+    @Override
+    public boolean reaches(LogPosition applied, LogPosition shown) {
+        return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, shown);
+    }
+}

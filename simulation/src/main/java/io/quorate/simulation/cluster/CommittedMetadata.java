@@ -1,0 +1,55 @@
+package io.quorate.simulation.cluster;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.MetadataCodec;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.StateChanges;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What the controllers have decided for good: the committed commands applied as any of them applies them. */
+final class CommittedMetadata {
+    private final Coverage coverage;
+    private final ClusterState state = new ClusterState();
+    private final Map<Integer, PartitionState> before = new HashMap<>();
+
+    CommittedMetadata(Coverage coverage) {
+        this.coverage = coverage;
+    }
+
+    ClusterState state() {
+        return state;
+    }
+
+    /** Applies a command; answers what it changed. */
+    StateChanges committed(Bytes command, long epoch) {
+        StateChanges changes = state.apply(MetadataCodec.decodeCommand(command), epoch);
+        if (changes.settingsChanged() && !state.partitions().isEmpty()) {
+            coverage.record(Coverage.RareEvent.SETTINGS_CHANGED);
+        }
+        changes.partitions().stream()
+                .forEach(number -> state.partition(number).ifPresent(now -> {
+                    PartitionState was = before.put(number, now);
+                    if (was != null) {
+                        compare(was, now);
+                    }
+                }));
+        return changes;
+    }
+
+    private void compare(PartitionState was, PartitionState now) {
+        if (now.term() > was.term() && was.elected().isEmpty()) {
+            coverage.record(Coverage.RareEvent.TERM_WITHOUT_LEADER);
+        }
+        if (now.term() > was.term() && was.elected().isPresent() && !was.established()) {
+            coverage.record(Coverage.RareEvent.LEADER_NEVER_ESTABLISHED);
+        }
+        if (was.move().isPresent() && now.move().isEmpty()) {
+            coverage.record(
+                    now.established() && was.inLastPhase()
+                            ? Coverage.RareEvent.REPLACEMENT_DONE
+                            : Coverage.RareEvent.REPLACEMENT_ABORTED);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.simulation.cluster;
+
+import io.quorate.core.replica.rules.WorkerSettings;
+import io.quorate.simulation.machine.Timeline;
+
+/**
+ * What differs from one seed to another beside the faults.
+ *
+ * @param maxSyncMicros of a write to any disk; some seeds have slow disks everywhere
+ * @param maxCallPauseMicros between two calls of clients
+ * @param maxIdempotencyRecords writes that a partition remembers
+ * @param appendBytes how much a leader sends a follower in one message
+ * @param busyProbability how often an event loop is busy after a turn, with what the simulation does not show
+ * @param steady whether nothing is made hard: the product's settings, disks at an even pace, one region
+ */
+public record RunProfile(
+        long maxSyncMicros,
+        long maxCallPauseMicros,
+        int maxIdempotencyRecords,
+        long appendBytes,
+        double busyProbability,
+        boolean steady) {
+
+    /** For a cluster that a person watches. */
+    public static final RunProfile STEADY = new RunProfile(
+            8_000, 0, WorkerSettings.STANDARD.maxIdempotencyRecords(), WorkerSettings.STANDARD.appendBytes(), 0, true);
+
+    private static final long RETAINED_BYTES = 2_048;
+    private static final long TRANSFER_BYTES = 24_000;
+    private static final long APPEND_BYTES = 300;
+    private static final long ONE_ENTRY_BYTES = 1;
+    private static final long IN_FLIGHT_BYTES = 1_500;
+    private static final long BACKLOG_BYTES = 3_000;
+    private static final long IDEMPOTENCY_MILLIS = 60_000;
+    private static final int FEW_IDEMPOTENCY_RECORDS = 30;
+    private static final long SESSION_IDLE_MILLIS = 4_000;
+    private static final double[] BUSY_PROBABILITIES = {0, 0.02, 0.2};
+    private static final long[] MAX_CALL_PAUSES_MICROS = {40_000, 100_000, 250_000};
+
+    public static RunProfile random(Timeline time) {
+        return new RunProfile(
+                time.chance(0.3) ? 15_000 : 1_500,
+                MAX_CALL_PAUSES_MICROS[time.random().nextInt(MAX_CALL_PAUSES_MICROS.length)],
+                time.chance(0.2) ? FEW_IDEMPOTENCY_RECORDS : WorkerSettings.STANDARD.maxIdempotencyRecords(),
+                time.chance(0.3) ? ONE_ENTRY_BYTES : APPEND_BYTES,
+                BUSY_PROBABILITIES[time.random().nextInt(BUSY_PROBABILITIES.length)],
+                false);
+    }
+
+    /** Little is retained, so that snapshots are needed often. */
+    WorkerSettings workerSettings() {
+        WorkerSettings standard = WorkerSettings.STANDARD;
+        if (steady) {
+            return standard;
+        }
+        return new WorkerSettings(
+                standard.leaseNanos(),
+                standard.driftPerMille(),
+                standard.stallNanos(),
+                standard.resendNanos(),
+                standard.commitNoticeNanos(),
+                RETAINED_BYTES,
+                TRANSFER_BYTES,
+                appendBytes,
+                IN_FLIGHT_BYTES,
+                standard.requestBytes(),
+                BACKLOG_BYTES,
+                standard.maxUncommittedBytes(),
+                standard.maxWaiting(),
+                IDEMPOTENCY_MILLIS,
+                maxIdempotencyRecords,
+                SESSION_IDLE_MILLIS);
+    }
+}

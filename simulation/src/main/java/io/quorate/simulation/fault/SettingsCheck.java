@@ -1,0 +1,65 @@
+package io.quorate.simulation.fault;
+
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.state.ClusterSettings;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.port.ControllerService.SettingChange;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.machine.Invariant;
+import io.quorate.simulation.machine.Violation;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+
+/** Somebody changes the cluster's settings while nothing is wrong, so that nothing else brings them to a partition. */
+public final class SettingsCheck {
+    private static final int MAX_REPLICAS = 5;
+    private static final int POLLS = 80;
+    private static final long PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
+
+    private final SimulatedCluster cluster;
+    private final RandomGenerator random;
+
+    /** @param seed of values of its own, so that the run before is the same with it and without */
+    public SettingsCheck(SimulatedCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
+    }
+
+    /** Another write quorum, often with as many replicas as before. */
+    public void change() {
+        int max = Math.min(MAX_REPLICAS, cluster.workers().size());
+        int replicas = random.nextBoolean() ? settings().replicas() : random.nextInt(1, max + 1);
+        SettingChange change = new SettingChange(Optional.of(replicas), Optional.of(random.nextInt(1, replicas + 1)));
+        cluster.controllers().active().ifPresent(active -> active.configure(change));
+        cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
+    }
+
+    /** Within a while every partition has them. */
+    public void await() {
+        Optional<PartitionState> unconverged = behind();
+        for (int attempt = 1; attempt < POLLS && unconverged.isPresent(); attempt++) {
+            cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
+            unconverged = behind();
+        }
+        unconverged.ifPresent(partition -> {
+            throw new Violation(
+                    Invariant.SETTINGS_REACH_ALL,
+                    "after a calm time %s is not as %s ask".formatted(partition, settings()));
+        });
+    }
+
+    private Optional<PartitionState> behind() {
+        ClusterState decided = cluster.controllers().decided();
+        return decided.partitions().values().stream()
+                .filter(each -> !each.established()
+                        || !ControllerRules.STANDARD.matchesSettings(each.configuration(), settings()))
+                .findFirst();
+    }
+
+    private ClusterSettings settings() {
+        return cluster.controllers().decided().settings().orElseThrow();
+    }
+}

@@ -1,0 +1,18 @@
+package io.quorate.simulation.history;
+
+/** A text that is no history; the message says in which line and why. */
+public final class MalformedHistoryException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    MalformedHistoryException(String message) {
+        super(message);
+    }
+
+    MalformedHistoryException(RuntimeException cause) {
+        super(String.valueOf(cause.getMessage()), cause);
+    }
+
+    MalformedHistoryException(long line, RuntimeException cause) {
+        super("line %d: %s".formatted(line, cause.getMessage()), cause);
+    }
+}

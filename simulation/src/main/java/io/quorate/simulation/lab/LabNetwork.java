@@ -1,0 +1,58 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.simulation.machine.SimulatedNetwork;
+import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.recording.Recording;
+import io.quorate.simulation.recording.Recording.Flight.Delivery;
+import io.quorate.simulation.recording.RecordingBuilder;
+import io.quorate.simulation.recording.WorkerScene;
+import java.util.Random;
+
+/**
+ * The network of the lab. Each line keeps an even pace, so messages stay in order and can be followed with the eye. It also
+ * carries what is no message of Quorate: calls of the client, and all of the prototype.
+ */
+record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingBuilder recording) {
+    private static final long MIN_LAG_MICROS = 9_000;
+    private static final int LAG_SPREAD_MICROS = 3_000;
+
+    /** Lays all lines. */
+    LabNetwork connectAll() {
+        network.faults(0, 0, SimulatedNetwork.MIN_DELAY_MICROS);
+        for (String one : Click.PROCESSES) {
+            repair(one, Recording.CLIENT);
+            repair(Recording.CLIENT, one);
+            Click.PROCESSES.forEach(other -> repair(one, other));
+        }
+        return this;
+    }
+
+    /** Gives a line the pace that the seed has for it, which is the same in every model. */
+    void repair(String from, String to) {
+        network.repair(from, to);
+        network.lag(from, to, MIN_LAG_MICROS + new Random(seed ^ (from + to).hashCode()).nextInt(LAG_SPREAD_MICROS));
+    }
+
+    boolean isDown(String process) {
+        return Click.WORKERS.contains(process) && recording.worker(process).state() == WorkerScene.State.DOWN;
+    }
+
+    long nanos(String from, String to) {
+        return network.lagMicros(from, to) * 1_000;
+    }
+
+    void send(String from, String to, String label, Runnable arrive) {
+        if (network.isCut(from, to)) {
+            recording.messageSent(from, to, label, nanos(from, to), Delivery.BLOCKED);
+            return;
+        }
+        int flight = recording.messageSent(from, to, label, nanos(from, to), Delivery.ARRIVES);
+        time.after(nanos(from, to), () -> {
+            if (isDown(to) || network.isCut(from, to)) {
+                recording.messageDropped(flight);
+            } else {
+                arrive.run();
+            }
+        });
+    }
+}

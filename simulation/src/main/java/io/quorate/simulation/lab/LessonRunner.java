@@ -1,0 +1,142 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.simulation.recording.ClusterScene;
+import io.quorate.simulation.recording.RecordingBuilder;
+import io.quorate.simulation.recording.WorkerScene;
+import io.quorate.simulation.recording.WorkerScene.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Plays the script of a lesson on both of its models, a millisecond at a time, and notes when each click and stop falls due.
+ * Scripts name parts and wait for conditions, so they hold for any seed and for a core with other timing.
+ */
+final class LessonRunner {
+    private static final List<String> ROLES = List.of("{L}", "{A}", "{B}", "{S}");
+    private static final int TIMEOUT_MILLIS = 30_000;
+    /** Well within a lease. */
+    private static final int READ_EVERY_MILLIS = 160;
+
+    private final List<Experiment> both;
+    private final List<Click> clicks = new ArrayList<>();
+    private final List<Stop> stops = new ArrayList<>();
+    private List<String> assignment;
+    private int now;
+
+    /** @throws IllegalStateException if what the script waits for does not happen */
+    LessonRunner(Lesson lesson, List<Experiment> both) {
+        this.both = both;
+        assignment = both.getFirst().ring();
+        for (String template : lesson.script()) {
+            String line = template;
+            for (int role = 0; role < ROLES.size(); role++) {
+                line = line.replace(ROLES.get(role), assignment.get(role));
+            }
+            execute(line);
+        }
+    }
+
+    List<Click> clicks() {
+        return clicks;
+    }
+
+    List<Stop> stops() {
+        return stops;
+    }
+
+    private void execute(String line) {
+        List<String> words = List.of(line.split(" ", -1));
+        List<String> rest = words.subList(1, words.size());
+        switch (words.getFirst()) {
+            case "stop" -> stop(List.of(String.join(" ", rest).split(" \\| ", -1)));
+            case "recast" -> assignment = both.getFirst().ring();
+            case "await" -> await(rest, () -> {});
+            case "read-until" ->
+                await(rest.subList(1, rest.size()), () -> {
+                    if (now % READ_EVERY_MILLIS == 0) {
+                        click("read", rest.subList(0, 1));
+                    }
+                });
+            default -> click(words.getFirst(), rest);
+        }
+    }
+
+    private void stop(List<String> texts) {
+        List<String> choices = texts.subList(1, texts.size());
+        int right = IntStream.range(0, choices.size())
+                .filter(each -> choices.get(each).startsWith("*"))
+                .findFirst()
+                .orElse(-1);
+        tick();
+        stops.add(new Stop(
+                now,
+                texts.getFirst(),
+                choices.stream().map(choice -> choice.replace("*", "")).toList(),
+                right));
+    }
+
+    private void click(String name, List<String> targets) {
+        Click click = Click.of(now, name, targets)
+                .orElseThrow(() -> new IllegalStateException("no click: " + name + targets));
+        clicks.add(click);
+        both.forEach(experiment -> experiment.apply(click));
+    }
+
+    private void await(List<String> words, Runnable meanwhile) {
+        List<Experiment> sides = switch (words.getFirst()) {
+            case "quorate" -> both.subList(0, 1);
+            case "beside" -> both.subList(1, 2);
+            default -> both;
+        };
+        int deadline = now + TIMEOUT_MILLIS;
+        while (!sides.stream().allMatch(side -> holds(side, words.get(1), words.subList(2, words.size())))) {
+            if (now == deadline) {
+                throw new IllegalStateException("the lesson waits in vain for " + words);
+            }
+            meanwhile.run();
+            tick();
+        }
+    }
+
+    private void tick() {
+        now++;
+        both.forEach(experiment -> experiment.runUntil(now));
+    }
+
+    private static boolean holds(Experiment side, String condition, List<String> arguments) {
+        RecordingBuilder recording = side.recording();
+        ClusterScene cluster = recording.cluster();
+        Supplier<WorkerScene.ReplicaView> replica =
+                () -> recording.worker(arguments.getFirst()).copy();
+        boolean serves = !cluster.leader().isEmpty()
+                && recording.worker(cluster.leader()).copy().role() == Role.LEADER;
+        return switch (condition) {
+            case "answered" -> side.isAnswered();
+            case "appended" ->
+                replica.get().log().stream().anyMatch(slot -> slot.text().equals(arguments.getLast()));
+            case "has" -> arguments.getLast().equals("a=" + replica.get().value());
+            case "holds-back" -> replica.get().holdsBack();
+
+            case "spare" -> replica.get().role() == Role.SPARE;
+
+            case "suspected" -> cluster.suspected().containsAll(arguments);
+            case "successor" -> serves && !arguments.contains(cluster.leader());
+            case "whole" ->
+                serves
+                        && cluster.members().stream()
+                                .allMatch(id -> recording.worker(id).state() == WorkerScene.State.UP
+                                        && recording.worker(id).copy().role() != Role.LEARNER
+                                        && recording
+                                                .worker(id)
+                                                .copy()
+                                                .log()
+                                                .equals(recording
+                                                        .worker(cluster.leader())
+                                                        .copy()
+                                                        .log()));
+            default -> throw new IllegalStateException("no condition: " + condition);
+        };
+    }
+}

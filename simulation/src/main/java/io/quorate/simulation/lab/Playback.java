@@ -1,0 +1,82 @@
+package io.quorate.simulation.lab;
+
+import io.quorate.simulation.cluster.InjectedBug;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.recording.Recording;
+import io.quorate.simulation.recording.RecordingBuilder;
+import io.quorate.simulation.recording.SeedRecorder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All that the page needs to play a link.
+ *
+ * @param seed as a text, since a browser's numbers cannot hold every seed
+ * @param beside the name of the rules of the second film
+ * @param clicks as a link has them, also if a lesson made them
+ * @param films Quorate's, then that of the other rules if there are any
+ */
+public record Playback(String seed, String beside, List<String> clicks, List<Stop> stops, List<Recording> films) {
+    /** How long a run goes on after its last click unless the link says more: enough to replace a worker. */
+    private static final int RUN_ON_MILLIS = 20_000;
+
+    /** Runs what the link says. */
+    public static Playback of(LabLink link) throws BadLinkException {
+        if (link.text("simulate").isPresent()) {
+            return ofSeed(link);
+        }
+        Optional<String> name = link.text("lesson");
+        if (name.isEmpty()) {
+            List<Click> clicks = link.clicks();
+            List<Stop> stops = link.stops();
+            List<Experiment> both = Experiment.pair(link.seed(), link.beside());
+            both.forEach(experiment -> clicks.forEach(experiment::apply));
+            return finished(link, link.beside(), both, clicks, stops);
+        }
+        Lesson lesson = Lesson.all().stream()
+                .filter(each -> each.name().equals(name.get()))
+                .findFirst()
+                .orElseThrow(() -> new BadLinkException("There is no lesson '" + name.get() + "'."));
+        List<Experiment> both = Experiment.pair(link.seed(), lesson.beside());
+        LessonRunner played = new LessonRunner(lesson, both);
+        return finished(link, lesson.beside(), both, played.clicks(), played.stops());
+    }
+
+    private static Playback finished(
+            LabLink link, String beside, List<Experiment> both, List<Click> clicks, List<Stop> stops)
+            throws BadLinkException {
+        int last = Math.max(
+                clicks.isEmpty() ? 0 : clicks.getLast().at(),
+                stops.isEmpty() ? 0 : stops.getLast().at());
+        int until = Math.clamp(
+                last + (long) RUN_ON_MILLIS,
+                link.bounded("until", RecordingBuilder.MAX_MILLIS, 0),
+                RecordingBuilder.MAX_MILLIS);
+        List<Recording> films = new ArrayList<>();
+        for (Experiment experiment : both) {
+            experiment.runUntil(until);
+            films.add(experiment.finish());
+        }
+        return new Playback(
+                Long.toString(link.seed()),
+                beside,
+                clicks.stream().map(Click::format).toList(),
+                stops,
+                films);
+    }
+
+    private static Playback ofSeed(LabLink link) throws BadLinkException {
+        int partition = link.bounded(
+                "partition", SimulatedCluster.Topology.of(link.seed()).partitions() - 1, 0);
+        int until = link.bounded("until", RecordingBuilder.MAX_MILLIS, RecordingBuilder.MAX_MILLIS);
+        Optional<InjectedBug> bug = InjectedBug.named(link.beside());
+        List<Recording> films = Stream.of(link.seedRun(Optional.empty()), link.seedRun(bug))
+                .distinct()
+                .map(run -> SeedRecorder.of(run, partition, until))
+                .toList();
+        return new Playback(
+                Long.toString(link.seed()), bug.map(InjectedBug::cliName).orElse(""), List.of(), List.of(), films);
+    }
+}

@@ -1,0 +1,16 @@
+package io.quorate.simulation.machine;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.log.Space;
+import java.util.Comparator;
+
+/** A key of one of the spaces of a partition's state. */
+public record StateKey(Space space, Bytes key) implements Comparable<StateKey> {
+    private static final Comparator<StateKey> ORDER =
+            Comparator.<StateKey>comparingInt(place -> place.space().code()).thenComparing(StateKey::key);
+
+    @Override
+    public int compareTo(StateKey other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.simulation.recording;
+
+import io.quorate.simulation.history.Call;
+import io.quorate.simulation.history.History;
+import io.quorate.simulation.history.LinearizabilityChecker;
+import io.quorate.simulation.history.Operation;
+import io.quorate.simulation.history.Result;
+import io.quorate.simulation.history.Verdict;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The verdict on a film, for every moment of it.
+ *
+ * @param order of calls that explains every answer before the breach; each beginning of it explains the answers in it
+ * @param undecided whether the checker gave up its search
+ */
+public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> breach) {
+    private static final LinearizabilityChecker CHECKER = new LinearizabilityChecker(200_000);
+    private static final int WRITES_SHOWN = 2;
+
+    /**
+     * The first thing that went wrong.
+     *
+     * @param before the last calls that still fit into an order
+     * @param stuck the calls that cannot follow them
+     */
+    public record Breach(double at, String words, List<Long> before, List<Long> stuck) {}
+
+    /** Judges the calls on one key, whose times are nanoseconds of the film. */
+    public static CheckResult of(List<Operation> calls) {
+        return switch (CHECKER.check(new History(calls))) {
+            case Verdict.Linearizable _ ->
+                new CheckResult(ids(CHECKER.order(calls, Long.MAX_VALUE)), false, Optional.empty());
+            case Verdict.Undecided _ -> new CheckResult(List.of(), true, Optional.empty());
+            case Verdict.NotLinearizable not ->
+                new CheckResult(ids(CHECKER.order(calls, not.upToNanos() - 1)), false, Optional.of(breach(not)));
+        };
+    }
+
+    private static Breach breach(Verdict.NotLinearizable not) {
+        List<Operation> writes = not.prefix().stream()
+                .filter(each -> !(each.call() instanceof Call.Read))
+                .toList();
+        Set<Operation> before =
+                new LinkedHashSet<>(writes.subList(Math.max(0, writes.size() - WRITES_SHOWN), writes.size()));
+        not.prefix().reversed().stream().findFirst().ifPresent(before::add);
+        Operation wrong = not.stuck().getFirst();
+        // What the wrong answer contradicts: the last write, or if its fate is unknown, the read that saw it.
+        String words = Stream.concat(
+                        writes.reversed().stream().limit(1),
+                        not.prefix().reversed().stream().limit(1))
+                .filter(each -> each.endNanos() < wrong.startNanos() && !(each.result() instanceof Result.Unknown))
+                .findFirst()
+                .map(last -> describe(last) + ", then " + describe(wrong)
+                        + (last.call() instanceof Call.Read ? ". No write explains the change." : "."))
+                .orElse(describe(wrong) + ", which no order of the calls explains.");
+        return new Breach(not.upToNanos() / 1e6, words, ids(before), ids(not.stuck()));
+    }
+
+    private static String describe(Operation call) {
+        String answer = Captions.answer(call.key(), call.result()).text();
+        return call.client()
+                + switch (call.call()) {
+                    case Call.Put put -> " acknowledged " + call.key() + "=" + put.value();
+                    case Call.Add add -> " added " + add.amount() + " and got " + answer;
+                    default -> " returned " + answer;
+                };
+    }
+
+    private static List<Long> ids(Collection<Operation> calls) {
+        return calls.stream().map(Operation::id).toList();
+    }
+}

@@ -1,0 +1,103 @@
+package io.quorate.simulation.recording;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.message.ForwardedReply;
+import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.message.Message;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.machine.Event;
+import io.quorate.simulation.recording.Recording.Flight.Delivery;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Listens to a simulated cluster, and puts on a reel what happens to one of its partitions. It changes nothing. */
+public final class PartitionRecorder implements Consumer<Event> {
+    /** How long a message is shown, besides the lag of its link, if the run draws no time for it. */
+    private static final long NOMINAL_MICROS = 1_000;
+
+    private final SimulatedCluster cluster;
+    private final int partition;
+    private final RecordingBuilder recording;
+    private final SceneReader scenes;
+    private final Narrator narrator;
+    private final IdentityHashMap<Event.Sent, Integer> inFlight = new IdentityHashMap<>();
+    /** A reply does not name its partition: it is known by the worker and ticket of its request, which may be forwarded and answered more than once. */
+    private final Set<String> forwarded = new HashSet<>();
+
+    /** @param key whose value is shown */
+    public PartitionRecorder(SimulatedCluster cluster, int partition, Optional<Bytes> key, RecordingBuilder recording) {
+        this.cluster = cluster;
+        this.partition = partition;
+        this.recording = recording;
+        this.scenes = new SceneReader(cluster, partition, key, recording);
+        this.narrator = new Narrator(recording);
+    }
+
+    @Override
+    public void accept(Event event) {
+        switch (event) {
+            case Event.StepCompleted _ -> capture();
+            case Event.Sent sent ->
+                label(sent.from(), sent.to(), sent.message())
+                        .ifPresent(label -> inFlight.put(
+                                sent,
+                                recording.messageSent(sent.from(), sent.to(), label, sent.nanos(), Delivery.ARRIVES)));
+            case Event.Blocked(String from, String to, Message message) ->
+                label(from, to, message).ifPresent(label -> recordMessage(from, to, label, Delivery.BLOCKED));
+            case Event.Arrived(Event.Sent sent) -> {
+                if (inFlight.remove(sent) != null
+                        && sent.message() instanceof Message.Forward(ForwardedRequest forward)) {
+                    narrator.received(sent.to(), forward.request());
+                }
+            }
+            case Event.RequestReceived called
+            when concerns(called.request()) -> narrator.received(called.worker(), called.request());
+            case Event.Dropped missed ->
+                Optional.ofNullable(inFlight.remove(missed.sent())).ifPresent(recording::messageDropped);
+            case Event.HeartbeatSent(String from, String to) ->
+                recordMessage(from, to, "", cluster.network.isCut(from, to) ? Delivery.BLOCKED : Delivery.ARRIVES);
+            case Event.FaultInjected struck ->
+                recording.fault(
+                        struck.worker().orElse(Recording.CONTROLLER),
+                        "Planned " + struck.line().orElseThrow() + ".");
+            case Event.RequestReceived _, Event.ResponseSent _, Event.ControllerLogged _ -> {}
+        }
+    }
+
+    boolean concerns(ClientRequest request) {
+        return request.partition(new Partitioning(cluster.topology().partitions())) == partition;
+    }
+
+    /** Takes a picture; only what has changed is kept. */
+    public void capture() {
+        ClusterScene clusterScene = scenes.ofCluster();
+        recording.capture(clusterScene).ifPresent(before -> narrator.changed(before, clusterScene, scenes.reason()));
+        for (SimulatedWorker worker : cluster.workers()) {
+            WorkerScene scene = scenes.of(worker);
+            recording.capture(worker.id, scene).ifPresent(before -> narrator.changed(worker.id, before, scene));
+        }
+    }
+
+    private Optional<String> label(String from, String to, Message message) {
+        if (message instanceof Message.ForwardReply(ForwardedReply reply)
+                && !forwarded.contains(to + "#" + reply.requestId())) {
+            return Optional.empty();
+        }
+        Optional<String> label = Captions.message(message, partition);
+        if (label.isPresent() && message instanceof Message.Forward(ForwardedRequest request)) {
+            forwarded.add(from + "#" + request.requestId());
+        }
+        label.filter(text -> !text.isEmpty()).ifPresent(_ -> narrator.sent(from, to, message));
+        return label;
+    }
+
+    private void recordMessage(String from, String to, String label, Delivery fate) {
+        recording.messageSent(from, to, label, (cluster.network.lagMicros(from, to) + NOMINAL_MICROS) * 1_000, fate);
+    }
+}

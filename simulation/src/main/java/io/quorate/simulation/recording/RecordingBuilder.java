@@ -1,0 +1,155 @@
+package io.quorate.simulation.recording;
+
+import io.quorate.simulation.machine.Timeline;
+import io.quorate.simulation.recording.Recording.Answer;
+import io.quorate.simulation.recording.Recording.ClientCall;
+import io.quorate.simulation.recording.Recording.Flight;
+import io.quorate.simulation.recording.Recording.Frame;
+import io.quorate.simulation.recording.Recording.Remark;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A film while it is made: it takes what is seen now, and keeps what is new. */
+public final class RecordingBuilder {
+    /** No film is longer. */
+    public static final int MAX_MILLIS = 600_000;
+
+    /** Nor has it many more frames, flights and remarks. */
+    public static final int MAX_EVENTS = 200_000;
+
+    private final Timeline time;
+    private final long originNanos;
+    private final Map<String, List<Frame<WorkerScene>>> workers = new TreeMap<>();
+    private final List<Frame<ClusterScene>> cluster = new ArrayList<>();
+    private final List<Flight> flights = new ArrayList<>();
+    private final List<ClientCall> calls = new ArrayList<>();
+    private final List<Remark> remarks = new ArrayList<>();
+    /** What was sent or said since the last call or fault; the same again is no news. */
+    private final Set<String> seen = new HashSet<>();
+
+    private int events;
+
+    /** @param originNanos the moment of the run that is 0 in the film */
+    public RecordingBuilder(Timeline time, long originNanos) {
+        this.time = time;
+        this.originNanos = originNanos;
+    }
+
+    public long nanos() {
+        return time.nanos() - originNanos;
+    }
+
+    public double now() {
+        return after(0);
+    }
+
+    double after(long nanos) {
+        return (nanos() + nanos) / 1e6;
+    }
+
+    public boolean isFull() {
+        return events >= MAX_EVENTS;
+    }
+
+    /** Returns what was seen before, if this differs from it. */
+    public Optional<WorkerScene> capture(String worker, WorkerScene scene) {
+        return capture(workers.computeIfAbsent(worker, _ -> new ArrayList<>()), scene);
+    }
+
+    /** Returns what was seen before, if this differs from it. */
+    public Optional<ClusterScene> capture(ClusterScene scene) {
+        return capture(cluster, scene);
+    }
+
+    private <T> Optional<T> capture(List<Frame<T>> frames, T scene) {
+        Optional<T> before = frames.isEmpty()
+                ? Optional.empty()
+                : Optional.of(frames.getLast().scene());
+        if (before.equals(Optional.of(scene))) {
+            return Optional.empty();
+        }
+        add(frames, new Frame<>(now(), scene));
+        return before;
+    }
+
+    /** What is seen of the worker now. */
+    public WorkerScene worker(String id) {
+        return workers.getOrDefault(id, List.of()).getLast().scene();
+    }
+
+    public ClusterScene cluster() {
+        return cluster.getLast().scene();
+    }
+
+    /**
+     * A message sets out; returns its number.
+     *
+     * @param label empty for a heartbeat and the like
+     */
+    public int messageSent(String from, String to, String label, long nanos, Flight.Delivery fate) {
+        boolean routine = label.isEmpty() || !seen.add(from + to + label + fate);
+        return add(flights, new Flight(now(), after(nanos), from, to, label, routine, fate));
+    }
+
+    /** Nobody took that message. */
+    public void messageDropped(int flight) {
+        Flight was = flights.get(flight);
+        flights.set(
+                flight,
+                new Flight(
+                        was.at(),
+                        was.until(),
+                        was.from(),
+                        was.to(),
+                        was.label(),
+                        was.routine(),
+                        Flight.Delivery.MISSED));
+    }
+
+    /** A call begins; returns its number. */
+    public int call(String worker, String text) {
+        seen.clear();
+        return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Answer.UNKNOWN));
+    }
+
+    public void answer(int call, Answer answer) {
+        ClientCall was = calls.get(call);
+        calls.set(call, new ClientCall(was.at(), now(), was.worker(), was.text(), answer));
+    }
+
+    /** Says what the cluster does, and by which rule. */
+    public void explain(String who, String rule, String text) {
+        if (seen.add(text)) {
+            add(remarks, new Remark(now(), Remark.Topic.STEP, who, text, rule));
+        }
+    }
+
+    /** Says what is done to the cluster. */
+    public void fault(String who, String text) {
+        seen.clear();
+        add(remarks, new Remark(now(), Remark.Topic.FAULT, who, text, ""));
+    }
+
+    /** Says what a watch is shown. */
+    public void watched(String text) {
+        add(remarks, new Remark(now(), Remark.Topic.WATCH, Recording.CLIENT, text, ""));
+    }
+
+    private <T> int add(List<T> list, T event) {
+        events++;
+        list.add(event);
+        return list.size() - 1;
+    }
+
+    /** The film up to now. Nothing may be added afterwards. */
+    public Recording finish(String halted, CheckResult verdict) {
+        String why = isFull() ? "The lab shows at most " + MAX_EVENTS + " events of a run." : halted;
+        return new Recording(
+                now(), "%016x".formatted(time.traceHash()), why, workers, cluster, flights, calls, remarks, verdict);
+    }
+}

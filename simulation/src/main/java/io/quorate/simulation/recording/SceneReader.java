@@ -1,0 +1,182 @@
+package io.quorate.simulation.recording;
+
+import io.quorate.api.Bytes;
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.ControllerCore;
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Space;
+import io.quorate.core.port.ClusterEvent;
+import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.core.replica.ReplicaInspector;
+import io.quorate.core.replica.state.RecoveredReplica;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedController;
+import io.quorate.simulation.cluster.SimulatedWorker;
+import io.quorate.simulation.recording.WorkerScene.EntryView;
+import io.quorate.simulation.recording.WorkerScene.ReplicaView;
+import io.quorate.simulation.recording.WorkerScene.Role;
+import io.quorate.simulation.recording.WorkerScene.State;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads what is seen of one partition off the cores of a simulated cluster. */
+final class SceneReader {
+    private static final int ENTRIES_SHOWN = 5;
+    /** A lease that lasts longer never ends. */
+    private static final long MAX_LEASE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
+
+    /** A copy as it was read after so many starts, ends and turns. */
+    private record Cached(long changes, ReplicaView copy) {}
+
+    private final SimulatedCluster cluster;
+    private final int partition;
+    private final Optional<Bytes> key;
+    private final RecordingBuilder recording;
+    private final Map<String, Cached> cache = new HashMap<>();
+
+    SceneReader(SimulatedCluster cluster, int partition, Optional<Bytes> key, RecordingBuilder recording) {
+        this.cluster = cluster;
+        this.partition = partition;
+        this.key = key;
+        this.recording = recording;
+    }
+
+    WorkerScene of(SimulatedWorker worker) {
+        State state = worker.isPaused() ? State.PAUSED : State.UP;
+        return new WorkerScene(
+                worker.isUp() ? state : State.DOWN, worker.diskIsFull(), worker.diskIsSlow(), replica(worker));
+    }
+
+    /** Most steps leave most workers alone, and reading a log is the greater part of filming. */
+    private ReplicaView replica(SimulatedWorker worker) {
+        long changes = worker.processEpoch() + worker.iterations();
+        Cached last = cache.get(worker.id);
+        if (last == null || last.changes() != changes) {
+            Optional<ReplicaView> copy = worker.isUp()
+                    ? worker.inspect(partition).map(replica -> running(worker, replica))
+                    : worker.recoverable(partition).map(SceneReader::stopped);
+            last = new Cached(changes, copy.orElse(ReplicaView.NONE));
+            cache.put(worker.id, last);
+        }
+        return last.copy();
+    }
+
+    private ReplicaView running(SimulatedWorker worker, ReplicaInspector replica) {
+        String value = key.flatMap(
+                        name -> replica.record(Space.KEYS, name, worker.disk().read(partition, Space.KEYS, name)))
+                .map(record -> record.value().bytes().toString())
+                .orElse("");
+        return new ReplicaView(
+                role(worker, replica),
+                replica.term(),
+                entries(
+                        replica.lastEntries(ENTRIES_SHOWN),
+                        replica.durable().index(),
+                        replica.applied().index()),
+                replica.acknowledgements(replica.last().index()),
+                leaseUntil(worker, replica),
+                replica.awaitsPromise(),
+                value);
+    }
+
+    private static ReplicaView stopped(RecoveredReplica replica) {
+        List<EntryView> log =
+                entries(replica.log().lastEntries(ENTRIES_SHOWN), replica.last().index(), replica.commitIndex());
+        return new ReplicaView(Role.FOLLOWER, replica.term(), log, 0, 0, false, "");
+    }
+
+    private static List<EntryView> entries(List<Entry> entries, long onDisk, long committed) {
+        return entries.stream()
+                .map(entry -> new EntryView(
+                        entry.index(),
+                        entry.term(),
+                        Captions.entry(entry),
+                        entry.index() <= onDisk,
+                        entry.index() <= committed))
+                .toList();
+    }
+
+    private Role role(SimulatedWorker worker, ReplicaInspector replica) {
+        if (replica.leads()) {
+            return replica.established() ? Role.LEADER : Role.ELECTED;
+        }
+        return decided()
+                        .filter(state -> state.learners().contains(worker.member()))
+                        .isPresent()
+                ? Role.LEARNER
+                : Role.FOLLOWER;
+    }
+
+    /** Found by asking the core about the future, so that it is the core's own rule, right or wrong. */
+    private double leaseUntil(SimulatedWorker worker, ReplicaInspector replica) {
+        long holds = worker.now().monotonicNanos();
+        long expired = holds + MAX_LEASE_NANOS;
+        if (!replica.wouldReadAt(holds)) {
+            return 0;
+        }
+        if (replica.wouldReadAt(expired)) {
+            return Recording.NEVER;
+        }
+        while (expired - holds > 1) {
+            long middle = (holds + expired) / 2;
+            if (replica.wouldReadAt(middle)) {
+                holds = middle;
+            } else {
+                expired = middle;
+            }
+        }
+        return Math.round(recording.after(worker.clock.until(holds)) * 1e3) / 1e3;
+    }
+
+    ClusterScene ofCluster() {
+        Optional<PartitionState> state = decided();
+        Optional<Configuration> configuration = state.map(PartitionState::configuration);
+        List<WorkerView> workers =
+                active().map(core -> core.workers(cluster.time.now())).orElse(List.of());
+        return new ClusterScene(
+                active().isPresent(),
+                state.map(PartitionState::term).orElse(0L),
+                state.flatMap(PartitionState::elected)
+                        .map(elected -> elected.leader().worker())
+                        .orElse(""),
+                configuration.map(Configuration::members).orElse(List.of()).stream()
+                        .map(Member::worker)
+                        .toList(),
+                withStatus(WorkerView.Status.SUSPECTED, workers),
+                withStatus(WorkerView.Status.DOWN, workers),
+                cluster.network.cuts(),
+                cluster.network.slowerThan(ClusterScene.SLOW_MICROS));
+    }
+
+    private static List<String> withStatus(WorkerView.Status status, List<WorkerView> workers) {
+        return workers.stream()
+                .filter(each -> each.status() == status)
+                .map(WorkerView::worker)
+                .toList();
+    }
+
+    /** Why the last term began, where that is sure to be about this partition. */
+    String reason() {
+        return active().filter(_ -> cluster.topology().partitions() == 1).stream()
+                .flatMap(core -> core.events().reversed().stream())
+                .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION)
+                .map(ClusterEvent::why)
+                .findFirst()
+                .orElse("");
+    }
+
+    private Optional<ControllerCore> active() {
+        return cluster.controllers().active().flatMap(SimulatedController::core).filter(ControllerCore::active);
+    }
+
+    private Optional<PartitionState> decided() {
+        return active().map(ControllerCore::state)
+                .orElse(cluster.controllers().decided())
+                .partition(partition);
+    }
+}
