@@ -61,7 +61,7 @@ class HelpTest {
                 "demo",
                 "simulate"
             })
-    void everyVerbCanAnswerJson(String command) {
+    void everyCommandSupportsJsonOutput(String command) {
         assertThat(help(command)).contains("--output");
     }
 

@@ -50,14 +50,14 @@ class LauncherTest {
     }
 
     @Test
-    void bytesThatAreNoUtf8AreRefused() throws IOException, InterruptedException {
+    void invalidUtf8IsRejected() throws IOException, InterruptedException {
         install(Main.class);
 
         assertThat(run("schl\\374ssel", Map.of())).startsWith("An argument is not UTF-8");
     }
 
     @Test
-    void anOlderJavaIsToldApart() throws IOException, InterruptedException {
+    void anOlderJavaIsReported() throws IOException, InterruptedException {
         install(Echo.class);
         executable(directory.resolve("bin/java"), "#!/bin/sh\necho started\n");
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
@@ -67,7 +67,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({"get, '', verbs.aot", "worker, '', quorate.aot", "get, -Xmn48m, ''", "worker, -Xms64m, ''"})
-    void aVerbHasTheCacheThatIsForIt(String verb, String options, String cache)
+    void eachCommandUsesItsAotCache(String verb, String options, String cache)
             throws IOException, InterruptedException {
         install(Echo.class);
         executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");

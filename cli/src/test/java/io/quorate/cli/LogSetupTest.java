@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LogSetupTest {
     @Test
-    void ratisReportsOnlyWhatNobodyElseDoes() {
+    void duplicateRatisWarningsAreSuppressed() {
         LoggerContext context = new LoggerContext();
 
         new LogSetup().configure(context);

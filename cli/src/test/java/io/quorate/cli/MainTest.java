@@ -32,19 +32,19 @@ class MainTest {
     }
 
     @Test
-    void whatCannotBePrintedIsNoSuccess() {
+    void aFailedWriteToStdoutFailsTheCommand() {
         assertThat(Main.run(failing("No space left on device"), "up", "--help")).isEqualTo(ExitCode.FAILED);
         assertThat(errors.toString(StandardCharsets.UTF_8)).contains("not all written: No space left on device.");
     }
 
     @Test
-    void whoStopsReadingIsToldNothing() {
+    void aBrokenPipeIsNotReported() {
         assertThat(Main.run(failing("Broken pipe"), "up", "--help")).isEqualTo(ExitCode.OK);
         assertThat(errors.size()).isZero();
     }
 
     @Test
-    void aValueThatBeginsWithAnAtSignIsNoFile(@TempDir Path directory) throws IOException {
+    void anArgumentStartingWithAnAtSignIsNotExpanded(@TempDir Path directory) throws IOException {
         Path team = Files.writeString(directory.resolve("team"), "what the file holds");
 
         assertThat(Main.commandLine()

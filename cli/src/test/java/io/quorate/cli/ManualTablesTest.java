@@ -37,13 +37,13 @@ class ManualTablesTest {
     private final Map<String, CommandLine> commands = commands();
 
     @Test
-    void everyVerbHasItsRowAndNoOther() throws IOException {
+    void theCommandTableListsExactlyTheCommands() throws IOException {
         assertThat(rows(COMMAND_LINE, "verb").stream().flatMap(ManualTablesTest::verbsOf))
                 .containsExactlyInAnyOrderElementsOf(commands.keySet());
     }
 
     @Test
-    void theRowOfAVerbHasNoOptionsButItsOwn() throws IOException {
+    void eachRowMentionsOnlyOptionsOfItsCommand() throws IOException {
         for (List<String> row : rows(COMMAND_LINE, "verb")) {
             Set<String> known = verbsOf(row)
                     .flatMap(command -> optionsOf(Objects.requireNonNull(commands.get(command), command)))
@@ -53,7 +53,7 @@ class ManualTablesTest {
     }
 
     @Test
-    void everyOptionThatIsNoSettingIsOnThePage() throws IOException {
+    void everyOptionOtherThanASettingIsDocumented() throws IOException {
         Set<String> all = commands.values().stream()
                 .flatMap(ManualTablesTest::optionsOf)
                 .filter(option -> option.startsWith("--"))
@@ -65,7 +65,7 @@ class ManualTablesTest {
     }
 
     @Test
-    void everyExitCodeHasItsProblems() throws IOException, IllegalAccessException {
+    void theExitCodeTableListsEveryProblem() throws IOException, IllegalAccessException {
         Map<Integer, Set<String>> expected = new TreeMap<>();
         for (var code : ExitCode.class.getFields()) {
             expected.put(code.getInt(null), new TreeSet<>());
@@ -83,7 +83,7 @@ class ManualTablesTest {
     }
 
     @Test
-    void everyProblemHasItsErrorOfTheRedisProtocol() throws IOException {
+    void theRedisErrorTableListsEveryProblem() throws IOException {
         assertThat(rows(REDIS, "error").stream()
                         .flatMap(row -> codeIn(row.get(1)).map(problem -> row.getFirst() + " " + problem)))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(Problem.values())
@@ -92,7 +92,7 @@ class ManualTablesTest {
     }
 
     @Test
-    void everySettingHasItsDefaultAndItsProcesses() throws IOException {
+    void theSettingsTableMatchesTheDeclarations() throws IOException {
         List<String> expected = Arrays.stream(Setting.values())
                 .map(setting -> "`" + setting.variable() + "` `" + setting.defaultValue() + "` " + processesOf(setting))
                 .toList();

@@ -27,7 +27,7 @@ class SimulateTest {
     }
 
     @Test
-    void seedsThatHoldAreALineEachInTheirOrder() {
+    void passingSeedsPrintOneLineEachInOrder() {
         assertThat(simulate("--seeds=3..6", "--minutes=0.05", "-o", "json")).isZero();
 
         assertThat(out.toString().lines()).hasSize(4).allMatch(line -> line.contains("\"violations\":[]"));
@@ -36,7 +36,7 @@ class SimulateTest {
     }
 
     @Test
-    void aPlantThatIsFoundEndsWith3AndSaysHowToRepeatIt() {
+    void aDetectedBugExitsWith3AndPrintsHowToReproduceIt() {
         assertThat(simulate("--seeds=1..1000", "--minutes=0.2", "--plant=commit-without-quorum"))
                 .isEqualTo(3);
 
@@ -55,7 +55,7 @@ class SimulateTest {
     }
 
     @Test
-    void someFaultsOfASeedAreEnoughToRepeatIt() {
+    void aSubsetOfTheFaultsReproducesAViolation() {
         assertThat(simulate("--seed=7", "--minutes=0.2", "--faults=0,2", "--coverage", "-o", "json"))
                 .isZero();
 
@@ -64,14 +64,14 @@ class SimulateTest {
     }
 
     @Test
-    void thePlantsAreListed() {
+    void theInjectableBugsAreListed() {
         assertThat(simulate("--plants")).isZero();
         assertThat(out.toString()).contains("commit-without-quorum");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--seeds=9..1", "--seeds=x", "--minutes=0", "--plant=none", "--plants=some", "--faults=x"})
-    void whatIsWrongIsSaid(String word) {
+    void invalidArgumentsAreReported(String word) {
         assertThat(simulate(word)).isEqualTo(2);
         assertThat(err.toString()).isNotBlank();
     }

@@ -38,12 +38,12 @@ class BadStartsIT {
     }
 
     @Test
-    void a_rehearsal_has_left_what_makes_starts_quick() {
+    void the_training_run_created_the_aot_caches() {
         assertThat(Quorate.wasRehearsed()).isTrue();
     }
 
     @Test
-    void a_taken_port_is_named() throws IOException {
+    void a_port_in_use_is_reported() throws IOException {
         int port = PortBlock.free();
         try (ServerSocket taken = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
             Quorate.Ended up = up(Quorate.freshFolder("taken"), "--port", Integer.toString(port));
@@ -53,48 +53,48 @@ class BadStartsIT {
     }
 
     @Test
-    void a_folder_from_which_a_cluster_runs_is_refused() {
+    void the_directory_of_a_running_cluster_is_rejected() {
         Quorate.Ended second = up(cluster.folder());
 
         assertFails(second, "runs from", cluster.folder().toString());
     }
 
     @Test
-    void a_folder_that_cannot_be_made_is_refused() throws IOException {
+    void a_directory_that_cannot_be_created_is_rejected() throws IOException {
         Path file = Files.createFile(Quorate.freshFolder("no-folder").resolve("file"));
 
         assertFails(up(file.resolve("data"), "--port", Integer.toString(PortBlock.free())), file.toString());
     }
 
     @Test
-    void a_worker_on_the_folder_of_a_running_worker_is_refused() {
+    void the_directory_of_a_running_worker_is_rejected() {
         Quorate.Ended second = worker(cluster.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
         assertFails(second, cluster.folder().resolve("w1").toString());
     }
 
     @Test
-    void a_write_quorum_that_the_workers_cannot_reach_is_refused() {
+    void a_write_quorum_above_the_worker_count_is_rejected() {
         Quorate.Ended up = up(Quorate.freshFolder("few"), "--workers", "1", "--write-quorum", "2");
 
         assertFails(up, "write quorum");
     }
 
     @Test
-    void a_write_quorum_above_the_replicas_is_refused() {
+    void a_write_quorum_above_the_replica_count_is_rejected() {
         Quorate.Ended up = up(Quorate.freshFolder("few"), "--replicas", "2", "--write-quorum", "3");
 
         assertFails(up, "WRITE_QUORUM");
     }
 
     @Test
-    void settings_that_contradict_the_cluster_of_the_folder_are_refused() {
+    void settings_that_conflict_with_the_existing_cluster_are_rejected() {
         assertFails(up(ended.folder(), "--controllers", "3"), "--controllers 1, not 3");
         assertFails(up(ended.folder(), "--partitions", "8"), "--partitions 64, not 8");
     }
 
     @Test
-    void a_worker_whose_folder_belongs_to_another_cluster_is_refused() {
+    void a_worker_directory_from_another_cluster_is_rejected() {
         Quorate.Ended worker = worker(ended.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
         // Only the controller knows, so by then the worker has said where it answers.

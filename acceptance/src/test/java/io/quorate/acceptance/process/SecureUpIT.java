@@ -75,7 +75,7 @@ class SecureUpIT {
     }
 
     @Test
-    void whatItPrintsWorksWhenItIsPastedAndASecondStartKeepsEverything() throws IOException, InterruptedException {
+    void thePrintedCommandsWorkAndARestartRetainsEverything() throws IOException, InterruptedException {
         List<String> commands = awaitCommands("first.txt");
         assertThat(commands).hasSize(3);
         assertThat(pasted(commands.getFirst())).startsWith("written");

@@ -11,7 +11,7 @@ class ChildCommandTest {
     private static final long BYTES = 512L << 20;
 
     @Test
-    void aHeapBeginsSmall() {
+    void theInitialHeapIsSmall() {
         assertThat(ChildCommand.heap(BYTES, 64L << 20, List.of("-XX:+UseSerialGC")))
                 .containsExactly("-Xmx" + BYTES, "-Xmn" + (64L << 20), "-Xms" + (96L << 20));
     }
@@ -19,7 +19,7 @@ class ChildCommandTest {
     /** A JVM whose heap begins with more than it may have does not start. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx80m", "-Xms200m", "-Xmn32m", "-XX:MaxHeapSize=80m"})
-    void whoSizesTheHeapSizesItsParts(String option) {
+    void aUserHeapOptionDisablesGenerationSizing(String option) {
         assertThat(ChildCommand.heap(BYTES, 64L << 20, List.of(option))).containsExactly("-Xmx" + BYTES);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterDirectoryPermissionsTest {
     @Test
-    void aNewClusterFolderAndTheFolderOfAnExistingNodeArePrivate(@TempDir Path parent) throws Exception {
+    void clusterAndNodeDirectoriesArePrivate(@TempDir Path parent) throws Exception {
         ClusterDirectory directory = new ClusterDirectory(parent.resolve("quorate-data"));
         directory.lock().close();
         Path node = Files.createDirectory(directory.root().resolve("w1"));

@@ -26,7 +26,7 @@ class ClusterPlanTest {
     Path directory;
 
     @Test
-    void portsAreWherePeopleExpectThem() throws Exception {
+    void portsFollowTheDocumentedLayout() throws Exception {
         ClusterPlan plan = request(3, 2, Map.of()).create();
 
         assertThat(plan.nodes())
@@ -39,7 +39,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void portsForRedisClientsAreThousandBelowOrWhereTheyAreAskedFor() throws Exception {
+    void redisPortsAreAThousandLowerUnlessConfigured() throws Exception {
         assertThat(redisFlags(request(1, 2, Map.of()).create())).containsExactly("7001", "7002");
         assertThat(redisFlags(request(1, 2, Map.of("REDIS_PORT", "6379")).create()))
                 .containsExactly("6379", "6380");
@@ -58,7 +58,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void everyPartIsToldWhatItNeeds() throws Exception {
+    void everyNodeReceivesItsSettings() throws Exception {
         ClusterPlan plan = request(3, 4, Map.of("STORAGE", "json", "HEARTBEAT_TIMEOUT", "3"))
                 .create();
 
@@ -81,7 +81,7 @@ class ClusterPlanTest {
 
     /** They may have been changed with {@code config set} since. */
     @Test
-    void aClusterThatExistsIsNotToldItsReplicasAgain() throws Exception {
+    void anExistingClusterIsNotPassedItsInitialReplicaCount() throws Exception {
         ClusterPlan first = request(1, 4, Map.of("REPLICAS", "2")).create();
         ClusterPlan again = request(1, 4, Map.of()).reopen(first.asCreated(), directory);
 
@@ -90,7 +90,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void theFileKeepsThePlanInAFormatThatStays() throws Exception {
+    void thePlanFileHasAStableFormat() throws Exception {
         ClusterDirectory cluster = new ClusterDirectory(directory);
         ClusterPlan plan = request(1, 4, Map.of("REQUEST_TIMEOUT", "1.5")).create();
 
@@ -121,7 +121,7 @@ class ClusterPlanTest {
         "1, PARTITIONS, 128, --partitions 64",
         "1, STORAGE, json, --storage rocksdb"
     })
-    void anotherClusterIsNotMadeOfIt(int controllers, String variable, String value, String named) throws Exception {
+    void immutableOptionsCannotChange(int controllers, String variable, String value, String named) throws Exception {
         ClusterPlan existing = request(1, 4, Map.of()).create().asCreated();
         ClusterRequest other = new ClusterRequest(
                 Optional.of(controllers), Optional.empty(), Optional.empty(), settings(Map.of(variable, value)));
@@ -132,7 +132,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void thePortsMayChangeAndAreKept() throws Exception {
+    void changedPortsAreStored() throws Exception {
         ClusterPlan existing = request(3, 4, Map.of()).create().asCreated();
         ClusterRequest moved =
                 new ClusterRequest(Optional.empty(), Optional.empty(), Optional.of(9500), settings(Map.of()));
@@ -144,7 +144,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void theNumberOfWorkersMayChangeAndIsKept() throws Exception {
+    void aChangedWorkerCountIsStored() throws Exception {
         ClusterPlan existing = request(1, 4, Map.of()).create().asCreated();
         ClusterRequest more =
                 new ClusterRequest(Optional.empty(), Optional.of(6), Optional.empty(), settings(Map.of()));
@@ -156,7 +156,7 @@ class ClusterPlanTest {
     }
 
     @Test
-    void aFolderIsHeldByOne() throws Exception {
+    void theDirectoryLockIsExclusive() throws Exception {
         ClusterDirectory cluster = new ClusterDirectory(directory);
         try (ClusterDirectory.Lock first = cluster.lock()) {
             assertThat(first.root()).isEqualTo(cluster.root());

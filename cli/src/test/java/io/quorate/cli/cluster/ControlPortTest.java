@@ -20,7 +20,7 @@ class ControlPortTest {
     Path root;
 
     @Test
-    void whoCanReadTheFileIsHeard() throws Exception {
+    void aCallerWithTheTokenIsServed() throws Exception {
         try (ControlPort port = ControlPort.open((action, id) -> action + " " + id)) {
             ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
 
@@ -29,7 +29,7 @@ class ControlPortTest {
     }
 
     @Test
-    void aRefusalComesBackAsOne() throws Exception {
+    void aFailureReachesTheCaller() throws Exception {
         ControlPort.Handler refusing = (action, id) -> {
             throw new CommandFailedException("not now");
         };
@@ -43,7 +43,7 @@ class ControlPortTest {
     }
 
     @Test
-    void whoDoesNotKnowTheTokenIsNot() throws Exception {
+    void aCallerWithoutTheTokenIsIgnored() throws Exception {
         ControlPort.Handler never = (action, id) -> {
             throw new AssertionError("nobody proved anything");
         };
@@ -71,7 +71,7 @@ class ControlPortTest {
     }
 
     @Test
-    void theFileOfAnUpThatHasEndedNamesNobody() throws Exception {
+    void theFileOfAnExitedProcessIsIgnored() throws Exception {
         Path file = root.resolve("control.json");
         NodeProcess gone = new NodeProcess(SELF.pid(), 0, List.of("up"));
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HugePagesTest {
     @Test
-    void areAskedForOnlyWhereTheKernelGivesThem() {
+    void areEnabledOnlyIfTheKernelSupportsThem() {
         assertThat(HugePages.options("always [madvise] never\n")).containsExactly("-XX:+UseTransparentHugePages");
         assertThat(HugePages.options("[always] madvise never\n")).containsExactly("-XX:+UseTransparentHugePages");
         assertThat(HugePages.options("always madvise [never]\n")).isEmpty();

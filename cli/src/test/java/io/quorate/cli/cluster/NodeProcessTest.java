@@ -40,7 +40,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aPartsFileNamesItsProcess() throws Exception {
+    void theProcessFileIdentifiesTheProcess() throws Exception {
         NodeDirectory node = new NodeDirectory(root, "w1");
 
         node.record(process);
@@ -53,7 +53,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aProcessThatTookTheNumberOverIsNotIt() {
+    void aReusedPidIsNotMistakenForTheProcess() {
         NodeProcess earlier = new NodeProcess(process.pid(), process.startMillis() - AN_HOUR_MILLIS, COMMAND);
 
         assertThat(process.isAlive()).isTrue();
@@ -63,7 +63,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void whatHasEndedIsNotAlive() throws Exception {
+    void anExitedProcessIsNotAlive() throws Exception {
         Signals.send(process, Signal.KILL);
 
         assertThat(Signals.awaitExit(process, LIMIT)).isTrue();
@@ -72,7 +72,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aPausedProcessIsEndedToo() throws Exception {
+    void aPausedProcessCanBeTerminated() throws Exception {
         Signals.send(process, Signal.STOP);
 
         ChildNode.terminate(process);
@@ -81,7 +81,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aDamagedFileNamesNobody() throws Exception {
+    void aCorruptProcessFileIsIgnored() throws Exception {
         Files.writeString(root.resolve("process.json"), "{");
 
         assertThat(new NodeDirectory(root, "w1").liveProcess()).isEmpty();

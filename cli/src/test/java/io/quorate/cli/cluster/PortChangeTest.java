@@ -23,7 +23,7 @@ class PortChangeTest {
     }
 
     @Test
-    void aClusterDoesNotMoveWhileAPartOfItRuns() throws Exception {
+    void portsCannotChangeWhileANodeIsRunning() throws Exception {
         ClusterDirectory directory = new ClusterDirectory(root);
         directory.save(request(36_000).create().asCreated());
         directory.node("w1").create();

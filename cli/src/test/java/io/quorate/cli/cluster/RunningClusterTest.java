@@ -31,7 +31,7 @@ class RunningClusterTest {
     private final CopyOnWriteArrayList<String> said = new CopyOnWriteArrayList<>();
 
     @Test
-    void aClusterServesStopsAPartStartsItAgainAndComesBackWithItsData() throws Exception {
+    void aClusterRetainsItsDataAcrossNodeAndClusterRestarts() throws Exception {
         int port = freePort();
         ClusterDirectory directory = new ClusterDirectory(root);
         RunningCluster cluster = start(directory, Optional.of(port), Map.of("PARTITIONS", "8"));

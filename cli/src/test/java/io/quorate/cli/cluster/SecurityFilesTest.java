@@ -40,7 +40,7 @@ class SecurityFilesTest {
     }
 
     @Test
-    void everyPartHasItsCertificateAndIsToldWhere() throws Exception {
+    void everyNodeGetsACertificateAndItsPath() throws Exception {
         ClusterPlan plan = plan(Map.of("HOST", "::1", "ALLOWED_HOSTS", "db.example.com"));
         new ClusterDirectory(root).secure().issueCertificates(plan, false);
 
@@ -57,7 +57,7 @@ class SecurityFilesTest {
     }
 
     @Test
-    void certificatesStayUntilTheyAreOldOrTheNamesAreOthers() throws Exception {
+    void certificatesAreReusedUntilTheyAgeOrTheHostNamesChange() throws Exception {
         SecurityFiles directory = new ClusterDirectory(root).secure();
         directory.issueCertificates(plan(Map.of()), false);
         List<X509Certificate> first = List.of(certificate("w1"), certificate("w2"));
@@ -72,7 +72,7 @@ class SecurityFilesTest {
     }
 
     @Test
-    void otherCertificatesAreRefused() {
+    void tlsDirIsRejected() {
         assertThatThrownBy(() -> plan(Map.of("TLS_DIR", "tls"))).hasMessageContaining("leave TLS_DIR out");
     }
 }

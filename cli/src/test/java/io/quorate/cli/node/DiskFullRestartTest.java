@@ -16,7 +16,7 @@ class DiskFullRestartTest {
     private final DiskFullRestart restart = new DiskFullRestart(free::get);
 
     @Test
-    void aPartThatEndedOnAFullDiskStartsWhenThereIsRoomAndIsTriedUntilItDoes() throws Exception {
+    void aNodeIsRestartedOnceSpaceIsAvailableAndRetriedUntilItStarts() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         CountDownLatch started = new CountDownLatch(1);
         restart.schedule("w1", () -> {
@@ -35,7 +35,7 @@ class DiskFullRestartTest {
     }
 
     @Test
-    void onlyAFullDiskIsWaitedFor() {
+    void onlyAFullDiskTriggersARestart() {
         free.set(MUCH);
         assertThat(restart.isDiskFull("an invariant did not hold")).isFalse();
         assertThat(restart.isDiskFull("While appending to file: 000012.sst: No space left on device"))
@@ -45,7 +45,7 @@ class DiskFullRestartTest {
     }
 
     @Test
-    void roomThatWasMadeWhileThePartEndedCounts() throws Exception {
+    void spaceFreedDuringShutdownCounts() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         free.set(MUCH);
         restart.schedule("w1", () -> {

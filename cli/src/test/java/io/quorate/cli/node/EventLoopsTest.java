@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 class EventLoopsTest {
     @Test
-    void aProcessThatStoodStillSaysSoInOneLine() {
+    void aBlockedEventLoopIsLoggedInOneLine() {
         Logger logger = (Logger) LoggerFactory.getLogger(EventLoops.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -28,7 +28,7 @@ class EventLoopsTest {
     }
 
     @Test
-    void aContainerWithAnotherAddressUnderItsNameIsFoundSoon() {
+    void dnsResultsAreCachedOnlyBriefly() {
         Vertx vertx = EventLoops.open(1);
         vertx.close();
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeOptionsTest {
 
     @Test
-    void theSeedsVariablesStartAWorker() throws Exception {
+    void thePrototypesVariablesStartAWorker() throws Exception {
         WorkerOptions options = worker(Map.of(
                 "CONTROLLER", "http://localhost:8000",
                 "ADDRESS", "http://localhost:8002",
@@ -39,14 +39,14 @@ class NodeOptionsTest {
     }
 
     @Test
-    void redisClientsMayDeleteEverythingOnlyIfSomebodySaysSo() throws Exception {
+    void flushIsDisabledByDefault() throws Exception {
         assertThat(worker(Map.of()).allowFlush()).isFalse();
         assertThat(worker(Map.of("STRICT_MULTIKEY", "yes")).allowFlush()).isFalse();
         assertThat(worker(Map.of("ALLOW_FLUSH", "yes")).allowFlush()).isTrue();
     }
 
     @Test
-    void aPortThatIsGivenIsBoundWhateverTheAddressSays() throws Exception {
+    void anExplicitPortOverridesTheAddress() throws Exception {
         WorkerOptions options = worker(Map.of("ADDRESS", "http://gateway:80", "PORT", "8005"));
 
         assertThat(options.httpPort()).isEqualTo(8005);
@@ -55,20 +55,20 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aProcessAnswersToTheNameThatItBinds() throws Exception {
+    void theBoundHostNameIsAllowed() throws Exception {
         assertThat(controller(Map.of("HOST", "db1")).allowedHosts()).contains("db1");
         assertThat(worker(Map.of("HOST", "db1")).allowedHosts()).contains("db1");
     }
 
     @Test
-    void inAContainerOthersAreToldTheNameOfTheAddress() throws Exception {
+    void aWildcardBindAdvertisesTheHostOfTheAddress() throws Exception {
         WorkerOptions options = worker(Map.of("HOST", "0.0.0.0", "ADDRESS", "http://worker1:8001", "ID", "w1"));
 
         assertThat(options.advertisedPeer()).contains("worker1:9001");
     }
 
     @Test
-    void theImageKeepsItsDataInItsVolume() throws Exception {
+    void theImageStoresDataInItsVolume() throws Exception {
         Settings settings = Settings.of(Role.WORKER, Map.of(), Map.of("ID", "w1"), PropertiesFile.NONE);
 
         assertThat(new NodeOptions(settings, true).worker().dataDir()).isEqualTo(Path.of("/app/data"));
@@ -76,12 +76,12 @@ class NodeOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"'http://localhost:8001,http://localhost:8002', 2", "4, 4", "'', 0"})
-    void workersNamesHowManyAreExpected(String workers, int expected) throws Exception {
+    void workersSetsTheExpectedWorkerCount(String workers, int expected) throws Exception {
         assertThat(controller(Map.of("WORKERS", workers)).expectedWorkers()).isEqualTo(expected);
     }
 
     @Test
-    void aControllerAloneNeedsNothing() throws Exception {
+    void aSingleControllerNeedsNoSettings() throws Exception {
         ControllerOptions options = controller(Map.of());
 
         assertThat(options.id()).isEqualTo("c1");
@@ -93,7 +93,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aControllerOfAGroupTakesItsPortsFromIt() throws Exception {
+    void aGroupMemberTakesItsPortsFromTheGroup() throws Exception {
         ControllerOptions options =
                 controller(Map.of("ID", "c2", "CONTROLLERS", "c1@ctl1:8000:9000,c2@ctl2:8100:9100,c3@ctl3:8200:9200"));
 
@@ -114,7 +114,7 @@ class NodeOptionsTest {
         "1000, '', ''",
         "80, '', ''",
     })
-    void redisClientsHaveAPortOfTheirOwn(String port, String redis, String bound) throws Exception {
+    void theRedisPortIsDerivedOrConfigured(String port, String redis, String bound) throws Exception {
         OptionalInt expected = bound.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(bound));
 
         assertThat(worker(Map.of("PORT", port, "REDIS_PORT", redis)).redisPort())

@@ -13,7 +13,7 @@ class MemoryBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"128, 512, 4", "256, 1024, 4", "512, 2048, 4", "307, 512, 1", "614, 1024, 1", "6144, 24576, 99"})
-    void allSharesTogetherFitIntoHalfTheHeapAndTheRestOfTheMachine(int heap, int machine, int workers)
+    void allBudgetsFitIntoHalfTheHeapAndTheRemainingMemory(int heap, int machine, int workers)
             throws InvalidSettingsException {
         MemoryBudget share = MemoryBudget.of(heap * MEBI, machine * MEBI, workers, MEMORY);
 
@@ -22,7 +22,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void anOrdinaryMachineHasAllThatIsAskedFor() throws InvalidSettingsException {
+    void aTypicalMachineProvidesTheRequestedMemory() throws InvalidSettingsException {
         MemoryBudget share = MemoryBudget.of(2_048 * MEBI, 8_192 * MEBI, 4, MEMORY);
 
         assertThat(share.tableBytes()).isEqualTo(MEMORY);
@@ -31,7 +31,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void moreThanThereIsIsLoweredAndTheLineSaysWhatWouldDo() throws InvalidSettingsException {
+    void anExcessiveRequestIsReducedWithAWarning() throws InvalidSettingsException {
         MemoryBudget share = MemoryBudget.of(512 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI);
 
         assertThat(share.tableBytes()).isEqualTo(145 * MEBI);
@@ -44,7 +44,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void aWorkerThatIsAProcessHasAHeapForItsMemoryIfTheMachineAllowsIt() throws InvalidSettingsException {
+    void aWorkerProcessGetsAHeapForItsMemoryIfTheMachineAllows() throws InvalidSettingsException {
         assertThat(MemoryBudget.heapOfProcess(24_576 * MEBI, 4, MEMORY)).isEqualTo(512 * MEBI);
         assertThat(MemoryBudget.heapOfProcess(2_048 * MEBI, 4, MEMORY)).isEqualTo(256 * MEBI);
         long heap = MemoryBudget.heapOfProcess(32_768 * MEBI, 4, 1_024 * MEBI);
@@ -53,7 +53,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void tooManyWorkersForAHeapAreRefused() {
+    void tooManyWorkersForTheHeapAreRejected() {
         assertThatThrownBy(() -> MemoryBudget.of(256 * MEBI, 1_024 * MEBI, 20, MEMORY))
                 .hasMessage("A heap of 256 MiB is too small for 20 workers: give the JVM at least 368 MiB,"
                         + " QUORATE_JAVA_OPTS=-Xmx368m.");

@@ -45,12 +45,12 @@ class PropertiesFileTest {
                 "`ZONE=a,\\\n   b` | a,b",
                 "`\uFEFF; one\n# two\n! three\n\n  ZONE=x\r\n` | x"
             })
-    void aValueIsWhatWasMeant(String content, String value) throws Exception {
+    void quotesCommentsAndEscapesAreParsed(String content, String value) throws Exception {
         assertThat(read(content)).isEqualTo(Map.of(Setting.ZONE, value));
     }
 
     @Test
-    void aFileOfWindowsIsRead() throws Exception {
+    void aWindowsFileIsRead() throws Exception {
         Path file = Files.write(directory.resolve("env"), "\uFEFFZONE=\u00FC\r\n".getBytes(StandardCharsets.UTF_16LE));
 
         assertThat(PropertiesFile.read(file).values()).isEqualTo(Map.of(Setting.ZONE, "\u00FC"));
@@ -73,14 +73,14 @@ class PropertiesFileTest {
                 "=5 | is not of the form NAME=value",
                 "ZNOE=5 | names 'ZNOE'"
             })
-    void whatProgramsTakeForDifferentThingsIsRefusedWithItsLine(String line, String why) {
+    void ambiguousSyntaxIsRejectedWithItsLineNumber(String line, String why) {
         assertThatThrownBy(() -> read("# first\n" + line))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContainingAll("line 2", why);
     }
 
     @Test
-    void dataInAFolderNamedWithQuotesIsNotLeftBehind() throws IOException {
+    void dataInADirectoryNamedWithQuotesIsNotAbandoned() throws IOException {
         Path quoted = Files.createDirectory(directory.resolve("\"data\""));
 
         assertThatThrownBy(() -> read("DATA_DIR=" + quoted + " # old"))

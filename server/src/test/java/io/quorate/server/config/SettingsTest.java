@@ -31,8 +31,8 @@ class SettingsTest {
         "'  ', '  ', 0.25, 250",
         "0.5, '', 4, 500"
     })
-    void aFlagWinsOverTheEnvironmentThatOverTheFileThatOverTheDefault(
-            String flag, String environment, String file, long millis) throws Exception {
+    void precedenceIsFlagThenEnvironmentThenFileThenDefault(String flag, String environment, String file, long millis)
+            throws Exception {
         Setting setting = Setting.REQUEST_TIMEOUT;
         Settings settings = Settings.of(
                 Role.WORKER,
@@ -77,7 +77,7 @@ class SettingsTest {
 
     @ParameterizedTest
     @MethodSource("wrongValues")
-    void aWrongValueIsRefusedWithOneLineThatSaysWhereItStandsAndWhatItMustBe(Role role, Setting setting, String value) {
+    void anInvalidValueIsRejectedWithItsSourceAndTheValidRange(Role role, Setting setting, String value) {
         assertThatThrownBy(() -> Settings.of(role, Map.of(), Map.of(setting.variable(), value), PropertiesFile.NONE))
                 .isInstanceOf(InvalidSettingsException.class)
                 .message()
@@ -86,7 +86,7 @@ class SettingsTest {
 
     @ParameterizedTest
     @EnumSource(Setting.class)
-    void everyDefaultIsAValueThatItsSettingAccepts(Setting setting) {
+    void everyDefaultIsValid(Setting setting) {
         assertThat(setting.defaultValue().isEmpty() || setting.type().accepts(setting.defaultValue()))
                 .isTrue();
     }
@@ -98,7 +98,7 @@ class SettingsTest {
         "DATA_DIR, --data-dir",
         "REQUEST_TIMEOUT, --request-timeout"
     })
-    void aSettingIsNamedAlikeEverywhere(String variable, String flag) {
+    void theFlagIsDerivedFromTheVariable(String variable, String flag) {
         assertThat(Setting.forVariable(variable))
                 .get()
                 .extracting(Setting::flag)
@@ -106,7 +106,7 @@ class SettingsTest {
     }
 
     @Test
-    void whatIsOfNoUseToAProcessIsPassedOver() throws Exception {
+    void settingsOfOtherRolesAreIgnored() throws Exception {
         Settings settings = Settings.of(
                 Role.CONTROLLER, Map.of(), Map.of("STORAGE", "nonsense", "PATH", "/bin"), PropertiesFile.NONE);
 
@@ -125,7 +125,7 @@ class SettingsTest {
         "CONTROLLERS, 'c1@a:1:2,c2@a:3:4,c3@a:5:6', ID, c9",
         "CONTROLLERS, 'c1@a:1:2,c2@a:3:4,c3@a:5:6', LOG_LEVEL, info"
     })
-    void settingsThatContradictEachOtherAreRefused(String one, String value, String other, String otherValue) {
+    void conflictingSettingsAreRejected(String one, String value, String other, String otherValue) {
         assertThatThrownBy(() -> Settings.of(
                         Role.CONTROLLER, Map.of(), Map.of(one, value, other, otherValue), PropertiesFile.NONE))
                 .isInstanceOf(InvalidSettingsException.class)
@@ -133,7 +133,7 @@ class SettingsTest {
     }
 
     @Test
-    void aGroupOfControllersIsReadAsItIsWritten() throws Exception {
+    void aControllerGroupRoundTrips() throws Exception {
         String written = "c1@10.0.0.1:8000:9000,c2@[::1]:8100:9100,c3@ctl3:8200:9200";
         Settings settings =
                 Settings.of(Role.CONTROLLER, Map.of(), Map.of("CONTROLLERS", written, "ID", "c2"), PropertiesFile.NONE);
@@ -162,7 +162,7 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"yes, true", "TRUE, true", "on, true", "1, true", "no, false", "False, false", "off, false", "0, false"
     })
-    void yesAndNoHaveOtherWords(String written, boolean yes) throws Exception {
+    void booleansHaveSeveralSpellings(String written, boolean yes) throws Exception {
         Settings settings = Settings.of(Role.WORKER, Map.of(), Map.of("ALLOW_FLUSH", written), PropertiesFile.NONE);
         assertThat(settings.isYes(Setting.ALLOW_FLUSH)).isEqualTo(yes);
     }
@@ -175,7 +175,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileServesBothKindsOfProcessAndMayWriteNamesEitherWay() throws Exception {
+    void aFileServesBothRolesAndAcceptsBothNameStyles() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("quorate.properties"),
                 "# of all\nWRITE_QUORUM=1\ncheck-interval=0.5\nstorage=json\n");
@@ -189,7 +189,7 @@ class SettingsTest {
     }
 
     @Test
-    void anUnknownNameInTheFileIsRefused() throws Exception {
+    void anUnknownNameInTheFileIsRejected() throws Exception {
         Path file = Files.writeString(directory.resolve("quorate.properties"), "WRITE_QUORUMM=1\n");
 
         assertThatThrownBy(() -> PropertiesFile.read(file))
@@ -198,7 +198,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsRefused() {
+    void aMissingFileIsRejected() {
         assertThatThrownBy(() -> PropertiesFile.read(directory.resolve("none")))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining("--config");
