@@ -6,11 +6,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Which build this is. */
+/** Identifies this build. */
 public final class Build {
     private Build() {}
 
-    /** The commit that it was made from. */
+    /** Returns the Git commit that was built. */
     public static String commit() {
         try (InputStream in = Build.class.getResourceAsStream("commit.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -19,7 +19,7 @@ public final class Build {
         }
     }
 
-    /** Release and commit as one word. */
+    /** Returns {@code <version>-<commit>}. */
     public static String name() {
         return Release.SOFTWARE.version() + "-" + commit();
     }

@@ -5,21 +5,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
-/** What a JSON object says under a name as text, or as {@code <name>Base64} for bytes that are no text. */
+/** A byte string in a JSON object: text in the member {@code <name>}, or binary data in {@code <name>Base64}. */
 public sealed interface BytesMember {
-    /** The bytes. */
     record Present(Bytes bytes) implements BytesMember {}
 
-    /** The object has both members, or neither. */
     record BothOrNeither() implements BytesMember {}
 
-    /** The member that should be Base64 is not. */
     record NotBase64() implements BytesMember {}
 
-    /** The text has half of a surrogate pair, which no UTF-8 text can have. */
+    /** The text contains an unpaired surrogate, which UTF-8 cannot encode. */
     record UnpairedSurrogate() implements BytesMember {}
 
-    /** Reads it; any JSON value stands for its text, as in a {@code PUT}. */
+    /** Reads the member. As in a {@code PUT}, a JSON value other than a string is read as its JSON text. */
     static BytesMember of(JsonNode object, String name) {
         JsonNode text = object.path(name);
         JsonNode base64 = object.path(name + "Base64");

@@ -9,7 +9,7 @@ import java.util.zip.ZipException;
 public final class FileFailure {
     private FileFailure() {}
 
-    /** The reason, as the end of a sentence without its period. */
+    /** Returns the reason as a clause without a final period. */
     public static String reason(Exception failure) {
         String message = String.valueOf(failure.getMessage());
         return Printable.of(

@@ -24,11 +24,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How log lines look and which of them are written: on stderr, or into a file while stderr has only what a person who
- * watches a cluster wants to know, the controller's decisions and errors.
+ * Configures logging. Lines go to stderr, or to a file; with a file, stderr shows only errors and cluster events.
  *
- * <p>In code, because reading a file of XML takes a good part of the start of a process. A {@code logback-test.xml} on
- * the class path wins.
+ * <p>The configuration is code because parsing XML would add noticeably to startup time. A {@code logback-test.xml} on
+ * the class path takes precedence.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_TOP_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -38,38 +37,36 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
     private static final String CONSOLE_PATTERN = "%d{HH:mm:ss.SSS} %msg%n%nopex";
 
-    /** Tell of the controller's decisions, and of a cluster that is open to everybody. */
+    /** Loggers that report cluster events and warn about a cluster without authentication. */
     private static final List<String> CONSOLE_LOGGERS =
             List.of("io.quorate.server.wiring.controller.ControllerLoop", "io.quorate.server.access.Authenticator");
 
-    /** A log file is set aside at this size, and the one that was set aside before is dropped. */
+    /** The log file is rotated at this size; one rotated file is retained. */
     private static final FileSize FILE_LIMIT = FileSize.valueOf("32MB");
 
-    /** Libraries that tell more than anybody wants to know. */
     private static final List<String> VERBOSE_LIBRARIES = List.of("io.netty", "io.vertx");
 
-    /** Reports with a stack trace what happens to every connection that comes while a process stops. */
+    /** Logs a stack trace for every connection that arrives during shutdown. */
     private static final String ACCEPTOR = "io.netty.bootstrap.ServerBootstrap";
 
-    /** Warns in terms of its own, with stack traces, of what the controllers' own lines say once. */
+    /** Duplicates the controller's own warnings, with stack traces. */
     private static final String RATIS = "org.apache.ratis";
 
-    /** Report in the same way as errors that another controller is away, or that this one stops. */
+    /** These log an error when another controller is unreachable or this one shuts down. */
     private static final List<String> FALSE_ALARM_LOGGERS =
             List.of("org.apache.ratis.util.LifeCycle", "org.apache.ratis.server.RaftServer$Division");
 
     /**
-     * Says what is wanted; before the first line is logged. Processes that do not say write warnings only.
+     * Selects the format and level. Must be called before anything is logged; otherwise the level is {@code warn}.
      *
      * @param format {@code text} or {@code json}
-     * @param level the least severe lines that are written
      */
     public static void select(String format, String level) {
         System.setProperty(FORMAT, format);
         System.setProperty(LEVEL, level);
     }
 
-    /** As {@link #select}, with the lines in a file. */
+    /** Like {@link #select}, but logs to a file. */
     public static void selectWithFile(String format, String level, Path file) {
         select(format, level);
         System.setProperty(FILE, file.toString());
@@ -80,7 +77,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         if (LogSetup.class.getResource("/logback-test.xml") != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        // What goes wrong here, such as a folder that cannot be written, is told in one line by whoever needs it.
+        // Failures here, such as a read-only directory, are reported by the command that needs the directory.
         context.getStatusManager().add(new NopStatusListener());
         Level level = Level.toLevel(System.getProperty(LEVEL, "warn"), Level.INFO);
         if (level.isGreaterOrEqual(Level.INFO)) {
@@ -116,10 +113,10 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     private static Appender<ILoggingEvent> file(LoggerContext context, String file) {
         try {
-            // Logback would create the cluster's folder with the permissions of the umask.
+            // Logback would create the data directory with the permissions of the umask.
             Directories.createPrivate(Path.of(file).resolveSibling(""));
         } catch (IOException unusable) {
-            // Reported by the command, which needs the folder too.
+            // Reported by the command, which needs the directory too.
         }
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
@@ -142,7 +139,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         return appender;
     }
 
-    /** Whatever is an error, unless the controller said it and it is written already. */
+    /** Forwards errors to the target, except those of loggers that already write to it. */
     private static Appender<ILoggingEvent> errorsOf(LoggerContext context, Appender<ILoggingEvent> target) {
         AppenderBase<ILoggingEvent> errors = new AppenderBase<>() {
             @Override

@@ -20,18 +20,20 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of {@code quorate}: hands the command line to the verb that it names. */
+/**
+ * The entry point of {@code quorate}. Builds the picocli model from {@link Subcommand}, runs the command, and maps
+ * failures to exit codes.
+ */
 @Command(
         name = "quorate",
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
-        description = "A distributed key-value store that heals itself.",
+        description = "A distributed, strongly consistent key-value store with automatic failover.",
         scope = CommandLine.ScopeType.INHERIT)
 public final class Main implements Runnable {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
-    /** What {@code --version} prints. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
@@ -44,14 +46,13 @@ public final class Main implements Runnable {
         System.exit(run(new FileOutputStream(FileDescriptor.out), arguments));
     }
 
-    /** Runs the verb; answers the exit code, which is not that of success if what it printed is not all there. */
+    /** Runs the command and returns its exit code. A command whose output could not be written has failed. */
     static int run(OutputStream out, String... arguments) {
         StandardOutput standard = new StandardOutput(out);
         System.setOut(standard.printer());
         if (!areDecodable(arguments)) {
-            System.err.println(
-                    "An argument is not UTF-8, or there is no locale for that here. Nothing was done. Lines of"
-                            + " 'quorate batch' take any key and value.");
+            System.err.println("An argument is not valid UTF-8, or no UTF-8 locale is installed. Nothing was"
+                    + " changed. Use 'quorate batch' for binary keys and values.");
             return ExitCode.USAGE;
         }
         int code = commandLine(Subcommand.neededFor(arguments))
@@ -59,13 +60,13 @@ public final class Main implements Runnable {
                 .execute(arguments);
         System.out.flush();
         Optional<String> failure = standard.failure();
-        failure.ifPresent(why -> System.err.println("What was to be printed is not all written: " + why + "."));
+        failure.ifPresent(why -> System.err.println("The output is incomplete: " + why + "."));
         return code == ExitCode.OK && failure.isPresent() ? ExitCode.FAILED : code;
     }
 
     /**
-     * Whether the arguments are what was typed: the JVM has U+FFFD for every byte that its locale gives no letter to.
-     * That letter itself may be typed too, which only the system's own copy of the command line tells.
+     * Whether the JVM decoded the arguments without loss. It replaces undecodable bytes with U+FFFD, but the user may
+     * also have typed that character; only the kernel's copy of the command line shows which.
      */
     private static boolean areDecodable(String... arguments) {
         if (Stream.of(arguments).noneMatch(word -> word.contains("\uFFFD"))) {
@@ -81,7 +82,7 @@ public final class Main implements Runnable {
         }
     }
 
-    /** The command line with all of its verbs. */
+    /** Returns the command line with all commands. */
     public static CommandLine commandLine() {
         return commandLine(List.of(Subcommand.values()));
     }
@@ -89,7 +90,7 @@ public final class Main implements Runnable {
     private static CommandLine commandLine(List<Subcommand> commands) {
         CommandLine root = new CommandLine(new Main());
         commands.forEach(command -> command.addTo(root));
-        // A value that begins with @ is a value.
+        // An argument that starts with @ is a value, not a file of arguments.
         return root.setExpandAtFiles(false)
                 .setExecutionExceptionHandler(Main::handleFailure)
                 .setUsageHelpAutoWidth(true)

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
-/** Waits for time to pass. */
+/** Sleeps without throwing {@link InterruptedException}. */
 public final class Pause {
     private Pause() {}
 
-    /** Answers whether the time has passed; not so when the thread is interrupted, which it stays. */
+    /** Returns false if the thread was interrupted; its interrupt flag stays set. */
     public static boolean millis(long millis) {
         try {
             Thread.sleep(millis);

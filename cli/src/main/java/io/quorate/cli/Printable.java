@@ -2,12 +2,12 @@ package io.quorate.cli;
 
 /** Makes a message that quotes untrusted input safe for a terminal or a log. */
 public final class Printable {
-    /** A longer message loses its middle, which is where the quoted input is. */
+    /** A longer message is cut in the middle, where the quoted input is. */
     private static final int MAX_CHARS = 1_000;
 
     private Printable() {}
 
-    /** The text on one line, with control and formatting characters escaped as in JSON. */
+    /** Returns the text on one line, with control and formatting characters escaped as in JSON. */
     public static String of(String text) {
         String shortened = text.length() <= MAX_CHARS
                 ? text

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
-/** What others said, as a sentence that another one may follow. */
+/** Punctuates a message so that another sentence can follow it. */
 public final class Sentence {
     private Sentence() {}
 
-    /** Ends the text with a full stop, unless it has an end already. */
+    /** Appends a period unless the text already ends a sentence. */
     public static String terminated(String text) {
         String stripped = text.stripTrailing();
         boolean hasEnd = stripped.endsWith(".") || stripped.endsWith("!") || stripped.endsWith("?");

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the process is connected to, which knows why something could not be written: those who print do not ask. */
+/** Wraps stdout and records the first write error, which {@link PrintStream} would swallow. */
 public final class StandardOutput extends FilterOutputStream {
-    /** How the system says that nobody reads any more, as in {@code quorate scan | head}. */
+    /** The reader closed the pipe, as in {@code quorate scan | head}. */
     private static final String BROKEN_PIPE = "Broken pipe";
 
     private volatile @Nullable IOException failure;
@@ -34,14 +34,13 @@ public final class StandardOutput extends FilterOutputStream {
         }
     }
 
-    /** Why it lacks something that somebody waits for. */
+    /** Returns the write error, if there was one other than a broken pipe. */
     Optional<String> failure() {
         return Optional.ofNullable(failure)
                 .map(why -> String.valueOf(why.getMessage()))
                 .filter(why -> !why.equals(BROKEN_PIPE));
     }
 
-    /** The stream that everything is printed to. */
     PrintStream printer() {
         return new PrintStream(this, false, StandardCharsets.UTF_8);
     }

@@ -41,7 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine;
 
-/** The verbs, in the order in which the help lists them. */
+/** The top-level commands. Their groups and examples are in {@code help.txt}. */
 enum Subcommand {
     UP(Up.class),
     DOWN(Down.class),
@@ -96,7 +96,7 @@ enum Subcommand {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Those that a command line needs: the one that it begins with, or all if it begins with none. */
+    /** Returns the commands that must be loaded for these arguments. Loading only the invoked one shortens startup. */
     static List<Subcommand> neededFor(String... arguments) {
         if (List.of(arguments).equals(List.of("--version"))) {
             return List.of();

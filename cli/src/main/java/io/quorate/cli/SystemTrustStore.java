@@ -48,7 +48,7 @@ public final class SystemTrustStore extends Provider {
         putService(new Service(this, "KeyStore", TYPE, PemCertificates.class.getName(), null, null));
     }
 
-    /** Selects the system's certificates, unless the runtime has a trust store or the user has named one. */
+    /** Selects the system's certificates, unless the runtime has a trust store or the user has specified one. */
     static void select() {
         if (System.getProperty(PROPERTY) == null
                 && !Files.exists(Path.of(System.getProperty("java.home"), "lib/security/cacerts"))) {

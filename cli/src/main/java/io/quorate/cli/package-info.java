@@ -1,4 +1,4 @@
-/** The command line: one class per verb. */
+/** The entry point of the command line: the list of commands, help, usage errors, logging and exit codes. */
 @NullMarked
 package io.quorate.cli;
 

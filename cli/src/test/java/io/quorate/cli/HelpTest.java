@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** What {@code --help} says. */
+/** Help, examples and usage errors. */
 class HelpTest {
 
     @ParameterizedTest

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script {@code bin/quorate} of the distribution. */
+/** The launcher script {@code bin/quorate}. */
 class LauncherTest {
     @TempDir
     Path directory;
 
-    /** Prints what the JVM made of its first argument and of a variable. */
+    /** Prints how the JVM decoded its first argument and an environment variable. */
     static final class Echo {
         private Echo() {}
 
@@ -30,7 +30,7 @@ class LauncherTest {
         }
     }
 
-    /** The script as it is built, to start this class. */
+    /** Installs the launcher with a different main class. */
     private void install(Class<?> main) throws IOException {
         String script = Files.readString(Path.of("src/main/dist/bin/quorate"))
                 .replace("${maven.compiler.release}", "25")
@@ -84,9 +84,9 @@ class LauncherTest {
     }
 
     /**
-     * Runs it with one argument.
+     * Runs the launcher with one argument.
      *
-     * @param argument for printf, as this JVM may have no locale for letters beyond ASCII
+     * @param argument a printf format, because this JVM's locale may not support non-ASCII characters
      */
     private String run(String argument, Map<String, String> environment) throws IOException, InterruptedException {
         String line = "ZONE=$(printf 'gr\\303\\274n') exec \"$0\" \"$(printf '" + argument + "')\"";

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What a verb that scripts call in loops loads: each further library would make it slower. */
+/** Scripts call short commands in loops, and every library that they load slows them down. */
 class LoadedClassesTest {
     private static final String[] HEAVY = {
         "tools.jackson.",
@@ -41,7 +41,7 @@ class LoadedClassesTest {
         }
     }
 
-    /** What the verb prints, and the classes of its JVM. */
+    /** Returns the command's output together with the JVM's class loading log. */
     private static String get(String worker) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

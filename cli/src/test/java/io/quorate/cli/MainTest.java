@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What holds for every verb. */
+/** Behavior common to all commands. */
 class MainTest {
     private final PrintStream out = System.out;
     private final PrintStream err = System.err;

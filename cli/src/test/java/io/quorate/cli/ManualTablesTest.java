@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The manual's tables of verbs, exit codes, settings and errors of Redis clients say what the code does. */
+/** Checks the manual's tables of commands, exit codes, settings and Redis errors against the code. */
 class ManualTablesTest {
     private static final Path COMMAND_LINE = Path.of("../docs/cli.md");
     private static final Path CONFIGURATION = Path.of("../docs/configuration.md");
@@ -116,7 +116,7 @@ class ManualTablesTest {
         return processes.equals("controller, worker, up") ? "all" : processes;
     }
 
-    /** All verbs that do something, also those of two words. */
+    /** Returns all executable commands, including subcommands. */
     private static Map<String, CommandLine> commands() {
         Map<String, CommandLine> commands = new TreeMap<>();
         Main.commandLine().getSubcommands().forEach((first, command) -> {
@@ -127,7 +127,7 @@ class ManualTablesTest {
         return commands;
     }
 
-    /** The verbs in the first cell of a row, such as {@code `stop ID`, `start ID`}. */
+    /** Returns the commands in the first cell of a row, such as {@code `stop ID`, `start ID`}. */
     private static Stream<String> verbsOf(List<String> row) {
         return codeIn(row.getFirst()).map(command -> VERB.matcher(command).replaceFirst("$1$2"));
     }
@@ -149,7 +149,7 @@ class ManualTablesTest {
         return CODE.matcher(text).results().map(code -> code.group(1));
     }
 
-    /** The cells of all tables of the page whose first column has this name. */
+    /** Returns the rows of all tables on the page whose first column has this heading. */
     private static List<List<String>> rows(Path page, String firstColumn) throws IOException {
         List<String> lines = Files.readAllLines(page);
         return IntStream.range(0, lines.size())

@@ -42,7 +42,7 @@ class SimulateTest {
 
         assertThat(out.toString()).contains("VIOLATION");
         assertThat(err.toString())
-                .contains("Again: quorate simulate --seed ")
+                .contains("Reproduce: quorate simulate --seed ")
                 .contains("--plant commit-without-quorum");
     }
 

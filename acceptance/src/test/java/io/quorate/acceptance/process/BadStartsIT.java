@@ -20,7 +20,7 @@ class BadStartsIT {
     @SuppressWarnings("NullAway.Init")
     private static ClusterUnderTest cluster;
 
-    /** Another cluster, none of whose processes runs. */
+    /** A second cluster, which is stopped. */
     @SuppressWarnings("NullAway.Init")
     private static ClusterUnderTest ended;
 
@@ -97,7 +97,7 @@ class BadStartsIT {
     void a_worker_directory_from_another_cluster_is_rejected() {
         Quorate.Ended worker = worker(ended.folder().resolve("w1").resolve("data"), "w1", cluster.address("c1"));
 
-        // Only the controller knows, so by then the worker has said where it answers.
+        // Only the controller can detect this, so the worker has already printed its address.
         assertThat(worker.exitCode()).as(worker.output()).isNotZero();
         assertThat(worker.lines().getLast()).contains("belongs to cluster", "CONTROLLER");
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code quorate up --secure}, used as it says. */
+/** Follows the instructions that {@code quorate up --secure} prints. */
 class SecureUpIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path FOLDER = Quorate.freshFolder("secure");
@@ -53,12 +53,12 @@ class SecureUpIT {
         }
     }
 
-    /** The last of them is printed with the others, in one piece. */
+    /** All commands are printed in a single write. */
     private static List<String> commands(String output) {
         return lines(output).stream().filter(line -> line.startsWith("  ")).toList();
     }
 
-    /** What a shell in the folder of the cluster makes of the line. */
+    /** Runs the line in a shell in the cluster's directory and returns its output. */
     private static String pasted(String line) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", line).directory(FOLDER.toFile());
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));

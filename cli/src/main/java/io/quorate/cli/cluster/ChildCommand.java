@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command that starts a part as a process of its own, from the same jars as this one. */
+/** Builds the command line that starts a node in a child JVM, with this process's class path. */
 public final class ChildCommand {
-    /** The terminal's Ctrl-C reaches every process at once; parts are stopped in order by whoever started them. */
+    /** Ctrl-C signals the whole process group, but the parent must shut the nodes down in sequence. */
     private static final List<String> IGNORE_TERMINAL_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh");
 
-    /** Little memory and little work while idle; a later option of the same name wins. */
+    /** These minimize memory use and idle CPU. A later option overrides an earlier one. */
     private static final List<String> JVM_FLAGS = List.of(
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
@@ -34,19 +34,18 @@ public final class ChildCommand {
             "-Xlog:aot*=off",
             "-Xlog:cds*=off");
 
-    /** Less is compiled into each method: five processes that compile at once would have no time to work. */
+    /** Reduces JIT work: five processes that compile at once would starve request handling. */
     private static final List<String> LIMITED_INLINING =
             List.of("-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=600", "-XX:FreqInlineSize=50");
 
-    /** Who has little to do needs no second compiler. */
+    /** A controller does too little work to benefit from the C2 compiler. */
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
 
-    /** With a greater one a worker takes more memory and is no faster. */
+    /** A larger young generation uses more memory and is no faster. */
     private static final long WORKER_YOUNG_BYTES = 32L << 20;
 
     private static final long CONTROLLER_YOUNG_BYTES = 16L << 20;
 
-    /** What a heap begins with beside its young generation. */
     private static final long INITIAL_OLD_GENERATION_BYTES = 32L << 20;
 
     private static final long CONTROLLER_HEAP_BYTES = 256L << 20;
@@ -54,9 +53,9 @@ public final class ChildCommand {
     private ChildCommand() {}
 
     /**
-     * The command that starts a part; its flags name the ports of the plan.
+     * Returns the command line for a node.
      *
-     * @param workers of the cluster, which share the machine's memory
+     * @param workers the number of workers that share the machine's memory
      */
     public static List<String> of(NodePlan node, Map<Setting, String> flags, int workers) {
         List<String> command = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
@@ -85,7 +84,10 @@ public final class ChildCommand {
         return command;
     }
 
-    /** The options for a heap. Where others size it too, its parts are left to the JVM, which refuses what does not fit. */
+    /**
+     * Returns the heap options. If the user also sizes the heap, the generations are left to the JVM, which would
+     * reject conflicting sizes.
+     */
     static List<String> heap(long bytes, long youngBytes, List<String> extraOptions) {
         if (extraOptions.stream().anyMatch(option -> option.startsWith("-Xm") || option.contains("HeapSize"))) {
             return List.of("-Xmx" + bytes);
@@ -99,7 +101,7 @@ public final class ChildCommand {
         return MemoryBudget.heapOfProcess(workers, Settings.bytes(memory));
     }
 
-    /** A JVM ends at once when its old generation begins with too little room for the objects of the cache. */
+    /** The JVM exits at startup if the initial old generation is too small for the objects in the AOT cache. */
     private static boolean sizesGenerations(String option) {
         return option.startsWith("-Xmn") || option.startsWith("-Xms") || option.contains("NewSize");
     }
@@ -121,7 +123,7 @@ public final class ChildCommand {
                         .toList();
     }
 
-    /** What a rehearsal left beside the jars, if there was one. */
+    /** Returns the AOT cache next to the jars, if a training run has created one. */
     private static Optional<Path> aotCache() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .findFirst()

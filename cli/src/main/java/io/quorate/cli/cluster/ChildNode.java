@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A part as a process of its own, which goes on when the one that started it ends. */
+/** A node in a child process. It survives its parent, and a later {@code up --processes} adopts it. */
 final class ChildNode implements Node {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
@@ -58,12 +58,12 @@ final class ChildNode implements Node {
             String lastLine = directory.lastLine();
             throw new StartupException(
                     lastLine.isEmpty()
-                            ? id() + " ended at once; its log is " + directory.log() + "."
+                            ? id() + " exited during startup. See " + directory.log() + "."
                             : id() + ": " + lastLine);
         }
         if (!listening) {
-            throw new StartupException(id() + " does not answer after " + START_TIMEOUT.toSeconds() + " s; its log is "
-                    + directory.log() + ".");
+            throw new StartupException(id() + " is not accepting connections after " + START_TIMEOUT.toSeconds()
+                    + " s. See " + directory.log() + ".");
         }
         running.handle().ifPresent(handle -> exit = handle.onExit().thenRun(() -> onExit(running)));
     }
@@ -84,11 +84,11 @@ final class ChildNode implements Node {
             directory.record(spawned);
             return spawned;
         } catch (IOException e) {
-            throw new StartupException(id() + " cannot be started (" + e.getMessage() + ").", e);
+            throw new StartupException(id() + " could not be started (" + e.getMessage() + ").", e);
         }
     }
 
-    /** What this process was told by its environment is in the flags already, where it belongs to the part. */
+    /** The child receives its settings as flags, so it must not inherit them from the environment as well. */
     private static void removeSettings(Map<String, String> environment) {
         for (Setting setting : Setting.values()) {
             environment.remove(setting.variable());
@@ -119,21 +119,21 @@ final class ChildNode implements Node {
         return current;
     }
 
-    /** Only the parent of a process learns how it ended; unless it was killed, its log says more. */
+    /** Only the parent of a process can read its exit status. */
     private synchronized String describeExit() {
         Process exited = child;
         if (exited == null || exited.isAlive()) {
-            return " is gone; its log is " + directory.log() + ".";
+            return " is gone. See " + directory.log() + ".";
         }
         int code = exited.exitValue();
         return code > SIGNAL_EXIT_BASE
-                ? " was ended by signal " + (code - SIGNAL_EXIT_BASE) + "."
-                : " ended with exit code " + code + "; its log ends with: " + directory.lastLine();
+                ? " was killed by signal " + (code - SIGNAL_EXIT_BASE) + "."
+                : " exited with code " + code + ". Last log line: " + directory.lastLine();
     }
 
     @Override
     public void stop() {
-        // Before the lock: a start that waits gives it up then.
+        // Set before taking the lock, so that a waiting start() releases it.
         stopping = true;
         stopProcess();
     }
@@ -144,14 +144,14 @@ final class ChildNode implements Node {
         try {
             directory.removeProcessFiles();
         } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ChildNode.class).debug("process.json of {} stays", id(), e);
+            org.slf4j.LoggerFactory.getLogger(ChildNode.class).debug("Could not delete process.json of {}", id(), e);
         }
     }
 
-    /** Ends a process in order, or at once when it does not within a bounded time. */
+    /** Sends SIGTERM, then SIGKILL if the process has not exited within {@link #STOP_TIMEOUT}. */
     static void terminate(NodeProcess process) {
         try {
-            // A suspended one could not hear.
+            // A paused process handles SIGTERM only after SIGCONT.
             Signals.send(process, Signals.Signal.TERM);
             Signals.send(process, Signals.Signal.CONT);
             if (!Signals.awaitExit(process, STOP_TIMEOUT)) {

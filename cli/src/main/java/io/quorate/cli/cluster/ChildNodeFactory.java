@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import io.quorate.cli.node.Node;
 import io.quorate.cli.node.NodeListener;
 
-/** Makes each part a process of its own. */
+/** Runs each node in a child process. */
 final class ChildNodeFactory implements NodeFactory {
     @Override
     public Node create(ClusterPlan cluster, NodePlan plan, NodeDirectory directory, NodeListener listener) {

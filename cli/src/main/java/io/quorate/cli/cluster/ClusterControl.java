@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the parts of a folder's cluster what to do, through the running {@code up} if there is one. */
+/**
+ * Controls the nodes of a local cluster: through the running {@code up} if there is one, otherwise with signals. Each
+ * operation returns a line for the user.
+ */
 public final class ClusterControl {
     private static final int REQUEST_TIMEOUT_MILLIS = 90_000;
     private static final Duration DOWN_TIMEOUT = Duration.ofSeconds(60);
@@ -26,7 +29,7 @@ public final class ClusterControl {
     }
 
     static CommandFailedException noSuchNode(String id, ClusterPlan plan) {
-        return CommandFailedException.usage("There is no " + id + " in this cluster: its parts are "
+        return CommandFailedException.usage("Node '" + id + "' does not exist. The nodes of this cluster are "
                 + plan.nodes().stream().map(NodePlan::id).collect(Collectors.joining(", ")) + ".");
     }
 
@@ -39,7 +42,7 @@ public final class ClusterControl {
         return ControlFile.ofRunning(directory.controlFile());
     }
 
-    /** Stops a part in order; answers what was done. */
+    /** Shuts down a node gracefully. */
     public String stop(String id) throws CommandFailedException {
         plan(id);
         Optional<ControlFile> up = running();
@@ -48,14 +51,14 @@ public final class ClusterControl {
         }
         Optional<NodeProcess> process = directory.node(id).liveProcess();
         if (process.isEmpty()) {
-            return id + " does not run";
+            return id + " is not running";
         }
         ChildNode.terminate(process.get());
         removeProcessFiles(directory.node(id));
         return id + " is stopped";
     }
 
-    /** Starts a part: the running {@code up} does, or it becomes a process of its own; answers what was done. */
+    /** Starts a node in the running {@code up}, or as a separate process if there is none. */
     public String start(String id) throws CommandFailedException {
         NodePlan node = plan(id);
         Optional<ControlFile> up = running();
@@ -64,7 +67,7 @@ public final class ClusterControl {
         }
         ClusterPlan plan = directory.existingPlan();
         if (directory.node(id).liveProcess().isPresent()) {
-            return id + " runs already";
+            return id + " is already running";
         }
         PortCheck.check(plan.host(), List.of(node));
         try {
@@ -72,30 +75,28 @@ public final class ClusterControl {
         } catch (StartupException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
-        return id + " is started";
+        return id + " is running";
     }
 
-    /** Ends a part at once, as a crash would. */
+    /** Kills a node with SIGKILL. */
     public String kill(String id) throws CommandFailedException {
         NodeProcess process = process(id, "kill");
         Signals.send(process, Signal.KILL);
         if (!Signals.awaitExit(process, KILL_TIMEOUT)) {
             throw new CommandFailedException(
-                    id + " (process " + process.pid() + ") was sent SIGKILL and has not ended yet.");
+                    id + " (process " + process.pid() + ") was sent SIGKILL but has not exited yet.");
         }
-        return id + " is killed";
+        return id + " was killed";
     }
 
-    /** Suspends a part's process. */
     public String pause(String id) throws CommandFailedException {
         Signals.send(process(id, "pause"), Signal.STOP);
         return id + " is paused";
     }
 
-    /** Lets a suspended process go on. */
     public String resume(String id) throws CommandFailedException {
         Signals.send(process(id, "resume"), Signal.CONT);
-        return id + " goes on";
+        return id + " was resumed";
     }
 
     private NodeProcess process(String id, String command) throws CommandFailedException {
@@ -103,32 +104,32 @@ public final class ClusterControl {
         Optional<ControlFile> up = running();
         if (up.isPresent() && !up.get().processes()) {
             throw new CommandFailedException("'" + command
-                    + "' needs a process of its own for each part, and this cluster"
-                    + " runs in one: start it with 'quorate up --processes', or use 'quorate stop " + id + "'.");
+                    + "' requires one process per node. Start the cluster with 'quorate up --processes', or use"
+                    + " 'quorate stop " + id + "'.");
         }
         return directory
                 .node(id)
                 .liveProcess()
                 .orElseThrow(() ->
-                        new CommandFailedException(id + " does not run: start it with 'quorate start " + id + "'."));
+                        new CommandFailedException(id + " is not running. Start it with 'quorate start " + id + "'."));
     }
 
-    /** Stops everything of this cluster, workers first; answers what was done. */
+    /** Shuts down the whole cluster, workers first. */
     public String down() throws CommandFailedException {
         directory.existingPlan();
         Optional<ControlFile> up = running();
         if (up.isPresent()) {
             ControlPort.call(up.get(), "down", "", REQUEST_TIMEOUT_MILLIS);
             if (!awaitExit(up.get().process())) {
-                throw new CommandFailedException("The running 'quorate up' (process "
-                        + up.get().process().pid() + ") has not ended after " + DOWN_TIMEOUT.toSeconds() + " s.");
+                throw new CommandFailedException("'quorate up' (process "
+                        + up.get().process().pid() + ") has not exited after " + DOWN_TIMEOUT.toSeconds() + " s.");
             }
         }
         int stopped = terminate(nodes("w")) + terminate(nodes("c"));
-        return up.isPresent() || stopped > 0 ? "the cluster is stopped" : "nothing of this cluster runs";
+        return up.isPresent() || stopped > 0 ? "the cluster is stopped" : "the cluster is not running";
     }
 
-    /** A cluster in this very process has ended when its folder is free. */
+    /** A cluster in the current process has stopped once its directory is unlocked. */
     private boolean awaitExit(NodeProcess up) {
         return up.pid() == ProcessHandle.current().pid()
                 ? Signals.await(this::isUnlocked, DOWN_TIMEOUT)
@@ -144,7 +145,7 @@ public final class ClusterControl {
         }
     }
 
-    /** The folders of all parts, including those of workers that the last start left out. */
+    /** Lists the node directories on disk, including those of workers that are not in the current plan. */
     private List<NodeDirectory> nodes(String prefix) throws CommandFailedException {
         try (Stream<Path> children = Files.list(directory.root())) {
             return children.map(child -> child.getFileName().toString())
@@ -179,7 +180,8 @@ public final class ClusterControl {
         try {
             node.removeProcessFiles();
         } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ClusterControl.class).debug("process.json of {} stays", node.id(), e);
+            org.slf4j.LoggerFactory.getLogger(ClusterControl.class)
+                    .debug("Could not delete process.json of {}", node.id(), e);
         }
     }
 }

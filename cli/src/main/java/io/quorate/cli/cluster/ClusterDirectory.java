@@ -17,7 +17,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The folder of a cluster that was started with {@code up}: {@code cluster.json} and a folder for each part. */
+/** The data directory of a cluster started with {@code up}: {@code cluster.json} and one subdirectory per node. */
 public final class ClusterDirectory {
     private static final int FORMAT = 1;
     private static final Set<Path> LOCKED_IN_PROCESS = ConcurrentHashMap.newKeySet();
@@ -30,32 +30,29 @@ public final class ClusterDirectory {
         this.root = root.toAbsolutePath().normalize();
     }
 
-    /** The folder itself. */
     public Path root() {
         return root;
     }
 
-    /** The folder of a part. */
     public NodeDirectory node(String id) {
         return new NodeDirectory(root.resolve(id), id);
     }
 
-    /** The file through which a running {@code up} is reached. */
+    /** The file that holds the {@link ControlFile} of the running {@code up}. */
     public Path controlFile() {
         return root.resolve("control.json");
     }
 
-    /** What is in the folder of a secure cluster. */
     public SecurityFiles secure() {
         return new SecurityFiles(root);
     }
 
-    /** The log of {@code up} and of the parts that run in its process. */
+    /** The log of {@code up} and of the nodes embedded in its process. */
     public Path logFile() {
         return root.resolve("log.txt");
     }
 
-    /** The plan of the cluster in this folder; empty when there is none. */
+    /** Reads the stored plan; empty if the directory contains no cluster. */
     public Optional<ClusterPlan> plan() throws CommandFailedException {
         Path file = planFile();
         if (!Files.exists(file)) {
@@ -65,8 +62,8 @@ public final class ClusterDirectory {
             JsonNode document = MAPPER.readTree(Files.readString(file));
             int format = document.path("format").asInt(0);
             if (format != FORMAT) {
-                throw new CommandFailedException(file + " has format " + format + ", this release knows format "
-                        + FORMAT + ": use the release that wrote it, or another folder with --data.");
+                throw new CommandFailedException(file + " has format " + format + ", but this release supports format "
+                        + FORMAT + ". Use the release that wrote it, or choose another directory with --data.");
             }
             ObjectNode members = MAPPER.createObjectNode().put("secure", false);
             members.setAll((ObjectNode) document);
@@ -74,17 +71,16 @@ public final class ClusterDirectory {
             return Optional.of(MAPPER.treeToValue(members, ClusterPlan.class));
         } catch (IOException | JacksonException | ClassCastException e) {
             throw new CommandFailedException(file + " cannot be read (" + e.getMessage()
-                    + "): restore it from a copy, or use another folder with --data.");
+                    + "). Restore it from a backup, or choose another directory with --data.");
         }
     }
 
-    /** The plan of the cluster in this folder; refused when there is none. */
+    /** Reads the stored plan, and fails if there is none. */
     public ClusterPlan existingPlan() throws CommandFailedException {
-        return plan().orElseThrow(() -> new CommandFailedException(
-                "There is no cluster in " + root + ": start one with 'quorate up', or name its folder with --data."));
+        return plan().orElseThrow(() -> new CommandFailedException("There is no cluster in " + root
+                + ". Start one with 'quorate up', or specify its directory with --data."));
     }
 
-    /** Keeps the plan. */
     void save(ClusterPlan plan) throws IOException {
         ObjectNode document = MAPPER.createObjectNode().put("format", FORMAT);
         document.setAll((ObjectNode) MAPPER.valueToTree(plan));
@@ -95,7 +91,7 @@ public final class ClusterDirectory {
         return root.resolve("cluster.json");
     }
 
-    /** Replaces the whole file, which is on disk on return. */
+    /** Replaces the file atomically and durably. */
     static void write(Path file, String content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         Files.writeString(temporary, content);
@@ -106,7 +102,7 @@ public final class ClusterDirectory {
         Directories.sync(file.resolveSibling("."));
     }
 
-    /** The same for a file that only its owner can read. */
+    /** Like {@link #write}, but only the owner can read the file. */
     static void writeSecret(Path file, String content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         Files.deleteIfExists(temporary);
@@ -116,9 +112,9 @@ public final class ClusterDirectory {
         write(file, content);
     }
 
-    /** Keeps a second {@code up} out until closed, within this process too. */
+    /** Locks the directory against a second {@code up}, in this or another process. */
     Lock lock() throws CommandFailedException {
-        // Asked before the file is opened: closing a second channel would end the first one's lock.
+        // Checked before opening the file, because closing a second channel would release the first one's lock.
         if (!LOCKED_IN_PROCESS.add(root)) {
             throw alreadyLocked();
         }
@@ -135,7 +131,7 @@ public final class ClusterDirectory {
             return new Lock(root, channel);
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "Cannot use the folder " + root + " (" + e + "): choose another with --data.");
+                    "Cannot use the directory " + root + " (" + e + "). Choose another with --data.");
         } finally {
             if (!locked) {
                 LOCKED_IN_PROCESS.remove(root);
@@ -144,11 +140,10 @@ public final class ClusterDirectory {
     }
 
     private CommandFailedException alreadyLocked() {
-        return new CommandFailedException("A cluster runs from " + root
-                + " already: end it with 'quorate down', or start another one with --data and --port.");
+        return new CommandFailedException("A cluster is already running in " + root
+                + ". Stop it with 'quorate down', or start a second one with --data and --port.");
     }
 
-    /** A folder that this process holds, so that no other runs a cluster from it. */
     record Lock(Path root, FileChannel channel) implements AutoCloseable {
         @Override
         public void close() throws IOException {

@@ -18,18 +18,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the cluster of a folder consists of.
+ * The layout of a local cluster, stored as {@code cluster.json}. Node IDs, ports and flags are derived from it.
  *
- * @param controllers 1, 3 or 5; never changed
- * @param workers 1 to 99; as of the last start
- * @param port of the first controller; as of the last start
- * @param partitions PARTITIONS as it was created; never changed
- * @param replicas REPLICAS as it was created
- * @param writeQuorum WRITE_QUORUM as it was created
- * @param storage STORAGE; never changed
- * @param created whether the controllers have been seen to hold the cluster
- * @param settings further settings of the last start, by variable
- * @param secure whether the parts have certificates and talk TLS alone
+ * @param controllers 1, 3 or 5; fixed at creation
+ * @param workers 1 to 99, as of the last startup
+ * @param port the HTTP port of the first controller, as of the last startup
+ * @param partitions PARTITIONS; fixed at creation
+ * @param replicas REPLICAS at creation
+ * @param writeQuorum WRITE_QUORUM at creation
+ * @param storage STORAGE; fixed at creation
+ * @param created whether the cluster has been ready at least once
+ * @param settings the other settings of the last startup, by variable name
+ * @param secure whether the nodes have certificates and require TLS
  */
 public record ClusterPlan(
         int controllers,
@@ -42,13 +42,12 @@ public record ClusterPlan(
         boolean created,
         Map<String, String> settings,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secure) {
-    /** The most workers of one {@code up}: their ports lie between those of two controllers. */
+    /** Worker ports must fit between the ports of two controllers. */
     public static final int MAX_WORKERS = 99;
 
-    /** The first controller's port unless told otherwise. */
     public static final int DEFAULT_PORT = 8_000;
 
-    /** The greatest first port that leaves room for all others. */
+    /** The highest base port that leaves room for all derived ports. */
     public static final int MAX_PORT = 64_000;
 
     private static final String HTTP_SCHEME = "http://";
@@ -59,13 +58,12 @@ public record ClusterPlan(
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** A copy that says that the controllers have created the cluster. */
     ClusterPlan asCreated() {
         return new ClusterPlan(
                 controllers, workers, port, partitions, replicas, writeQuorum, storage, true, settings, secure);
     }
 
-    /** All parts, controllers first. */
+    /** Returns all nodes, controllers first. */
     public List<NodePlan> nodes() {
         List<NodePlan> nodes = new ArrayList<>(controllerNodes());
         for (int i = 1; i <= workers; i++) {
@@ -74,14 +72,13 @@ public record ClusterPlan(
         return nodes;
     }
 
-    /** The first worker's is {@code REDIS_PORT}, the others follow it. */
+    /** The first worker uses {@code REDIS_PORT}, and the others use the following ports. */
     private OptionalInt redisPort(int worker) {
         OptionalInt first =
                 NodeOptions.redisPort(Optional.ofNullable(settings.get(Setting.REDIS_PORT.variable())), port + 1);
         return first.isPresent() ? OptionalInt.of(first.getAsInt() + worker - 1) : first;
     }
 
-    /** The controllers. */
     public List<NodePlan> controllerNodes() {
         List<NodePlan> nodes = new ArrayList<>();
         for (int i = 0; i < controllers; i++) {
@@ -91,17 +88,16 @@ public record ClusterPlan(
         return nodes;
     }
 
-    /** The part with that id. */
     public Optional<NodePlan> node(String id) {
         return nodes().stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    /** Where a part is reached from this machine. */
+    /** Returns the node's HTTP URL for clients on this machine. */
     public String http(NodePlan node) {
         return (secure ? "https://" : HTTP_SCHEME) + reachableHost() + ":" + node.httpPort();
     }
 
-    /** Where Redis clients reach a part from this machine, if they do. */
+    /** Returns the node's Redis URL for clients on this machine, if it has a Redis port. */
     public Optional<String> redis(NodePlan node) {
         OptionalInt at = node.redisPort();
         return at.isEmpty()
@@ -109,7 +105,6 @@ public record ClusterPlan(
                 : Optional.of((secure ? "rediss://" : "redis://") + reachableHost() + ":" + at.getAsInt());
     }
 
-    /** The HTTP addresses of all controllers. */
     public List<String> controllerAddresses() {
         return controllerNodes().stream().map(this::http).toList();
     }
@@ -122,7 +117,7 @@ public record ClusterPlan(
         return NodeOptions.reachable(host());
     }
 
-    /** The names under which clients come, which certificates have to have. */
+    /** Returns the host names that clients may use, which the certificates must cover. */
     List<String> hostNames() {
         String others = settings.getOrDefault(Setting.ALLOWED_HOSTS.variable(), "");
         return Stream.concat(
@@ -134,7 +129,7 @@ public record ClusterPlan(
                 .toList();
     }
 
-    /** The settings that a part is started with. */
+    /** Returns the flags of a node: every stored setting that applies to its role, plus its ID, ports and paths. */
     public Map<Setting, String> flags(NodePlan node, Path dataDir) {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
         settings.forEach((variable, value) -> Setting.forVariable(variable)
@@ -163,7 +158,9 @@ public record ClusterPlan(
         return flags;
     }
 
-    /** An existing cluster's settings may have been changed since: only those that somebody gave are told again. */
+    /**
+     * An existing cluster may have been reconfigured, so REPLICAS and WRITE_QUORUM are passed only if set explicitly.
+     */
     private void controllerFlags(Map<Setting, String> flags) {
         flags.put(Setting.WORKERS, Integer.toString(workers));
         flags.put(Setting.PARTITIONS, Integer.toString(partitions));

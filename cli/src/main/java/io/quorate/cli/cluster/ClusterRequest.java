@@ -12,13 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What somebody asks a cluster to consist of; what is left out is as it was, or as it is by default.
+ * The options of {@code up}. An omitted option retains its stored value, or takes the default in a new cluster.
  *
- * @param controllers how many
- * @param workers how many
- * @param port the first controller's
- * @param settings the settings of the cluster's parts
- * @param secure whether everybody has to sign in, and to come by TLS; once it is so, it stays
+ * @param port the HTTP port of the first controller
+ * @param secure whether to require authentication and TLS; once enabled, it stays enabled
  */
 public record ClusterRequest(
         Optional<Integer> controllers,
@@ -30,13 +27,13 @@ public record ClusterRequest(
     private static final int DEFAULT_WORKERS = 4;
     private static final Set<Setting> FIXED_AT_CREATION = Set.of(Setting.PARTITIONS, Setting.STORAGE);
 
-    /** A cluster that is open to whoever reaches it. */
+    /** Requests a cluster without authentication or TLS. */
     public ClusterRequest(
             Optional<Integer> controllers, Optional<Integer> workers, Optional<Integer> port, Settings settings) {
         this(controllers, workers, port, settings, false);
     }
 
-    /** The plan of a new cluster. */
+    /** Returns the plan of a new cluster. */
     ClusterPlan create() throws CommandFailedException {
         return validated(new ClusterPlan(
                 controllers.orElse(1),
@@ -51,7 +48,7 @@ public record ClusterRequest(
                 secure));
     }
 
-    /** The plan of the folder's cluster for another start; refused when that would be another cluster. */
+    /** Returns the plan for restarting an existing cluster, and fails if an immutable option differs. */
     ClusterPlan reopen(ClusterPlan existing, Path directory) throws CommandFailedException {
         requireUnchanged(directory, "--controllers", existing.controllers(), controllers);
         requireUnchanged(directory, "--partitions", existing.partitions(), settings.givenNumber(Setting.PARTITIONS));
@@ -87,7 +84,7 @@ public record ClusterRequest(
         if (requested.isPresent() && !requested.get().equals(existing)) {
             throw new CommandFailedException("The cluster in " + directory + " was created with " + flag + " "
                     + existing + ", not " + requested.get()
-                    + ": leave that out, or start another cluster in another folder with --data.");
+                    + ". Omit the option, or create a new cluster in another directory with --data.");
         }
     }
 
@@ -104,27 +101,26 @@ public record ClusterRequest(
     private ClusterPlan validated(ClusterPlan plan) throws CommandFailedException {
         int count = plan.controllers();
         if (count != 1 && count != 3 && count != 5) {
-            throw usage("--controllers is " + count + ": a cluster has 1, 3 or 5 controllers.");
+            throw usage("--controllers must be 1, 3 or 5, not " + count + ".");
         }
         if (plan.workers() < 1 || plan.workers() > ClusterPlan.MAX_WORKERS) {
-            throw usage("--workers is " + plan.workers() + ": it must be from 1 to " + ClusterPlan.MAX_WORKERS + ".");
+            throw usage("--workers must be from 1 to " + ClusterPlan.MAX_WORKERS + ", not " + plan.workers() + ".");
         }
         if (plan.port() < 1 || plan.port() > ClusterPlan.MAX_PORT) {
-            throw usage("--port is " + plan.port() + ": it must be from 1 to " + ClusterPlan.MAX_PORT + ".");
+            throw usage("--port must be from 1 to " + ClusterPlan.MAX_PORT + ", not " + plan.port() + ".");
         }
         if (plan.nodes().stream()
                 .flatMapToInt(node -> node.redisPort().stream())
                 .anyMatch(port -> port > MAX_PORT)) {
-            throw usage("REDIS_PORT is that of the first worker, and the others follow it: the greatest is " + MAX_PORT
-                    + ".");
+            throw usage(
+                    "REDIS_PORT is too high: the workers use consecutive ports, and the highest is " + MAX_PORT + ".");
         }
         if (plan.secure() && settings.isGiven(Setting.TLS_DIR)) {
-            throw usage("A secure cluster makes its certificates itself: leave TLS_DIR out.");
+            throw usage("A cluster started with --secure creates its own certificates. Unset TLS_DIR.");
         }
         if (plan.workers() < plan.writeQuorum() && !plan.created()) {
             throw usage("--workers is " + plan.workers() + ", too few for a write quorum of " + plan.writeQuorum()
-                    + ": nothing could be written; ask for more workers, or for --write-quorum " + plan.workers()
-                    + ".");
+                    + ". Start more workers, or use --write-quorum " + plan.workers() + ".");
         }
         return plan;
     }

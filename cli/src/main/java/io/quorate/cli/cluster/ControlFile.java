@@ -8,13 +8,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How a running {@code up} is reached; only its owner can read the file.
+ * The contents of {@code control.json}, which locates the running {@code up}. Only its owner can read the file.
  *
- * @param format 1
- * @param port on loopback
- * @param token that proves that the caller could read this file
- * @param processes whether its parts are processes of their own
- * @param process the {@code up} itself
+ * @param port the {@link ControlPort} on the loopback interface
+ * @param token proves that a caller could read this file
+ * @param processes whether each node has its own process
+ * @param process the process of {@code up}
  */
 record ControlFile(int format, int port, String token, boolean processes, NodeProcess process) {
     static final int FORMAT = 1;
@@ -24,7 +23,7 @@ record ControlFile(int format, int port, String token, boolean processes, NodePr
         ClusterDirectory.writeSecret(file, MAPPER.writeValueAsString(this) + "\n");
     }
 
-    /** What the file says, if its {@code up} is alive. */
+    /** Reads the file; empty unless its {@code up} is still alive. */
     static Optional<ControlFile> ofRunning(Path file) {
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -16,7 +16,10 @@ import java.util.HexFormat;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The loopback port on which a running {@code up} hears what is to be stopped and started: one line each way. */
+/**
+ * The loopback port on which {@code up} accepts stop, start and down requests. A connection carries one JSON line in
+ * each direction; a request with the wrong token gets no response.
+ */
 final class ControlPort implements AutoCloseable {
     private static final int MAX_LINE_CHARS = 4_096;
     private static final int READ_MILLIS = 5_000;
@@ -24,16 +27,13 @@ final class ControlPort implements AutoCloseable {
     private static final int TOKEN_BYTES = 32;
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** A request to the running {@code up}. */
     record Request(String token, String action, String id) {}
 
-    /** The answer, with a line for the person who asked. */
     record Response(boolean done, String line) {}
 
-    /** Carries out what is asked. */
     @FunctionalInterface
     interface Handler {
-        /** Answers the line that says what was done. */
+        /** Performs the action and returns a line for the user. */
         String handle(String action, String id) throws CommandFailedException;
     }
 
@@ -85,7 +85,7 @@ final class ControlPort implements AutoCloseable {
                 write(socket, respond(request));
             }
         } catch (IOException | JacksonException unreadable) {
-            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("A caller was not understood", unreadable);
+            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("Could not read a control request", unreadable);
         }
     }
 
@@ -114,14 +114,14 @@ final class ControlPort implements AutoCloseable {
         return line.toString();
     }
 
-    /** Asks a running {@code up}; answers its line. */
+    /** Sends a request to the running {@code up} and returns the line of its response. */
     static String call(ControlFile control, String action, String id, int timeoutMillis) throws CommandFailedException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), control.port())) {
             socket.setSoTimeout(timeoutMillis);
             write(socket, new Request(control.token(), action, id));
             String line = readLine(socket);
             if (line.isEmpty()) {
-                throw new IOException("it did not answer");
+                throw new IOException("connection closed");
             }
             Response response = MAPPER.readValue(line, Response.class);
             if (!response.done()) {
@@ -129,8 +129,8 @@ final class ControlPort implements AutoCloseable {
             }
             return response.line();
         } catch (IOException | JacksonException e) {
-            throw new CommandFailedException("The running 'quorate up' (process "
-                    + control.process().pid() + ") does not answer (" + e.getMessage() + "): try again.");
+            throw new CommandFailedException("'quorate up' (process "
+                    + control.process().pid() + ") is not responding (" + e.getMessage() + "). Try again.");
         }
     }
 
@@ -139,7 +139,7 @@ final class ControlPort implements AutoCloseable {
         try {
             server.close();
         } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("The port ends with the process", e);
+            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("Could not close the control port", e);
         }
     }
 }

@@ -14,7 +14,7 @@ import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Parts within this process; some may share an event loop. */
+/** Runs all nodes in this process, where they may share event loops. */
 final class EmbeddedNodeFactory implements NodeFactory {
     private static final long CLOSE_SECONDS = 5;
 
@@ -41,8 +41,7 @@ final class EmbeddedNodeFactory implements NodeFactory {
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
-            org.slf4j.LoggerFactory.getLogger(EmbeddedNodeFactory.class)
-                    .debug("The event loops end with the process", e);
+            org.slf4j.LoggerFactory.getLogger(EmbeddedNodeFactory.class).debug("Could not close the event loops", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Pages of 2 MiB for the heap of a worker, on a Linux that gives them to those who ask. Collections take half as long
- * with them (docs/performance.md). The launcher {@code bin/quorate} has the same rule for what it starts itself.
+ * Enables transparent huge pages for a worker's heap where Linux supports them, which halves garbage collection time
+ * (docs/performance.md). The launcher {@code bin/quorate} applies the same rule.
  */
 final class HugePages {
     private static final Path SETTING = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
     private HugePages() {}
 
-    /** The JVM's options: none where it would only warn that the system has no such pages. */
+    /** Returns the JVM options; none if huge pages are unavailable, because the JVM would print a warning. */
     static List<String> options() {
         try {
             return options(Files.readString(SETTING));
@@ -23,7 +23,7 @@ final class HugePages {
         }
     }
 
-    /** The options for a setting of the kernel, in which the choice that holds stands in brackets. */
+    /** The kernel shows the active mode in brackets. */
     static List<String> options(String setting) {
         return setting.contains("[always]") || setting.contains("[madvise]")
                 ? List.of("-XX:+UseTransparentHugePages")

@@ -11,7 +11,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The folder of one part: its data, its log, and which process it is. */
+/** The directory of one node, with its data, its log and the identity of its process. */
 public final class NodeDirectory {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final int TAIL_BYTES = 8_192;
@@ -24,22 +24,20 @@ public final class NodeDirectory {
         this.id = id;
     }
 
-    /** The part's id. */
     public String id() {
         return id;
     }
 
-    /** Its data folder. */
     public Path data() {
         return root.resolve("data");
     }
 
-    /** Its certificate, beside its data. */
+    /** Returns the certificate directory that belongs to a data directory. */
     static Path tls(Path data) {
         return data.resolveSibling("tls");
     }
 
-    /** The file that its process prints to. */
+    /** The output of the node's process. */
     public Path log() {
         return root.resolve("log.txt");
     }
@@ -56,19 +54,18 @@ public final class NodeDirectory {
         Directories.ensurePrivate(root);
     }
 
-    /** Takes down which process it is now. */
+    /** Records the node's current process. */
     void record(NodeProcess process) throws IOException {
         ClusterDirectory.write(processFile(), MAPPER.writeValueAsString(process) + "\n");
         ClusterDirectory.write(pidFile(), process.pid() + "\n");
     }
 
-    /** Removes the note of the process, which has ended. */
     void removeProcessFiles() throws IOException {
         Files.deleteIfExists(pidFile());
         Files.deleteIfExists(processFile());
     }
 
-    /** The process that the folder names, if that very one is alive. */
+    /** Returns the recorded process, if it is still alive. */
     public Optional<NodeProcess> liveProcess() {
         if (!Files.exists(processFile())) {
             return Optional.empty();
@@ -81,7 +78,7 @@ public final class NodeDirectory {
         }
     }
 
-    /** The last line that its process printed, empty when there is none. */
+    /** Returns the last non-blank line of the log, or an empty string. */
     String lastLine() {
         try (RandomAccessFile file = new RandomAccessFile(log().toFile(), "r")) {
             long from = Math.max(0, file.length() - TAIL_BYTES);

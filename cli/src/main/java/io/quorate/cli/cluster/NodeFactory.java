@@ -4,9 +4,9 @@ import io.quorate.cli.node.Node;
 import io.quorate.cli.node.NodeListener;
 import io.quorate.server.config.InvalidSettingsException;
 
-/** Makes the parts of a cluster, within this process or as processes of their own. */
+/** Creates the nodes of a local cluster, either embedded in this process or as child processes. */
 interface NodeFactory extends AutoCloseable {
-    /** Makes the part without starting it. */
+    /** Creates the node without starting it. */
     Node create(ClusterPlan cluster, NodePlan plan, NodeDirectory directory, NodeListener listener)
             throws InvalidSettingsException;
 

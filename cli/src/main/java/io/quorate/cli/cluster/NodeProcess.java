@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A process as {@code process.json} names it: a number alone may have been given to another process since.
+ * The contents of {@code process.json}. The start time guards against PID reuse.
  *
- * @param pid its number
- * @param startMillis when it started, in milliseconds since 1970
- * @param command what it was started with
+ * @param startMillis the start time, in milliseconds since the Unix epoch
  */
 public record NodeProcess(long pid, long startMillis, List<String> command) {
-    /** The start is derived from the time of the machine's start, which clock corrections shift a little. */
+    /** The start time is derived from the boot time, which shifts slightly when the clock is adjusted. */
     private static final long START_TIME_TOLERANCE_MILLIS = 2_000;
 
     public NodeProcess {
@@ -30,7 +28,7 @@ public record NodeProcess(long pid, long startMillis, List<String> command) {
         return handle.info().startInstant().map(java.time.Instant::toEpochMilli);
     }
 
-    /** The process, if it is alive and the very one. */
+    /** Returns the process, if it is alive and its PID has not been reused. */
     Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)
@@ -44,7 +42,6 @@ public record NodeProcess(long pid, long startMillis, List<String> command) {
                 .isPresent();
     }
 
-    /** Whether the process has ended and its parent has not asked how. */
     private boolean isZombie() {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
@@ -54,7 +51,6 @@ public record NodeProcess(long pid, long startMillis, List<String> command) {
         }
     }
 
-    /** Whether it is alive. */
     @JsonIgnore
     public boolean isAlive() {
         return handle().isPresent();

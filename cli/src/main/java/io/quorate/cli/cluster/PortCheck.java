@@ -6,17 +6,16 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 
-/** Looks whether the ports of a cluster are free before anything of it is started. */
+/** Checks that all ports of a cluster are free before any node starts. */
 final class PortCheck {
     private PortCheck() {}
 
-    /** Refused with one line that names the first port that is taken. */
     static void check(String host, List<NodePlan> nodes) throws CommandFailedException {
         for (NodePlan node : nodes) {
-            check(host, node.httpPort(), "for clients of " + node.id());
-            check(host, node.peerPort(), "for the peers of " + node.id());
+            check(host, node.httpPort(), "HTTP port of " + node.id());
+            check(host, node.peerPort(), "peer port of " + node.id());
             if (node.redisPort().isPresent()) {
-                check(host, node.redisPort().getAsInt(), "for Redis clients of " + node.id());
+                check(host, node.redisPort().getAsInt(), "Redis port of " + node.id());
             }
         }
     }
@@ -26,8 +25,8 @@ final class PortCheck {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(host, port));
         } catch (IOException e) {
-            throw new CommandFailedException("Port " + port + " of " + host + " (" + use + ") cannot be bound ("
-                    + e.getMessage() + "): stop the process that has it, or choose other ports with --port.");
+            throw new CommandFailedException("Cannot bind port " + port + " on " + host + " (" + use + "): "
+                    + e.getMessage() + ". Stop the process that uses it, or choose other ports with --port.");
         }
     }
 }

@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A cluster that this process started and looks after until it is told to end it. */
+/**
+ * A local cluster that this process supervises. {@link #prepare} locks the directory and stores the {@link
+ * ClusterPlan}; {@link #start} starts the nodes through a {@link NodeFactory} and opens the {@link ControlPort},
+ * through which {@link ClusterControl} reaches it from other processes; {@link #stopAll} reverses both. A node that
+ * exits before the cluster is ready fails the startup; a later exit is only reported.
+ */
 public final class RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
     private static final Duration READY_POLL = Duration.ofMillis(50);
@@ -44,12 +49,12 @@ public final class RunningCluster {
     private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile @Nullable ControlPort control;
 
-    /** What the person who started it is told. */
+    /** Receives events to show to the user. */
     public interface Events {
-        /** A part ended by itself; the others go on. */
+        /** A node exited unexpectedly; the others keep running. */
         void nodeExited(String id, String line);
 
-        /** A part was stopped or started because somebody asked. */
+        /** A node was stopped or started on request. */
         void changed(String line);
     }
 
@@ -73,10 +78,10 @@ public final class RunningCluster {
     }
 
     /**
-     * Takes the folder and decides what the cluster consists of; nothing is started yet.
+     * Locks the directory and determines the plan, without starting any node.
      *
-     * @param processes whether each part is a process of its own
-     * @throws CommandFailedException when the folder or a port does not allow it
+     * @param processes whether each node gets its own process
+     * @throws CommandFailedException if the directory or a port is unavailable
      */
     public static RunningCluster prepare(
             ClusterDirectory directory, ClusterRequest request, boolean processes, Events events)
@@ -123,11 +128,9 @@ public final class RunningCluster {
             if (live.isEmpty()) {
                 free.add(node);
             } else if (!processes || changes) {
-                throw new CommandFailedException(node.id() + " of this cluster runs as process "
-                        + live.get().pid() + " already: end it with 'quorate down'"
-                        + (changes
-                                ? " before the cluster moves to other ports or becomes secure."
-                                : ", or add --processes."));
+                throw new CommandFailedException(node.id() + " is already running as process "
+                        + live.get().pid() + ". Stop it with 'quorate down'"
+                        + (changes ? " before changing ports or enabling --secure." : ", or add --processes."));
             }
         }
         PortCheck.check(plan.host(), free);
@@ -137,14 +140,14 @@ public final class RunningCluster {
         try {
             lock.close();
         } catch (IOException e) {
-            LOG.debug("The folder's lock ends with the process", e);
+            LOG.debug("Could not release the directory lock", e);
         }
     }
 
     /**
-     * Starts all parts; on return each answers on its ports.
+     * Starts all nodes and returns when each accepts connections.
      *
-     * @throws CommandFailedException when a part does not start; nothing runs then
+     * @throws CommandFailedException if a node fails to start; the others are then stopped
      */
     public void start() throws CommandFailedException, InvalidSettingsException {
         boolean started = false;
@@ -178,8 +181,8 @@ public final class RunningCluster {
     }
 
     private static CommandFailedException unusable(ClusterDirectory directory, IOException e) {
-        return new CommandFailedException(
-                "Cannot use the folder " + directory.root() + " (" + e.getMessage() + "): choose another with --data.");
+        return new CommandFailedException("Cannot use the directory " + directory.root() + " (" + e.getMessage()
+                + "). Choose another with --data.");
     }
 
     private void startAll() throws CommandFailedException {
@@ -197,7 +200,7 @@ public final class RunningCluster {
         }
     }
 
-    /** Does the step for all these parts at once and waits until it is done. */
+    /** Runs the step on the matching nodes in parallel and waits for all of them. */
     private void forEach(Predicate<NodePlan> filter, java.util.function.Consumer<Node> step) {
         List<Thread> threads = plan.nodes().stream()
                 .filter(filter)
@@ -229,7 +232,7 @@ public final class RunningCluster {
     /**
      * Waits until the cluster serves every key.
      *
-     * @return what is missing when the limit has passed; empty when nothing is
+     * @return the conditions still unmet at the timeout; empty if the cluster is ready
      */
     public List<String> awaitReady(Duration timeout) {
         try (Http http = new Http(trust)) {
@@ -248,7 +251,7 @@ public final class RunningCluster {
         }
     }
 
-    /** With thousands of partitions the question takes the controller a while: it is to have time for its work, too. */
+    /** With thousands of partitions a readiness query is expensive, so the pause grows with its duration. */
     private static Duration pauseSince(long polledNanos) {
         Duration share = Duration.ofNanos(System.nanoTime() - polledNanos).multipliedBy(POLL_BACKOFF_FACTOR);
         return share.compareTo(READY_POLL) > 0 ? share : READY_POLL;
@@ -260,12 +263,12 @@ public final class RunningCluster {
             try {
                 directory.save(plan.asCreated());
             } catch (IOException e) {
-                LOG.warn("cluster.json could not be written; the next start tells the controllers everything again", e);
+                LOG.warn("Could not update cluster.json; the next startup will pass the initial settings again", e);
             }
         }
     }
 
-    /** Waits up to the limit and answers whether the cluster is to end. */
+    /** Waits up to the timeout and returns whether the cluster must shut down. */
     public boolean ended(Duration timeout) {
         try {
             return shutdown.await(timeout.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS);
@@ -275,12 +278,12 @@ public final class RunningCluster {
         }
     }
 
-    /** Why the cluster has to end; empty when somebody asked for that. */
+    /** Returns the failure that forced the shutdown; empty if it was requested. */
     public Optional<String> failure() {
         return Optional.ofNullable(failure.get());
     }
 
-    /** The password of an administrator who was made at this start; it is kept nowhere else. */
+    /** Returns the administrator's password if this startup created the user. It is not stored anywhere. */
     public Optional<String> newPassword() {
         return administrator.password();
     }
@@ -297,7 +300,7 @@ public final class RunningCluster {
             }
             case "stop" -> stop(node(id));
             case "start" -> start(node(id));
-            default -> throw new CommandFailedException("The running 'quorate up' does not know '" + action + "'.");
+            default -> throw new CommandFailedException("The running 'quorate up' does not support '" + action + "'.");
         };
     }
 
@@ -311,7 +314,7 @@ public final class RunningCluster {
 
     private String stop(Node node) {
         if (!node.isRunning()) {
-            return node.id() + " does not run";
+            return node.id() + " is not running";
         }
         node.stop();
         events.changed(node.id() + " was stopped");
@@ -320,7 +323,7 @@ public final class RunningCluster {
 
     private String start(Node node) throws CommandFailedException {
         if (node.isRunning()) {
-            return node.id() + " runs already";
+            return node.id() + " is already running";
         }
         try {
             node.start();
@@ -328,10 +331,10 @@ public final class RunningCluster {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
         events.changed(node.id() + " was started");
-        return node.id() + " is started";
+        return node.id() + " is running";
     }
 
-    /** Stops the workers, then the controllers, each within a bounded time, and lets the folder go. */
+    /** Stops the workers, then the controllers, each with a timeout, and unlocks the directory. */
     public void stopAll() {
         if (!stopped.compareAndSet(false, true)) {
             return;
@@ -346,7 +349,7 @@ public final class RunningCluster {
         try {
             Files.deleteIfExists(directory.controlFile());
         } catch (IOException e) {
-            LOG.debug("control.json stays; it names a process that has ended", e);
+            LOG.debug("Could not delete control.json", e);
         }
         release(lock);
         shutdown.countDown();

@@ -20,46 +20,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a secure cluster has in its folder: an authority, a certificate for each part, and a token of its administrator. Only
- * the owner can read what is secret.
+ * The security files of a cluster started with {@code up --secure}: a CA, one certificate per node, and the
+ * administrator's token. Only the owner can read the secrets.
  */
 public record SecurityFiles(Path root) {
-    /** The user whom a token in the folder is of. */
+    /** The user that the stored token belongs to. */
     public static final String ADMINISTRATOR = "admin";
 
     private static final Duration CA_VALIDITY = Duration.ofDays(3_650);
 
-    /** Some browsers refuse those that last longer. */
+    /** Some browsers reject certificates with a longer validity. */
     private static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(730);
 
     public SecurityFiles {
         root = root.toAbsolutePath().normalize();
     }
 
-    /** The certificate of the authority, which clients are to trust. */
     public Path caCertificate() {
         return root.resolve("ca.crt");
     }
 
-    /** What verbs sign in with. */
+    /** The credentials file for commands. */
     public Path credentials() {
         return root.resolve("credentials");
     }
 
-    /** The same as a header of HTTP, for curl. */
+    /** The same token as an HTTP header, for curl. */
     public Path header() {
         return root.resolve("authorization");
     }
 
-    /** Whether the cluster asks everybody to sign in, and an administrator can. */
+    /** Whether setup is complete: the cluster requires authentication and the administrator has a token. */
     public boolean isAuthenticationRequired() {
         return Files.exists(credentials());
     }
 
     /**
-     * Makes an authority at first, and certificates for the parts that lack one.
+     * Creates the CA if necessary, and a certificate for each node that needs one.
      *
-     * @param reissue whether all are to have new ones, as they come under other names
+     * @param reissue whether to replace all certificates because the host names have changed
      */
     void issueCertificates(ClusterPlan plan, boolean reissue) throws CommandFailedException {
         boolean all = reissue || !Files.exists(caCertificate());
@@ -82,7 +81,7 @@ public record SecurityFiles(Path root) {
                         .write(issuer, issuer.issue(subject, plan.hostNames(), CERTIFICATE_VALIDITY));
             }
         } catch (InvalidCertificateException | GeneralSecurityException e) {
-            throw new CommandFailedException("No certificates can be made: " + e.getMessage());
+            throw new CommandFailedException("Cannot create certificates: " + e.getMessage());
         }
     }
 
@@ -90,7 +89,7 @@ public record SecurityFiles(Path root) {
         return NodeDirectory.tls(new ClusterDirectory(root).node(node.id()).data());
     }
 
-    /** Making certificates takes a fifth of a start, so they serve for half of their life. */
+    /** Issuing certificates takes a fifth of the startup time, so they are reused for half of their validity. */
     private boolean hasFreshCertificate(NodePlan node) {
         try {
             Instant issued =
@@ -101,7 +100,7 @@ public record SecurityFiles(Path root) {
         }
     }
 
-    /** Trusts the authority, and signs in once there is somebody to sign in as. */
+    /** Returns a client configuration that trusts the CA and uses the administrator's token once it exists. */
     ConnectionSecurity trust() throws CommandFailedException {
         Path file = isAuthenticationRequired() ? credentials() : pendingCredentials();
         return ConnectionSecurity.of(
@@ -110,18 +109,16 @@ public record SecurityFiles(Path root) {
                 List.of());
     }
 
-    /** Has the name of the credentials only when they are needed, so that a start can tell what is left to do. */
+    /** Holds the token until authentication is required, so that an interrupted setup can be resumed. */
     private Path pendingCredentials() {
         return root.resolve("credentials.new");
     }
 
-    /** Keeps a token for the owner of the folder. */
     void saveToken(String token) throws IOException {
         ClusterDirectory.writeSecret(header(), "Authorization: Bearer " + token + "\n");
         ClusterDirectory.writeSecret(pendingCredentials(), "token=" + token + "\n");
     }
 
-    /** Notes that the cluster is shut. */
     void markAuthenticationRequired() throws IOException {
         Files.move(pendingCredentials(), credentials(), StandardCopyOption.ATOMIC_MOVE);
         Directories.sync(root);

@@ -13,20 +13,19 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Puts load on a cluster of this process, so that the JVM can note what it compiles under load: later starts compile that
- * at once (docs/performance.md). Nobody looks at the answers.
+ * Generates load during the AOT training run, so that the JVM records which methods are hot and compiles them early in
+ * later runs (docs/performance.md). Responses are discarded.
  */
 public final class TrainingLoad {
     private static final int CONNECTIONS = 64;
     private static final int KEYS = 50_000;
     private static final String VALUE = "x".repeat(100);
 
-    /** The least answer is the {@code +OK} of a {@code SET}, the greatest a value with the headers of HTTP. */
+    /** Fits the largest response, a value with its HTTP headers. */
     private static final int RESPONSE_BUFFER_BYTES = 4 << 10;
 
     private volatile boolean finished;
 
-    /** Who is asked, and in which words. */
     private enum Protocol {
         REDIS,
         HTTP;
@@ -55,7 +54,7 @@ public final class TrainingLoad {
         }
     }
 
-    /** Asks all workers for so long. */
+    /** Sends requests to all workers for the given duration. */
     public static void run(ClusterPlan cluster, Duration duration) {
         TrainingLoad load = new TrainingLoad();
         List<NodePlan> workers =
@@ -84,7 +83,7 @@ public final class TrainingLoad {
                 }
             }
         } catch (IOException ended) {
-            // So is the rehearsal, for this client.
+            // The cluster is shutting down.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A cluster of one folder: what it was created with, its parts, and how they are told to stop and start. */
+/** The local cluster of {@code quorate up}: its data directory, its layout, and the supervision of its nodes. */
 @NullMarked
 package io.quorate.cli.cluster;
 

@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Verbs that have their first word in common; alone it lists them. */
+/** A command that only groups subcommands. Without one, it prints its help. */
 public abstract class CommandGroup implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -4,13 +4,13 @@ import io.quorate.cli.cluster.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The folder of the cluster that a verb is about. */
+/** The {@code --data} option of commands that manage a local cluster. */
 public final class DataDirectoryOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
             defaultValue = "quorate-data",
-            description = "The cluster's folder. Default: ./quorate-data.")
+            description = "Data directory of the cluster. Default: ./quorate-data.")
     private Path root = Path.of("quorate-data");
 
     public ClusterDirectory directory() {

@@ -7,9 +7,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Where a verb prints, as text for people or as JSON for programs. */
+/** The {@code --output} option, and the printing of results as text or JSON. */
 public final class Output {
-    /** Apart, as a line of text needs none of it. */
+    /** A holder class, so that text output does not load Jackson. */
     private static final class Json {
         static final JsonMapper MAPPER = new JsonMapper();
     }
@@ -21,43 +21,41 @@ public final class Output {
             names = {"-o", "--output"},
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "How it prints: text, or json for one JSON object per line. Default: text.")
+            description = "Output format: text, or json for one JSON object per line. Default: text.")
     private Format format = Format.text;
 
-    /** The two ways to print. */
     enum Format {
         text,
         json
     }
 
-    /** Whether programs read it. */
     public boolean isJson() {
         return format == Format.json;
     }
 
-    /** Prints one thing: a line of text, or an object. */
+    /** Prints one result in the selected format. */
     public void print(String text, Object json) {
         line(isJson() ? Json.MAPPER.writeValueAsString(json) : text);
     }
 
-    /** Whether nobody takes any more what is printed, as in {@code quorate watch | head}. */
+    /** Whether stdout can no longer be written, as in {@code quorate watch | head}. */
     public boolean isClosed() {
         return spec.commandLine().getOut().checkError() || System.out.checkError();
     }
 
-    /** Prints an event: a line for people, an object with its name for programs. */
+    /** Prints an event as a line of text, or as a JSON object with the event's name. */
     public void event(String event, String text) {
         print(text, Map.of("event", event, "line", text));
     }
 
-    /** Prints a line as it is. */
+    /** Prints a line regardless of the format. */
     public void line(String text) {
         PrintWriter out = spec.commandLine().getOut();
         out.println(text);
         out.flush();
     }
 
-    /** Prints a line that the next one takes the place of, where a terminal can do that. */
+    /** Prints a progress line, which overwrites the previous one if {@code inPlace} is set. */
     public void progress(String text, boolean inPlace) {
         if (inPlace) {
             PrintWriter out = spec.commandLine().getOut();
@@ -68,14 +66,14 @@ public final class Output {
         }
     }
 
-    /** Tells a person something that is no part of the result. */
+    /** Prints a message to stderr. */
     public void note(String text) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(text);
         err.flush();
     }
 
-    /** Tells a person something that the next of it takes the place of. */
+    /** Overwrites the current line of stderr. */
     public void noteInPlace(String text) {
         PrintWriter err = spec.commandLine().getErr();
         err.print("\r" + text);

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A line that a shell takes as it is printed. */
+/** Formats a command line that can be pasted into a shell. */
 public final class ShellLine {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
     private ShellLine() {}
 
-    /** The words, in quotes where they need them. */
+    /** Joins the words, quoting them where necessary. */
     public static String of(Collection<String> words) {
         return words.stream().map(ShellLine::quoted).collect(Collectors.joining(" "));
     }

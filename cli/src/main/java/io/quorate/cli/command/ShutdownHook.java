@@ -1,6 +1,6 @@
 package io.quorate.cli.command;
 
-/** What a process does before it ends because of a signal. */
+/** Runs an action when the process receives SIGTERM or SIGINT (Ctrl-C). */
 public final class ShutdownHook {
     private final Thread hook;
 
@@ -8,7 +8,7 @@ public final class ShutdownHook {
         this.hook = hook;
     }
 
-    /** From now on SIGTERM and Ctrl-C stop in order; the exit code is then 0. */
+    /** Runs {@code stop} on a signal, then exits with code 0. */
     public static ShutdownHook graceful(Runnable stop) {
         Thread hook = new Thread(
                 () -> {
@@ -20,14 +20,14 @@ public final class ShutdownHook {
         return new ShutdownHook(hook);
     }
 
-    /** From now on SIGTERM and Ctrl-C do this before they end the process, with the exit code that is usual for them. */
+    /** Runs the action on a signal, then exits with the usual code for that signal. */
     public static ShutdownHook beforeExit(Runnable action) {
         Thread hook = new Thread(action, "last-words");
         Runtime.getRuntime().addShutdownHook(hook);
         return new ShutdownHook(hook);
     }
 
-    /** Takes the hook back, as the process ends by itself; does not return when a signal came first. */
+    /** Removes the hook before a normal exit. Does not return if a signal has already arrived. */
     public void cancel() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);

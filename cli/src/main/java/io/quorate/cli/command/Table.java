@@ -3,7 +3,7 @@ package io.quorate.cli.command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints rows of words in aligned columns. */
+/** Formats rows in aligned columns. */
 public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
 

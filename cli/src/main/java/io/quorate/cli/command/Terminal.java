@@ -5,16 +5,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a verb does for a person who watches it. */
+/** Detects whether output goes to a terminal. */
 public final class Terminal {
     private Terminal() {}
 
-    /** Whether stdout is a terminal. */
     public static boolean isStdout() {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
-    /** Whether stderr is a terminal; where the system does not tell, whether stdout is. */
+    /** Where the system does not reveal the device of stderr, stdout decides. */
     public static boolean isStderr() {
         try {
             String device = Path.of("/dev/stderr").toRealPath().toString();

@@ -24,15 +24,15 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The lab's HTTP server. It keeps nothing between requests, reads only its own jar, and connects to nobody. */
+/** The lab's HTTP server. It is stateless, reads only its own jar, and opens no outgoing connections. */
 public final class LabServer implements AutoCloseable {
-    /** A run takes a core, and memory until it is sent. Further ones wait. */
+    /** A run occupies a core, and memory until its result is sent. Additional runs wait. */
     private static final int MAX_CONCURRENT_RUNS = 2;
 
     private static final int MAX_CONNECTIONS = 512;
     private static final int MAX_EXCHANGE_SECONDS = 120;
 
-    /** The lab's own files, and those that it shares with the page of a cluster. */
+    /** The lab's own files, and those shared with the cluster's web page. */
     private static final Pattern FILE = Pattern.compile("/(?:lab|ui|ui/vendor)/[a-z-]+\\.(html|css|js|svg|md)");
 
     private static final String TEXT = "text/plain";
@@ -44,7 +44,7 @@ public final class LabServer implements AutoCloseable {
     private final Semaphore runs = new Semaphore(MAX_CONCURRENT_RUNS, true);
     private final HttpServer server;
 
-    /** Begins to listen. */
+    /** Starts listening. */
     public LabServer(InetSocketAddress address) throws IOException {
         System.setProperty("jdk.httpserver.maxConnections", "" + MAX_CONNECTIONS);
         System.setProperty("sun.net.httpserver.maxReqTime", "" + MAX_EXCHANGE_SECONDS);
@@ -93,7 +93,7 @@ public final class LabServer implements AutoCloseable {
 
     private void run(HttpExchange exchange) throws IOException {
         if ("cross-site".equals(exchange.getRequestHeaders().getFirst("Sec-Fetch-Site"))) {
-            sendError(exchange, 403, "Only the lab's own page may ask for a run.");
+            sendError(exchange, 403, "Cross-site requests are not allowed.");
             return;
         }
         runs.acquireUninterruptibly();
@@ -105,7 +105,7 @@ public final class LabServer implements AutoCloseable {
         } catch (BadLinkException bad) {
             sendError(exchange, 400, String.valueOf(bad.getMessage()));
         } catch (RuntimeException bug) {
-            sendError(exchange, 500, "The lab has a bug that this link shows: " + bug);
+            sendError(exchange, 500, "Internal error while running this link: " + bug);
         } finally {
             runs.release();
         }
@@ -115,7 +115,7 @@ public final class LabServer implements AutoCloseable {
         Matcher name = FILE.matcher(path);
         try (InputStream in = name.matches() ? LabServer.class.getResourceAsStream(path) : null) {
             if (in == null) {
-                sendError(exchange, 404, "The lab has no such page. It begins at /.");
+                sendError(exchange, 404, "Page not found. The lab is at /.");
             } else {
                 respond(exchange, 200, TYPES.getOrDefault(name.group(1), TEXT), in.readAllBytes());
             }

@@ -1,6 +1,6 @@
 /**
- * Serves the page of {@code quorate lab}, and the film of each link that the page asks for. The page is in {@code
- * resources/lab}; the runs are made by {@code simulation.lab}.
+ * Serves the page of {@code quorate lab} and the recording of each run that it requests. The page is in {@code
+ * resources/lab}; {@code simulation.lab} produces the recordings.
  */
 @NullMarked
 package io.quorate.cli.lab;

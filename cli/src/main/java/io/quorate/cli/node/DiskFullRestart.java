@@ -9,17 +9,17 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts a part again that ended because its disk was full, as soon as there is room. Thread-safe. */
+/** Restarts a node that stopped on a full disk, as soon as space is available. Thread-safe. */
 final class DiskFullRestart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullRestart.class);
 
-    /** What is written at a start fits into it. */
+    /** Enough for everything that a node writes during startup. */
     private static final long MIN_FREE_BYTES = 32L << 20;
 
     private static final long POLL_MILLIS = 500;
     private static final String NO_SPACE = "No space left on device";
 
-    /** Starts the part, unless that is not wanted any more. */
+    /** Starts the node, unless the restart was cancelled. */
     interface Start {
         void run() throws StartupException;
     }
@@ -27,12 +27,11 @@ final class DiskFullRestart {
     private final LongSupplier freeBytes;
     private volatile boolean isPending;
 
-    /** @param freeBytes of the part's disk */
     DiskFullRestart(LongSupplier freeBytes) {
         this.freeBytes = freeBytes;
     }
 
-    /** For a part with that data folder. */
+    /** Monitors the file system of the data directory. */
     static DiskFullRestart on(Path dataDir) {
         return new DiskFullRestart(() -> {
             try {
@@ -43,17 +42,17 @@ final class DiskFullRestart {
         });
     }
 
-    /** Whether a part that ended with this line did so because its disk was full. */
+    /** Whether a full disk caused the failure with this message. */
     boolean isDiskFull(String line) {
         return line.contains(NO_SPACE) || freeBytes.getAsLong() < MIN_FREE_BYTES;
     }
 
-    /** Waits for room, and starts the part as often as it is still wanted and does not start. */
+    /** Waits for free space in the background, and retries the start until {@link #cancel} is called. */
     void schedule(String id, Start start) {
         isPending = true;
-        // Room may have been made since the part ended.
+        // Space may have been freed since the node stopped.
         long requiredBytes = Math.min(freeBytes.getAsLong(), MIN_FREE_BYTES) + MIN_FREE_BYTES;
-        LOG.error("The disk of {} is full: {} starts again by itself when there is room", id, id);
+        LOG.error("The disk of {} is full. {} will restart automatically when space is available", id, id);
         Thread.ofVirtual().name("comeback-of-" + id).start(() -> {
             while (isPending) {
                 if (freeBytes.getAsLong() >= requiredBytes) {
@@ -68,7 +67,7 @@ final class DiskFullRestart {
         try {
             start.run();
         } catch (StartupException e) {
-            LOG.warn("{} does not start again yet: {}", id, e.getMessage());
+            LOG.warn("Could not restart {} yet: {}", id, e.getMessage());
         }
     }
 
@@ -84,7 +83,7 @@ final class DiskFullRestart {
         return isPending;
     }
 
-    /** The part runs, or is not to. */
+    /** Called when the node has started or was stopped on request. */
     void cancel() {
         isPending = false;
     }

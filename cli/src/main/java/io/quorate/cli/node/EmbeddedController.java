@@ -10,7 +10,7 @@ import io.quorate.server.wiring.controller.ControllerOptions;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** A controller in this process; one whose disk was full goes on when there is room. */
+/** A controller in this process. After a full disk, it restarts when space is available. */
 public final class EmbeddedController implements Node {
     private final Vertx vertx;
     private final ControllerOptions options;
@@ -56,7 +56,7 @@ public final class EmbeddedController implements Node {
         }
     }
 
-    /** Off the event loop that says so, because ending waits for that loop. */
+    /** Aborts on another thread, because aborting waits for the event loop that reported the failure. */
     private void onFailure(String line) {
         Thread.ofVirtual().name("end-of-" + id()).start(() -> abort(line));
     }
@@ -89,7 +89,7 @@ public final class EmbeddedController implements Node {
         return node != null || restart.isPending();
     }
 
-    /** The address that clients are told; empty while it does not run. */
+    /** Returns the advertised address, or an empty string while the controller is not running. */
     public String httpAddress() {
         ControllerNode running = node;
         return running == null ? "" : running.httpAddress();

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A worker in this process; one whose disk turns out to be an old copy goes on with an empty one, and one whose disk was
- * full when there is room.
+ * A worker in this process. If its disk turns out to be stale, it restarts with an empty one; after a full disk, it
+ * restarts when space is available.
  */
 public final class EmbeddedWorker implements Node {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedWorker.class);
@@ -66,7 +66,7 @@ public final class EmbeddedWorker implements Node {
         AtomicBoolean once = new AtomicBoolean();
         node = WorkerNode.start(vertx, options, metering(), end -> {
             if (once.compareAndSet(false, true)) {
-                // Off the event loop that says so, because ending waits for that loop.
+                // Runs on another thread, because stopping waits for the event loop that reported the exit.
                 Thread.ofVirtual().name("end-of-worker").start(() -> onExit(end));
             }
         });
@@ -118,13 +118,13 @@ public final class EmbeddedWorker implements Node {
     }
 
     private void restartWithEmptyDisk(WorkerNode running, WorkerFailure.StaleDisk staleDisk) {
-        LOG.warn("{} The worker sets it aside and begins anew with an empty disk", staleDisk.message());
+        LOG.warn("{} Quarantining the stale data and restarting with an empty data directory", staleDisk.message());
         try {
             running.quarantineDisk();
             startAgain();
         } catch (IOException e) {
-            reportExit("The old copy in " + options.dataDir() + " could not be set aside (" + e.getMessage()
-                    + "): move the folder away and start the worker again.");
+            reportExit("Could not quarantine the stale data in " + options.dataDir() + " (" + e.getMessage()
+                    + "). Move the directory away and restart the worker.");
         }
     }
 
@@ -138,7 +138,7 @@ public final class EmbeddedWorker implements Node {
         }
     }
 
-    /** Ends it without handing anything over. */
+    /** Stops the worker immediately, without transferring leadership. */
     public synchronized void abort() {
         restart.cancel();
         Optional.ofNullable(node).ifPresent(WorkerNode::abort);
@@ -150,13 +150,13 @@ public final class EmbeddedWorker implements Node {
         return node != null || restart.isPending();
     }
 
-    /** The address that clients are told; empty while it does not run. */
+    /** Returns the advertised address, or an empty string while the worker is not running. */
     public String httpAddress() {
         WorkerNode running = node;
         return running == null ? "" : running.httpAddress();
     }
 
-    /** Host and port for Redis clients; empty while there is no such port. */
+    /** Returns the host and port for Redis clients, if the worker is listening for them. */
     public Optional<String> redisAddress() {
         WorkerNode running = node;
         return running == null ? Optional.empty() : running.redisAddress();

@@ -11,22 +11,22 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The event loops of a process. */
+/** Creates the Vert.x event loops of a process. */
 public final class EventLoops {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
     private static final int BLOCKING_THREADS = 4;
 
-    /** A look at whether a loop is blocked wakes an idle process up. */
+    /** Long, because each check for blocked event loops wakes an idle process. */
     private static final long BLOCKED_CHECK_MILLIS = 10_000;
 
     private static final long ACCEPTOR_SLEEP_HOURS = 1;
 
-    /** A container that comes back may have another address under its name. */
+    /** Short, because a restarted container may have a new IP address under the same name. */
     private static final int NAME_CACHE_SECONDS = 1;
 
     private EventLoops() {}
 
-    /** Opens a loop for each part in this process, but no more than there are cores: further ones would only take turns. */
+    /** Opens one event loop per node in this process, but at most one per core. */
     public static Vertx open(int nodes) {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("vertx.disableDnsResolver", "true");
@@ -47,19 +47,19 @@ public final class EventLoops {
         return vertx;
     }
 
-    /** Tells the operator in one line; what the loop was doing goes to the debug log. */
+    /** Logs a one-line warning; the stack trace is logged at debug level. */
     static void logBlocked(BlockedThreadEvent event) {
         LOG.warn(
-                "This process has not answered for {} ms: its machine is too busy, or its disk too slow",
+                "The event loop has been blocked for {} ms: the machine is overloaded or the disk is slow",
                 TimeUnit.NANOSECONDS.toMillis(event.duration()));
         if (LOG.isDebugEnabled()) {
-            Throwable where = new Throwable("What it is doing");
+            Throwable where = new Throwable("Stack of the blocked thread");
             where.setStackTrace(event.thread().getStackTrace());
             LOG.debug("{}", event.thread().getName(), where);
         }
     }
 
-    /** A loop of Netty wakes up once a second to look for tasks, unless one is planned. */
+    /** A Netty event loop wakes up once per second unless it has a scheduled task. */
     private static void suppressAcceptorWakeups(Vertx vertx) {
         ScheduledFuture<?> _ = ((VertxInternal) vertx)
                 .acceptorEventLoopGroup()

@@ -2,14 +2,14 @@ package io.quorate.cli.node;
 
 import io.quorate.server.wiring.StartupException;
 
-/** A controller or a worker that can be started and stopped; used by one thread at a time. */
+/** A controller or worker that can be started and stopped. Used by one thread at a time. */
 public interface Node {
     String id();
 
-    /** Starts the part and returns when it answers on its ports. */
+    /** Starts the node and returns when it accepts connections. */
     void start() throws StartupException;
 
-    /** Stops it in order, within a bounded time; nothing happens when it does not run. */
+    /** Shuts the node down gracefully, with a timeout. Has no effect if it is not running. */
     void stop();
 
     boolean isRunning();

@@ -22,9 +22,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What settings mean for a controller and for a worker. */
+/** Computes the options that depend on several settings or on the environment, such as ports, addresses and paths. */
 public final class NodeOptions {
-    /** What REDIS_PORT says of a worker without such a port. */
+    /** The value of REDIS_PORT that disables the Redis protocol. */
     public static final String NO_REDIS = "off";
 
     private static final int CONTROLLER_PORT = 8_000;
@@ -37,15 +37,13 @@ public final class NodeOptions {
     private final Settings settings;
     private final boolean inImage;
 
-    /**
-     * @param inImage whether this is the container image, which keeps data under {@code /app/data}
-     */
+    /** @param inImage whether this is the container image, which stores data in {@code /app/data} */
     public NodeOptions(Settings settings, boolean inImage) {
         this.settings = settings;
         this.inImage = inImage;
     }
 
-    /** The host as it stands in an address: an IPv6 address in brackets, a wildcard as this machine itself. */
+    /** Returns the host for use in a URL: an IPv6 address in brackets, and loopback for a wildcard address. */
     public static String reachable(String host) {
         if (WILDCARD_HOSTS.contains(host)) {
             return "127.0.0.1";
@@ -53,12 +51,12 @@ public final class NodeOptions {
         return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     }
 
-    /** The options of the only worker of its process. */
+    /** Returns the options of a worker that has the process to itself. */
     public WorkerOptions worker() throws InvalidSettingsException {
         return worker(1);
     }
 
-    /** The options of one of so many workers in this process. */
+    /** Returns the options of a worker that shares the process's memory with other workers. */
     public WorkerOptions worker(int workersInProcess) throws InvalidSettingsException {
         int port = port(WORKER_PORT);
         return new WorkerOptions(
@@ -92,7 +90,6 @@ public final class NodeOptions {
                 settings.bytes(Setting.BACKUP_SPOOL));
     }
 
-    /** A controller's options. */
     public ControllerOptions controller() throws InvalidSettingsException {
         String id = settings.given(Setting.ID).orElse("c1");
         Optional<ControllerGroup> group = ControllerGroup.of(settings);
@@ -134,9 +131,9 @@ public final class NodeOptions {
     }
 
     /**
-     * Parts that share the setting have folders of their own in that folder, or one certificate for clients.
+     * Loads the certificate from {@code TLS_DIR/<id>} if that directory exists, otherwise from TLS_DIR.
      *
-     * @param announcedHost the host that the node announces without ADDRESS
+     * @param announcedHost the host that the node advertises if ADDRESS is not set
      */
     private Optional<NodeTls> encryption(Optional<String> id, Optional<String> announcedHost)
             throws InvalidSettingsException {
@@ -175,17 +172,16 @@ public final class NodeOptions {
     private int peerPort(int port) throws InvalidSettingsException {
         int peer = settings.givenNumber(Setting.PEER_PORT).orElse(port + PEER_PORT_OFFSET);
         if (peer > MAX_PORT) {
-            throw new InvalidSettingsException("The port for other processes would be " + peer + ", " + PEER_PORT_OFFSET
-                    + " above PORT, and the greatest is " + MAX_PORT + ": choose one with PEER_PORT.");
+            throw new InvalidSettingsException("The peer port would be " + peer + " (PORT + " + PEER_PORT_OFFSET
+                    + "), but the highest port is " + MAX_PORT + ". Set PEER_PORT.");
         }
         return peer;
     }
 
     /**
-     * The port for Redis clients of a worker.
+     * Returns the Redis port of a worker; empty if it has none.
      *
-     * @param given REDIS_PORT; empty if it is not set
-     * @param httpPort the worker's port for HTTP
+     * @param given REDIS_PORT, if it is set
      */
     public static OptionalInt redisPort(Optional<String> given, int httpPort) {
         if (given.isPresent()) {
@@ -212,16 +208,17 @@ public final class NodeOptions {
         return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
     }
 
-    /** With all addresses bound, the bound one says nothing to other machines: the host that clients use does. */
+    /** Other machines cannot connect to a wildcard address, so the host of ADDRESS is advertised instead. */
     private Optional<String> advertisedPeer(int peerPort) throws InvalidSettingsException {
         boolean wildcard = WILDCARD_HOSTS.contains(settings.text(Setting.HOST));
         if (settings.isGiven(Setting.ADVERTISE_PEER) || !wildcard) {
             return settings.given(Setting.ADVERTISE_PEER);
         }
         String address = settings.given(Setting.ADDRESS)
-                .orElseThrow(() -> new InvalidSettingsException("HOST is " + settings.text(Setting.HOST)
-                        + ", which says nothing of where others reach this worker: set ADDRESS as well, for example"
-                        + " ADDRESS=http://this-machine:8001."));
+                .orElseThrow(
+                        () -> new InvalidSettingsException("HOST is the wildcard address " + settings.text(Setting.HOST)
+                                + ", so other nodes need an address for this worker. Set ADDRESS, for example"
+                                + " ADDRESS=http://worker1:8001."));
         return Optional.of(Urls.host(address) + ":" + peerPort);
     }
 

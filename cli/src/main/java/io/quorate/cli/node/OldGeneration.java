@@ -7,19 +7,19 @@ import java.util.OptionalLong;
 import javax.management.NotificationEmitter;
 
 /**
- * Has old objects collected before they fill the heap. The JVM's serial collector waits until the heap has grown to its
- * limit, which on a large machine is gigabytes that nobody uses.
+ * Triggers a full collection whenever the old generation has grown substantially. The serial collector would wait until
+ * the heap reaches its maximum size, which wastes gigabytes on a large machine.
  */
 public final class OldGeneration {
     private static final String SERIAL_COLLECTORS_POOL = "Tenured Gen";
     private static final long MIN_GROWTH_BYTES = 32L << 20;
 
-    /** To collect among more than this takes a second or so: the JVM decides when that has to be. */
+    /** Above this size a full collection takes about a second, so its timing is left to the JVM. */
     private static final long MAX_USED_BYTES = 512L << 20;
 
     private OldGeneration() {}
 
-    /** Looks after this process from now on; with another collector there is nothing to do. */
+    /** Starts monitoring this process. Has no effect with other collectors. */
     public static void collectEarly() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(SERIAL_COLLECTORS_POOL))
@@ -39,13 +39,16 @@ public final class OldGeneration {
     }
 
     private static void armThreshold(MemoryPoolMXBean pool) {
-        // A threshold of 0 is none.
+        // A threshold of 0 disables the notification.
         pool.setUsageThreshold(
                 nextThreshold(pool.getUsage().getUsed(), pool.getUsage().getMax())
                         .orElse(0));
     }
 
-    /** With how many bytes to collect next, if so many are in use after a collection; empty to leave that to the JVM. */
+    /**
+     * Returns the usage that triggers the next collection, given the usage after the last one; empty to leave it to the
+     * JVM.
+     */
     static OptionalLong nextThreshold(long usedBytes, long maxBytes) {
         long next = usedBytes + Math.max(MIN_GROWTH_BYTES, usedBytes / 2);
         return usedBytes > MAX_USED_BYTES || next >= maxBytes ? OptionalLong.empty() : OptionalLong.of(next);

@@ -1,4 +1,4 @@
-/** A controller or a worker as something that is started, told to stop, and says when it cannot go on. */
+/** The lifecycle of a controller or worker in this process: options, startup, shutdown and automatic restart. */
 @NullMarked
 package io.quorate.cli.node;
 

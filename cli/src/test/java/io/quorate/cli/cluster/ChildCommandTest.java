@@ -16,7 +16,7 @@ class ChildCommandTest {
                 .containsExactly("-Xmx" + BYTES, "-Xmn" + (64L << 20), "-Xms" + (96L << 20));
     }
 
-    /** A JVM whose heap begins with more than it may have does not start. */
+    /** The JVM does not start if its initial heap exceeds the maximum. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xmx80m", "-Xms200m", "-Xmn32m", "-XX:MaxHeapSize=80m"})
     void aUserHeapOptionDisablesGenerationSizing(String option) {

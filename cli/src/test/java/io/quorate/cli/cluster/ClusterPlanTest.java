@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a folder's cluster consists of, the first time and afterwards. */
+/** The layout of a local cluster, at creation and after restarts. */
 class ClusterPlanTest {
 
     @TempDir
@@ -79,7 +79,7 @@ class ClusterPlanTest {
                 .containsEntry(Setting.WORKERS, "4");
     }
 
-    /** They may have been changed with {@code config set} since. */
+    /** The values may have been changed with {@code config set}. */
     @Test
     void anExistingClusterIsNotPassedItsInitialReplicaCount() throws Exception {
         ClusterPlan first = request(1, 4, Map.of("REPLICAS", "2")).create();

@@ -11,7 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a running {@code up} is told what to do. */
 class ControlPortTest {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final NodeProcess SELF = NodeProcess.of(ProcessHandle.current(), List.of("up"));

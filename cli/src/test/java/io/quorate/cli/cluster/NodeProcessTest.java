@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only the very process that a file names is taken for it, and signalled. */
+/** Only the recorded process is signalled, never one that reused its PID. */
 class NodeProcessTest {
     private static final List<String> COMMAND = List.of("sleep", "600");
     private static final Duration LIMIT = Duration.ofSeconds(30);

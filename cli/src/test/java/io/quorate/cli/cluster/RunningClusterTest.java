@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole cluster within this process. */
+/** A whole cluster embedded in this process. */
 class RunningClusterTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -107,7 +107,7 @@ class RunningClusterTest {
                 .asString("");
     }
 
-    /** The first of a row of ports that nobody has. */
+    /** Returns the first port of a free range. */
     private static int freePort() throws Exception {
         for (int port = 20_000; port < 60_000; port += 137) {
             if (isFree(port, 4) && isFree(port + 1_000, 4)) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code up --secure} makes before anything runs. */
+/** The files that {@code up --secure} creates before starting any node. */
 class SecurityFilesTest {
     @TempDir
     Path root;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
-/** The controllers of a cluster as {@code CONTROLLERS} writes them. */
+/** The parsed value of {@code CONTROLLERS}. */
 public record ControllerGroup(List<Member> members) {
     public ControllerGroup {
         members = List.copyOf(members);
@@ -14,24 +14,22 @@ public record ControllerGroup(List<Member> members) {
     /**
      * One controller.
      *
-     * @param id its id
-     * @param host the name or address under which all others reach it, an IPv6 address in brackets
-     * @param httpPort its port for clients and heartbeats
-     * @param peerPort its port for the other controllers
+     * @param host the name or address at which all other nodes reach it; an IPv6 address is in brackets
+     * @param httpPort the port for clients and heartbeats
+     * @param peerPort the port for the other controllers
      */
     public record Member(String id, String host, int httpPort, int peerPort) {
-        /** Its HTTP address. */
         public String http() {
             return "http://" + host + ":" + httpPort;
         }
 
-        /** As {@code CONTROLLERS} writes it. */
+        /** Formats the member as an entry of {@code CONTROLLERS}. */
         public String format() {
             return id + "@" + host + ":" + httpPort + ":" + peerPort;
         }
     }
 
-    /** Reads a value that {@link Setting#CONTROLLERS} accepts. */
+    /** Parses a value that {@link Setting#CONTROLLERS} accepts. */
     static ControllerGroup parse(String text) {
         return new ControllerGroup(SettingType.ListOf.split(text).stream()
                 .map(ControllerGroup::read)
@@ -41,7 +39,7 @@ public record ControllerGroup(List<Member> members) {
     private static Member read(String text) {
         Matcher matcher = SettingType.Controller.FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("no controller: " + text);
+            throw new IllegalArgumentException("invalid controller: " + text);
         }
         return new Member(
                 matcher.group(1),
@@ -50,17 +48,16 @@ public record ControllerGroup(List<Member> members) {
                 Integer.parseInt(matcher.group(4)));
     }
 
-    /** The controller with that id. */
     public Optional<Member> member(String id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }
 
-    /** As {@code CONTROLLERS} writes it. */
+    /** Formats the group as the value of {@code CONTROLLERS}. */
     public String format() {
         return members.stream().map(Member::format).collect(Collectors.joining(","));
     }
 
-    /** The group that the settings of a controller name, if they name one. */
+    /** Returns the configured group; empty if {@code CONTROLLERS} is not set. */
     public static Optional<ControllerGroup> of(Settings settings) {
         return settings.given(Setting.CONTROLLERS).map(ControllerGroup::parse);
     }

@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-/** What settings must not say together. */
+/** Validates combinations of settings. */
 final class CrossChecks {
     private static final int HEARTBEATS_BEFORE_DOWN = 3;
 
@@ -26,9 +26,8 @@ final class CrossChecks {
         boolean certain = settings.isGiven(Setting.REPLICAS)
                 || settings.number(Setting.WRITE_QUORUM) > Integer.parseInt(Setting.REPLICAS.defaultValue());
         if (either && certain && settings.number(Setting.WRITE_QUORUM) > settings.number(Setting.REPLICAS)) {
-            throw new InvalidSettingsException(
-                    settings.describe(Setting.WRITE_QUORUM) + ", but " + settings.describe(Setting.REPLICAS)
-                            + ": a quorum cannot be larger than the number of replicas; lower the one or raise the other.");
+            throw new InvalidSettingsException(settings.describe(Setting.WRITE_QUORUM) + ", but "
+                    + settings.describe(Setting.REPLICAS) + ". The write quorum cannot exceed the number of replicas.");
         }
     }
 
@@ -36,7 +35,7 @@ final class CrossChecks {
         long interval = settings.millis(Setting.HEARTBEAT_INTERVAL);
         if (settings.millis(Setting.HEARTBEAT_TIMEOUT) < HEARTBEATS_BEFORE_DOWN * interval) {
             throw new InvalidSettingsException(settings.describe(Setting.HEARTBEAT_TIMEOUT) + ", but "
-                    + settings.describe(Setting.HEARTBEAT_INTERVAL) + ": the time-out must be at least "
+                    + settings.describe(Setting.HEARTBEAT_INTERVAL) + ". The timeout must be at least "
                     + HEARTBEATS_BEFORE_DOWN + " intervals.");
         }
     }
@@ -48,19 +47,19 @@ final class CrossChecks {
         ControllerGroup group = ControllerGroup.parse(settings.text(Setting.CONTROLLERS));
         int size = group.members().size();
         if (size != 1 && size != 3 && size != 5) {
-            throw new InvalidSettingsException(
-                    "CONTROLLERS names " + size + " controllers: a cluster has 1, 3 or 5 of them.");
+            throw new InvalidSettingsException("CONTROLLERS must list 1, 3 or 5 controllers, not " + size + ".");
         }
         if (group.members().stream().map(ControllerGroup.Member::id).distinct().count() != size) {
-            throw new InvalidSettingsException("CONTROLLERS names an id twice: give each controller its own.");
+            throw new InvalidSettingsException(
+                    "CONTROLLERS contains a duplicate ID. Give each controller a unique ID.");
         }
         String id = settings.given(Setting.ID).orElse("");
         if (group.member(id).isEmpty()) {
             throw new InvalidSettingsException(
                     id.isEmpty()
-                            ? "CONTROLLERS is given, but not which of them this one is: set ID."
+                            ? "CONTROLLERS is set, but ID is not. Set ID to this controller's entry."
                             : "ID is " + id
-                                    + ", which CONTROLLERS does not name: set ID to one of them, or add it there.");
+                                    + ", which is not in CONTROLLERS. Use one of the listed IDs, or add this one.");
         }
     }
 }

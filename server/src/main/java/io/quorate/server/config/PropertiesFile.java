@@ -13,15 +13,12 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Settings that stand in a file, for example {@code WRITE_QUORUM=2} or {@code write-quorum=2}.
+ * A settings file, with lines such as {@code WRITE_QUORUM=2} or {@code write-quorum=2}. Controllers and workers can
+ * share one file; each ignores the settings of the other role.
  *
- * <p>One file may serve controllers and workers: each takes what it has.
- *
- * @param name the file's name, for messages
- * @param values what stands in it
+ * @param name the file name, for messages
  */
 public record PropertiesFile(String name, Map<Setting, String> values) {
-    /** No file. */
     public static final PropertiesFile NONE = new PropertiesFile("", Map.of());
 
     private static final long MAX_BYTES = 1 << 20;
@@ -30,26 +27,27 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
         values = Map.copyOf(values);
     }
 
-    /** Reads the file; refused when it cannot be read or names something that is no setting. */
+    /** Reads the file, and fails if it is unreadable or contains an unknown setting. */
     public static PropertiesFile read(Path file) throws InvalidSettingsException {
         EnumMap<Setting, String> values = new EnumMap<>(Setting.class);
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new InvalidSettingsException(file + " is longer than 1 MiB: that is no file of settings.");
+                throw new InvalidSettingsException(file + " is larger than 1 MiB, too large for a settings file.");
             }
             String text = TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file)));
             for (SettingLines.Line line : SettingLines.read(text)) {
                 Setting setting = Setting.forFileKey(line.name())
-                        .orElseThrow(() -> new InvalidSettingsException(file + ", line " + line.number() + ", names '"
-                                + line.name() + "', which is no setting: remove it, or see --help for the names."));
+                        .orElseThrow(() ->
+                                new InvalidSettingsException(file + ", line " + line.number() + ": unknown setting '"
+                                        + line.name() + "'. Remove it, or see --help for the valid names."));
                 values.put(setting, line.value());
             }
             checkLegacyDataDirectory(file, text, values);
         } catch (CharacterCodingException noText) {
-            throw new InvalidSettingsException(file + " is not in UTF-8: save it so.");
+            throw new InvalidSettingsException(file + " is not valid UTF-8. Save it as UTF-8.");
         } catch (IOException e) {
-            throw new InvalidSettingsException("Cannot read the settings in " + file + " (" + e
-                    + "): name a file with lines such as WRITE_QUORUM=2 with --config.");
+            throw new InvalidSettingsException("Cannot read the settings file " + file + " (" + e
+                    + "). --config expects a file with lines such as WRITE_QUORUM=2.");
         } catch (SettingLines.AmbiguousLineException ambiguous) {
             throw new InvalidSettingsException(file + ", " + ambiguous.getMessage() + ".");
         }
@@ -57,8 +55,8 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
     }
 
     /**
-     * Release 0.1 took quotes and comments for a part of the value. Data that is in a folder with such a name is not to be
-     * left behind in silence.
+     * Release 0.1 treated quotes and comments as part of the value. Data in a directory with such a name must not be
+     * silently abandoned.
      */
     private static void checkLegacyDataDirectory(Path file, String text, Map<Setting, String> values)
             throws IOException, InvalidSettingsException {
@@ -75,8 +73,8 @@ public record PropertiesFile(String name, Map<Setting, String> values) {
                     && !directory.isEmpty()
                     && Files.isDirectory(Path.of(directory))) {
                 throw new InvalidSettingsException("DATA_DIR in " + file + " is " + values.get(Setting.DATA_DIR)
-                        + ", and data is in a folder named " + directory
-                        + ", as the line was read before: move that folder.");
+                        + ", but an earlier release read that line as " + directory
+                        + " and stored data there. Rename that directory.");
             }
         }
     }

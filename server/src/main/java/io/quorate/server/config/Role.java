@@ -1,12 +1,10 @@
 package io.quorate.server.config;
 
-/** What a process is, as far as its settings go. */
+/** The kind of process that a setting applies to. */
 public enum Role {
-    /** A controller. */
     CONTROLLER("a controller"),
-    /** A worker. */
     WORKER("a worker"),
-    /** A whole cluster started at once. */
+    /** {@code quorate up}, which passes each setting on to the nodes that it applies to. */
     CLUSTER("a cluster");
 
     private final String shown;

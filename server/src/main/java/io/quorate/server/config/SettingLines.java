@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lines such as {@code WRITE_QUORUM=2}, with the quotes, comments and backslashes with which systemd, Docker, shells and
- * Java's properties have them. What these take for different things is refused.
+ * Parses lines such as {@code WRITE_QUORUM=2}, with the quotes, comments and backslashes of systemd, Docker, shells and
+ * Java properties. Syntax that these interpret differently is rejected.
  */
 public final class SettingLines {
     private static final Pattern IGNORED = Pattern.compile("\\s*([#!;].*)?");
@@ -25,14 +25,13 @@ public final class SettingLines {
     private SettingLines() {}
 
     /**
-     * One of them.
+     * One assignment.
      *
-     * @param number of its first line, from 1
-     * @param name as it is written
+     * @param number the line on which it starts, counted from 1
      */
     public record Line(int number, String name, String value) {}
 
-    /** What a file says, in its order. */
+    /** Returns the assignments in file order. */
     public static List<Line> read(String text) throws AmbiguousLineException {
         List<String> lines = text.lines().toList();
         List<Line> read = new ArrayList<>();
@@ -45,7 +44,8 @@ public final class SettingLines {
             while (CONTINUED.matcher(line).matches() && i + 1 < lines.size()) {
                 String next = lines.get(++i).strip();
                 if (isSetting(next)) {
-                    throw new AmbiguousLineException(number, "ends with a backslash, and the next one is a setting");
+                    throw new AmbiguousLineException(
+                            number, "ends with a backslash, but the next line is another setting");
                 }
                 line = line.substring(0, line.length() - 1) + next;
             }
@@ -76,23 +76,23 @@ public final class SettingLines {
                 ? doubleQuoted.group(1)
                 : TRAILING_COMMENT.matcher(raw).replaceFirst("");
         if (!doubleQuoted.matches() && UNESCAPED_QUOTE.matcher(text).find()) {
-            throw new AmbiguousLineException(number, "has a quote within its value");
+            throw new AmbiguousLineException(number, "has a quote inside its value");
         }
         if (VARIABLE.matcher(text).find()) {
-            throw new AmbiguousLineException(number, "names a variable, which only a shell would replace");
+            throw new AmbiguousLineException(number, "refers to a variable, which only a shell would expand");
         }
         if (UNICODE_ESCAPE.matcher(text).find()) {
-            throw new AmbiguousLineException(number, "has the code of a letter, which only some programs read");
+            throw new AmbiguousLineException(number, "has a Unicode escape, which only some programs decode");
         }
         return ESCAPED_SYMBOL.matcher(text).replaceAll("$1");
     }
 
-    /** A line that programs take for different things. */
+    /** A line that different programs would interpret differently. */
     public static final class AmbiguousLineException extends Exception {
         private static final long serialVersionUID = 1L;
 
         AmbiguousLineException(int number, String what) {
-            super("line " + number + " " + what + ": write the value as it is, in single quotes");
+            super("line " + number + " " + what + "; write the literal value in single quotes");
         }
     }
 }

@@ -10,19 +10,18 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a setting's value is written, and which values there are. */
+/** The syntax and range of a setting's value. */
 public sealed interface SettingType {
-    /** Completes "it must be …". */
+    /** Describes the valid values; completes the sentence "It must be …". */
     String expected();
 
-    /** Whether the text is such a value. */
     boolean accepts(String text);
 
-    /** Any text without control characters, and without U+FFFD, which a JVM has for bytes that it could not read. */
+    /** Any text without control characters or U+FFFD, which the JVM substitutes for undecodable bytes. */
     record Text() implements SettingType {
         @Override
         public String expected() {
-            return "text in UTF-8 without control characters";
+            return "UTF-8 text without control characters";
         }
 
         @Override
@@ -31,13 +30,13 @@ public sealed interface SettingType {
         }
     }
 
-    /** The id of a process. */
+    /** A node ID. */
     record Id() implements SettingType {
         private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
         @Override
         public String expected() {
-            return "1 to 64 letters, digits, '.', '_' or '-', a letter or digit first";
+            return "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
         }
 
         @Override
@@ -46,7 +45,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** One of a few words. */
+    /** One of a fixed set of words, in any letter case. */
     record Choice(List<String> words) implements SettingType {
         public Choice {
             words = List.copyOf(words);
@@ -63,14 +62,14 @@ public sealed interface SettingType {
         }
     }
 
-    /** Yes or no, also as other programs say it. */
+    /** A boolean, in any of the common spellings. */
     record Bool() implements SettingType {
         private static final Set<String> YES = Set.of("yes", "true", "on", "1");
         private static final Set<String> NO = Set.of("no", "false", "off", "0");
 
         @Override
         public String expected() {
-            return "yes or no; true, on, 1 and false, off, 0 are the same";
+            return "yes or no (also true, on, 1 or false, off, 0)";
         }
 
         @Override
@@ -83,7 +82,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** A whole number. */
+    /** An integer in an inclusive range. */
     record IntRange(int min, int max) implements SettingType {
         @Override
         public String expected() {
@@ -96,7 +95,6 @@ public sealed interface SettingType {
         }
     }
 
-    /** A power of two. */
     record PowerOfTwo(int max) implements SettingType {
         @Override
         public String expected() {
@@ -109,7 +107,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** A time in seconds or with a unit, fractions allowed. */
+    /** A duration in seconds or with a unit. Fractions are allowed. */
     record Time(long minMillis, long maxMillis) implements SettingType {
         private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)\\s*(|ms|s|m|h|d)");
 
@@ -127,7 +125,7 @@ public sealed interface SettingType {
         public static long millis(String text) {
             Matcher matcher = TIME.matcher(text);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("no time: " + text);
+                throw new IllegalArgumentException("invalid duration: " + text);
             }
             long unitMillis = switch (matcher.group(2)) {
                 case "ms" -> 1;
@@ -146,7 +144,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** A number of bytes, with a unit if wanted. */
+    /** A number of bytes with an optional unit. All units are powers of 1024. */
     record Size(long minBytes, long maxBytes) implements SettingType {
         private static final Pattern SIZE = Pattern.compile("(\\d{1,30}(?:\\.\\d{1,9})?)\\s*(|b|[kmgt]i?b?)");
 
@@ -165,7 +163,7 @@ public sealed interface SettingType {
         public static long bytes(String text) {
             Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("no size: " + text);
+                throw new IllegalArgumentException("invalid size: " + text);
             }
             int shift = matcher.group(2).isEmpty()
                     ? 0
@@ -185,14 +183,14 @@ public sealed interface SettingType {
     }
 
     /**
-     * The HTTP address of a process.
+     * The HTTP URL of a node.
      *
-     * @param tls whether it may begin with https
+     * @param tls whether https is allowed
      */
     record HttpAddress(boolean tls) implements SettingType {
         @Override
         public String expected() {
-            return "an HTTP address such as http://localhost:8001" + (tls ? " or https://localhost:8001" : "");
+            return "a URL such as http://localhost:8001" + (tls ? " or https://localhost:8001" : "");
         }
 
         @Override
@@ -214,13 +212,12 @@ public sealed interface SettingType {
         }
     }
 
-    /** A host and a port. */
     record HostAndPort() implements SettingType {
         private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^\\[\\]:/@,\\s]+):(\\d{1,5})");
 
         @Override
         public String expected() {
-            return "a host and a port such as worker1:9001";
+            return "a host and port such as worker1:9001";
         }
 
         @Override
@@ -232,7 +229,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** One member of a group of controllers: {@code id@host:http-port:peer-port}. */
+    /** A member of the controller group: {@code id@host:http-port:peer-port}. */
     record Controller() implements SettingType {
         static final Pattern FORM = Pattern.compile(
                 "([A-Za-z0-9][A-Za-z0-9._-]{0,63})@(\\[[0-9a-fA-F:.]+]|[^\\[\\]:/@,\\s]+):(\\d+):(\\d+)");
@@ -250,11 +247,11 @@ public sealed interface SettingType {
         }
     }
 
-    /** Several values with commas between them. */
+    /** A comma-separated list. */
     record ListOf(SettingType each, int max) implements SettingType {
         @Override
         public String expected() {
-            return "up to " + max + " with commas between them, each " + each.expected();
+            return "a comma-separated list of up to " + max + " entries, each " + each.expected();
         }
 
         @Override
@@ -271,7 +268,7 @@ public sealed interface SettingType {
         }
     }
 
-    /** What one of two forms accepts. */
+    /** A value of either type. */
     record Either(SettingType first, SettingType second) implements SettingType {
         @Override
         public String expected() {

@@ -6,15 +6,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of one process, each taken from the first place that has it: flag, environment, file, default. */
+/**
+ * The validated settings of one process. The precedence is flag, environment variable, file, default. The typed
+ * accessors return the default for a setting that is not set.
+ */
 public final class Settings {
     private final Map<Setting, Given> given;
 
     /**
-     * A value that somebody gave.
+     * An explicitly set value.
      *
-     * @param value as it was written
-     * @param source where it stands, for a sentence: "from the environment"
+     * @param source its origin, for messages: "from the environment"
      */
     record Given(String value, String source) {}
 
@@ -23,12 +25,10 @@ public final class Settings {
     }
 
     /**
-     * Takes each setting of the role from the first place that has it. An empty value counts as none.
+     * Resolves and validates every setting of the role. An empty value counts as unset, and environment variables that
+     * are not settings are ignored.
      *
-     * @param flags what the command line gave
-     * @param environment the environment's variables; those that are no settings are passed over
-     * @param file a properties file that was read
-     * @throws InvalidSettingsException when a value is none of those allowed, or two contradict each other
+     * @throws InvalidSettingsException if a value is invalid or two values conflict
      */
     public static Settings of(
             Role role, Map<Setting, String> flags, Map<String, String> environment, PropertiesFile file)
@@ -62,68 +62,61 @@ public final class Settings {
 
     private static void check(Setting setting, Given given) throws InvalidSettingsException {
         if (!setting.type().accepts(given.value())) {
-            String instead = setting.defaultValue().isEmpty() ? "" : " Unset, it is " + setting.defaultValue() + ".";
+            String instead = setting.defaultValue().isEmpty() ? "" : " The default is " + setting.defaultValue() + ".";
             throw new InvalidSettingsException(setting.variable() + " is '" + given.value() + "' (" + given.source()
                     + "): it must be " + setting.type().expected() + "." + instead);
         }
     }
 
-    /** Whether somebody gave it. */
+    /** Whether the setting was set explicitly. */
     public boolean isGiven(Setting setting) {
         return given.containsKey(setting);
     }
 
-    /** The value that somebody gave. */
+    /** Returns the explicitly set value, ignoring the default. */
     public Optional<String> given(Setting setting) {
         return Optional.ofNullable(given.get(setting)).map(Given::value);
     }
 
-    /** The whole number that somebody gave. */
     public Optional<Integer> givenNumber(Setting setting) {
         return given(setting).map(Integer::valueOf);
     }
 
-    /** The value or the default, for a setting that has one. */
     public String text(Setting setting) {
         return given(setting).orElse(setting.defaultValue());
     }
 
-    /** The word or the default, in small letters. */
+    /** Returns the value in lower case. */
     public String word(Setting setting) {
         return text(setting).toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the value or the default is yes. */
     public boolean isYes(Setting setting) {
         return SettingType.Bool.isYes(text(setting));
     }
 
-    /** The whole number or the default. */
     public int number(Setting setting) {
         return Integer.parseInt(text(setting));
     }
 
-    /** The seconds or the default, as milliseconds. */
     public long millis(Setting setting) {
         return SettingType.Time.millis(text(setting));
     }
 
-    /** The size or the default, in bytes. */
     public long bytes(Setting setting) {
         return SettingType.Size.bytes(text(setting));
     }
 
-    /** What a text means as the value of a setting that is a size, in bytes. */
+    /** Parses a size such as {@code 64MiB}. */
     public static long bytes(String size) {
         return SettingType.Size.bytes(size);
     }
 
-    /** The values with commas between them, or the default's. */
     public List<String> list(Setting setting) {
         return SettingType.ListOf.split(text(setting));
     }
 
-    /** Name, value and place of a setting, for a sentence. */
+    /** Describes the value and its origin, for messages. */
     String describe(Setting setting) {
         Given value = given.get(setting);
         return setting.variable() + " is " + text(setting)

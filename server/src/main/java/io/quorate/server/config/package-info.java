@@ -1,4 +1,4 @@
-/** The settings of controller and worker: their names, ranges and defaults, and where their values come from. */
+/** The settings of controllers and workers: their declarations, sources and validation. */
 @NullMarked
 package io.quorate.server.config;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files of settings as other programs take them, too. */
+/** Settings files in the syntax of systemd, Docker, shells and Java properties. */
 @SuppressWarnings("NullAway.Init")
 class PropertiesFileTest {
     @TempDir

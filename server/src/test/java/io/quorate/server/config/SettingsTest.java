@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Where settings come from, and what is refused. */
+/** Precedence and validation of settings. */
 class SettingsTest {
 
     @TempDir
     Path directory;
 
-    /** Empty text stands for a place that does not have it. */
+    /** An empty string means that the source does not set the value. */
     @ParameterizedTest
     @CsvSource({
         "1.5, 3, 4, 1500",

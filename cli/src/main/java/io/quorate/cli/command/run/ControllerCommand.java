@@ -17,10 +17,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate controller}: one controller as this process. */
+/** {@code quorate controller}: runs one controller in this process. */
 @Command(
         name = "controller",
-        description = "Runs one controller in this process until it is told to stop (SIGTERM, Ctrl-C).",
+        description = {
+            "Runs one controller, or manages the controller group.",
+            "Without a subcommand, it runs in the foreground until SIGTERM or Ctrl-C."
+        },
         subcommands = {
             ControllerGroupCommands.Members.class,
             ControllerGroupCommands.Add.class,
@@ -46,6 +49,7 @@ public final class ControllerCommand implements Callable<Integer> {
         NodeRunner run = new NodeRunner(vertx, output);
         EmbeddedController node = new EmbeddedController(vertx, options, run::exited);
         return run.run(
-                node, () -> output.event("started", "Controller " + node.id() + " answers at " + node.httpAddress()));
+                node,
+                () -> output.event("started", "Controller " + node.id() + " is listening on " + node.httpAddress()));
     }
 }

@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code quorate down}: everything of a cluster stops; its data stays. */
-@Command(name = "down", description = "Stops everything of a cluster; its data stays.")
+/** {@code quorate down}. */
+@Command(name = "down", description = "Stops the local cluster. Its data is retained.")
 public final class Down implements Callable<Integer> {
     @Mixin
     private Output output = new Output();

@@ -5,16 +5,16 @@ import io.quorate.server.config.MemoryBudget;
 import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 
-/** What a process is told by where it runs. */
+/** Facts about the environment that the process runs in. */
 final class HostEnvironment {
     private HostEnvironment() {}
 
-    /** Whether this is the container image, which says so. */
+    /** Whether the process runs in the container image, which sets {@code QUORATE_IMAGE}. */
     static boolean inImage() {
         return "1".equals(System.getenv("QUORATE_IMAGE"));
     }
 
-    /** Says that there is less memory than was asked for, or much less than usual. */
+    /** Warns if the heap cannot hold an explicit MEMORY, or half of the default. */
     static void warnIfLowMemory(Settings settings, MemoryBudget share, int workersPerProcess, Output output) {
         long wanted = settings.bytes(Setting.MEMORY);
         if (settings.isGiven(Setting.MEMORY) || share.tableBytes() < wanted / 2) {

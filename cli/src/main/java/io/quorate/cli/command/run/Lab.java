@@ -18,13 +18,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate lab}: a page on which to break a simulated cluster and see why nothing is lost. */
-@Command(name = "lab", description = "Opens a page on which you break a simulated cluster and see why nothing is lost.")
+/** {@code quorate lab}: serves a web page for injecting faults into a simulated cluster. */
+@Command(name = "lab", description = "Opens a web page for injecting faults into a simulated cluster.")
 public final class Lab implements Callable<Integer> {
     private static final int DEFAULT_PORT = 8800;
     private static final int MAX_PORT = 65_535;
 
-    /** Where the lab is unless somebody moves it. */
+    /** The default URL of the lab. */
     static final String ADDRESS = "http://localhost:" + DEFAULT_PORT + "/";
 
     @Mixin
@@ -33,31 +33,31 @@ public final class Lab implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "LINK",
-            description = "A link to a run, in quotes. Only what follows its # counts.")
+            description = "Link to a run, in quotes. Only the part after # is used.")
     private String link = "";
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "The port of the page; 0 for any. Default: " + DEFAULT_PORT + ".")
+            description = "Port to listen on; 0 picks a free one. Default: " + DEFAULT_PORT + ".")
     private int port = DEFAULT_PORT;
 
     @Option(
             names = "--bind",
             paramLabel = "HOST",
-            description = "The interface; 0.0.0.0 lets other machines in. Default: localhost.")
+            description = "Address to bind to; 0.0.0.0 allows remote access. Default: localhost.")
     private String bind = "localhost";
 
-    @Option(names = "--no-browser", description = "Only prints the address.")
+    @Option(names = "--no-browser", description = "Prints the URL without opening a browser.")
     private boolean noBrowser;
 
     @Override
     public Integer call() throws CommandFailedException, InterruptedException {
         String run = run();
         if (port < 0 || port > MAX_PORT) {
-            throw new CommandFailedException(ExitCode.USAGE, "--port is from 0 to " + MAX_PORT + ".");
+            throw new CommandFailedException(ExitCode.USAGE, "--port must be from 0 to " + MAX_PORT + ".");
         }
-        // The core's classes load while the server and the browser start.
+        // Loads the core's classes while the server and the browser start.
         Thread.ofPlatform()
                 .daemon()
                 .start(() -> Experiment.ofQuorate(0, Optional.empty()).runUntil(1_000));
@@ -67,20 +67,21 @@ public final class Lab implements Callable<Integer> {
             String address = "http://" + (at.getAddress().isAnyLocalAddress() ? "localhost" : host) + ":"
                     + server.port() + "/" + run;
             ShutdownHook.graceful(() -> {});
-            out.print("The lab is open at " + address, Map.of("address", address));
-            out.note("Nothing in it is real, so break what you like. Ctrl-C closes it.");
+            out.print("The lab is running at " + address, Map.of("address", address));
+            out.note("The cluster is simulated, so no real data is at risk. Press Ctrl-C to stop.");
             browse(address);
             Thread.currentThread().join();
         } catch (IOException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
-                    "The lab cannot listen at %s:%s (%s). If one is open there, use it; otherwise change --port or --bind."
+                    ("Cannot listen on %s:%s (%s). Use the lab that is already running there, or change"
+                                    + " --port or --bind.")
                             .formatted(bind, port, e.getMessage()));
         }
         return ExitCode.OK;
     }
 
-    /** The end of the address, from its # on. */
+    /** Returns the validated fragment of the link, including the {@code #}. */
     private String run() throws CommandFailedException {
         String text = link.replaceFirst("^(http[^#]*)?#?", "");
         try {
@@ -100,7 +101,7 @@ public final class Lab implements Callable<Integer> {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
             } catch (IOException _) {
-                out.note("No browser could be started: open the address yourself.");
+                out.note("Could not start a browser. Open the URL manually.");
             }
         }
     }

@@ -11,16 +11,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code stop}, {@code start}, {@code kill}, {@code pause} and {@code resume}: one part of a cluster. */
+/** The commands that act on one node of a local cluster. */
 public final class NodeCommands {
     private NodeCommands() {}
 
-    /** What is done to a part; answers a line that says what came of it. */
+    /** Acts on a node and returns a line for the user. */
     private interface Action {
         String apply(ClusterControl cluster, String node) throws CommandFailedException;
     }
 
-    /** A verb that names a part and does something to it. */
     abstract static class NodeCommand implements Callable<Integer> {
         private final Action action;
 
@@ -30,7 +29,7 @@ public final class NodeCommands {
         @Mixin
         private DataDirectoryOption data = new DataDirectoryOption();
 
-        @Parameters(paramLabel = "ID", description = "The part, for example w2 or c1.")
+        @Parameters(paramLabel = "ID", description = "Node ID, for example w2 or c1.")
         private String id = "";
 
         private NodeCommand(Action action) {
@@ -45,40 +44,35 @@ public final class NodeCommands {
         }
     }
 
-    /** {@code quorate stop}. */
-    @Command(name = "stop", description = "Stops a part in order.")
+    @Command(name = "stop", description = "Shuts down a node gracefully.")
     public static final class Stop extends NodeCommand {
         public Stop() {
             super(ClusterControl::stop);
         }
     }
 
-    /** {@code quorate start}. */
-    @Command(name = "start", description = "Starts a part that does not run.")
+    @Command(name = "start", description = "Starts a stopped node.")
     public static final class Start extends NodeCommand {
         public Start() {
             super(ClusterControl::start);
         }
     }
 
-    /** {@code quorate kill}. */
-    @Command(name = "kill", description = "Ends a part at once, as a crash would (SIGKILL); needs up --processes.")
+    @Command(name = "kill", description = "Kills a node (SIGKILL). Requires 'up --processes'.")
     public static final class Kill extends NodeCommand {
         public Kill() {
             super(ClusterControl::kill);
         }
     }
 
-    /** {@code quorate pause}. */
-    @Command(name = "pause", description = "Suspends a part (SIGSTOP); needs up --processes.")
+    @Command(name = "pause", description = "Pauses a node (SIGSTOP). Requires 'up --processes'.")
     public static final class Pause extends NodeCommand {
         public Pause() {
             super(ClusterControl::pause);
         }
     }
 
-    /** {@code quorate resume}. */
-    @Command(name = "resume", description = "Lets a paused part go on (SIGCONT); needs up --processes.")
+    @Command(name = "resume", description = "Resumes a paused node (SIGCONT). Requires 'up --processes'.")
     public static final class Resume extends NodeCommand {
         public Resume() {
             super(ClusterControl::resume);

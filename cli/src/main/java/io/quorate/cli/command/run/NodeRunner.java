@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A process that is one part: runs it until a signal ends it in order or it cannot go on. */
+/** Runs a single node in this process until a signal shuts it down or it fails. */
 final class NodeRunner {
     private static final long CLOSE_SECONDS = 2;
 
@@ -24,13 +24,12 @@ final class NodeRunner {
         this.output = output;
     }
 
-    /** Notes that the part ended by itself. */
     void exited(Node node, String line) {
         reason.set(line);
         exited.countDown();
     }
 
-    /** Runs the part; answers the exit code. */
+    /** Returns the exit code if the node fails. After a signal, the shutdown hook exits the process. */
     int run(Node node, Runnable onStarted) throws StartupException {
         ShutdownHook hook = ShutdownHook.graceful(node::stop);
         boolean started = false;
@@ -59,7 +58,7 @@ final class NodeRunner {
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
-            output.note("The event loops did not close in time; they end with the process.");
+            output.note("Timed out while closing the event loops.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

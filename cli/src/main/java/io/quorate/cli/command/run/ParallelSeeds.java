@@ -12,9 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 
-/** Runs the seeds of a range in order, some of them ahead of the others, one for each processor. */
+/** Runs a range of seeds in parallel, one per processor, and returns the results in seed order. */
 final class ParallelSeeds implements AutoCloseable {
-    /** A run with its report. */
     record Result(SeedRun run, SeedRun.Report report) {}
 
     private final ExecutorService pool;
@@ -24,7 +23,7 @@ final class ParallelSeeds implements AutoCloseable {
     private final long lastSeed;
     private long nextSeed;
 
-    /** Runs the seeds of a range that includes both of its ends. */
+    /** Both ends of the range are inclusive. */
     ParallelSeeds(long firstSeed, long lastSeed, LongFunction<SeedRun> runOf) {
         this.nextSeed = firstSeed;
         this.lastSeed = lastSeed;
@@ -32,7 +31,7 @@ final class ParallelSeeds implements AutoCloseable {
         this.pool = Executors.newFixedThreadPool(parallelism);
     }
 
-    /** The next one in order, once it has ended; empty after the last. */
+    /** Waits for the next result; empty after the last one. */
     Optional<Result> next() throws CommandFailedException {
         while (pending.size() < 2 * parallelism && nextSeed <= lastSeed) {
             SeedRun run = runOf.apply(nextSeed++);

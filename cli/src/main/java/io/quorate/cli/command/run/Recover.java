@@ -11,18 +11,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate controller recover}: the first step after the majority of the controllers is gone for good. */
+/** {@code quorate controller recover}: the first step after permanently losing a majority of the controllers. */
 @Command(
         name = "recover",
-        description = "Makes a stopped controller a group of its own, when the majority is gone for good.")
+        description = "Turns a stopped controller into a single-member group after the majority is permanently lost.")
 final class Recover implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    @Parameters(paramLabel = "DIR", description = "The DATA_DIR of the controller that is left.")
+    @Parameters(paramLabel = "DIR", description = "DATA_DIR of the surviving controller.")
     private Path directory = Path.of("");
 
-    @Option(names = "--yes", description = "Does it. Without this it only says what may be lost.")
+    @Option(names = "--yes", description = "Performs the recovery. Without it, only reports what may be lost.")
     private boolean confirmed;
 
     @Override
@@ -33,16 +33,18 @@ final class Recover implements Callable<Integer> {
                 String.join(
                         System.lineSeparator(),
                         "The log of " + found.id() + " ends in epoch " + found.epoch() + " at entry " + found.index()
-                                + ". It knows the workers " + String.join(", ", found.workers()) + ".",
-                        "What " + lost
-                                + " decided after that is lost: settings, drains, users, roles and tokens, revoked ones too.",
-                        "No key is touched: the workers are asked where the replicas are.",
+                                + ". Known workers: " + String.join(", ", found.workers()) + ".",
+                        "Changes that " + lost
+                                + " committed after that entry are lost: settings, drains, users, roles, tokens"
+                                + " and token revocations.",
+                        "No keys are modified; replica locations are rebuilt from the workers' reports.",
                         found.aside()
-                                .map(aside -> found.id() + " is a group of its own, and its former log is in " + aside
-                                        + ". Start it, then run 'quorate salvage'.")
-                                .orElse(
-                                        "Nothing was changed. Of several survivors take only one: that with the greatest epoch, then entry. Make sure that "
-                                                + lost + " will never start again, then repeat this with --yes.")),
+                                .map(aside -> found.id() + " is now a single-member group, and its previous log is in "
+                                        + aside + ". Start it, then run 'quorate salvage'.")
+                                .orElse("Nothing was changed. If several controllers survived, recover"
+                                        + " only the one with the highest epoch, then the highest entry."
+                                        + " Make sure that " + lost
+                                        + " will never start again, then repeat this command with --yes.")),
                 found);
         return ExitCode.OK;
     }

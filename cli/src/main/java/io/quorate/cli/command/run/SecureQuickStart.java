@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a secure cluster is used from this machine: lines to paste into a shell. No secret is in them. */
+/** Prints example commands for a secure local cluster. The commands contain no secrets. */
 final class SecureQuickStart {
     private static final String KEY = "greeting";
 
@@ -27,7 +27,7 @@ final class SecureQuickStart {
         this.secure = directory.secure();
     }
 
-    /** Shows them, and the password of an administrator who was made at this start. */
+    /** Also prints the administrator's password, if this startup created the user. */
     void print(Output out, Optional<String> newPassword) {
         List<String> text = new ArrayList<>();
         Map<String, Object> json = new LinkedHashMap<>();
@@ -36,11 +36,10 @@ final class SecureQuickStart {
         newPassword.ifPresent(password -> {
             json.put("user", SecurityFiles.ADMINISTRATOR);
             json.put("password", password);
-            text.add("sign in as     " + SecurityFiles.ADMINISTRATOR + ", with the password " + password
-                    + " (shown only now)");
+            text.add("user           " + SecurityFiles.ADMINISTRATOR + ", password " + password + " (shown only once)");
         });
         json.put("authority", secure.caCertificate().toString());
-        text.add("authority      " + secure.caCertificate() + " (have your browser trust it)");
+        text.add("CA certificate " + secure.caCertificate() + " (import it into your browser)");
         json.put("commands", commands());
         commands().forEach(command -> text.add("  " + command));
         out.print(String.join(System.lineSeparator(), text), json);
@@ -64,7 +63,7 @@ final class SecureQuickStart {
         return commands;
     }
 
-    /** Others can see the arguments of a program, and not its environment. */
+    /** Passes the token in the environment, because other users can see a process's arguments. */
     private String redisCli(String redis) {
         return "REDISCLI_AUTH=$("
                 + ShellLine.of("cut", "-d=", "-f2", secure.credentials().toString()) + ") "

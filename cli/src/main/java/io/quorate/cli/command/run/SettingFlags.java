@@ -13,13 +13,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** The flags of a verb that stand for settings: one for each row of the table. */
+/** Derives the flags of {@code up}, {@code controller} and {@code worker} from {@link Setting}. */
 public final class SettingFlags {
     private static final String CONFIG = "--config";
 
     private SettingFlags() {}
 
-    /** Adds a flag for each setting that such a process has. */
+    /** Adds a flag for each setting of the role, and {@code --config}. */
     public static void addTo(CommandSpec spec, Role role) {
         for (Setting setting : Setting.of(role)) {
             spec.addOption(OptionSpec.builder(setting.flag())
@@ -31,19 +31,18 @@ public final class SettingFlags {
         spec.addOption(OptionSpec.builder(CONFIG)
                 .paramLabel("FILE")
                 .type(Path.class)
-                .description(
-                        "A file of settings, such as WRITE_QUORUM=2 on a line. A flag wins over the environment, the environment over the"
-                                + " file, the file over the default.")
+                .description("Settings file with lines such as WRITE_QUORUM=2. Precedence: flag, environment"
+                        + " variable, file, default.")
                 .build());
     }
 
-    /** Doubles what picocli would take for a placeholder. */
+    /** Escapes {@code %}, which picocli treats as a format specifier. */
     private static String description(Setting setting) {
         String fallback = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
         return (setting.description() + fallback + " Variable: " + setting.variable() + ".").replace("%", "%%");
     }
 
-    /** The settings that the command line, the environment and the file name. */
+    /** Resolves the settings from the flags, the environment and the settings file. */
     static Settings settings(ParseResult parsed, Role role, Map<String, String> environment)
             throws InvalidSettingsException {
         EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
@@ -59,12 +58,11 @@ public final class SettingFlags {
         return Settings.of(role, flags, environment, file);
     }
 
-    /** Tells the logging how its lines are to look; before the first of them. */
+    /** Must be called before anything is logged. */
     static void configureLogging(Settings settings) {
         LogSetup.select(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL));
     }
 
-    /** As {@link #configureLogging(Settings)}, with the lines in a file. */
     static void configureLogging(Settings settings, Path file) {
         LogSetup.selectWithFile(settings.word(Setting.LOG_FORMAT), settings.word(Setting.LOG_LEVEL), file);
     }

@@ -31,13 +31,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate simulate}: a whole cluster under faults in virtual time, decided by a seed. */
+/** {@code quorate simulate}: deterministic simulation testing of a whole cluster. */
 @Command(
         name = "simulate",
         description = {
-            "Runs a whole cluster under faults in virtual time, all decided by a seed, and checks after every"
-                    + " event that its promises hold.",
-            "Exit codes: 0 all held, 2 the request was wrong, 3 a promise was broken."
+            "Runs a deterministic simulation of a cluster under faults.",
+            "A seed determines the whole run, in virtual time, and the guarantees are checked after"
+                    + " every event. Exit codes: 0 no violation, 2 invalid arguments, 3 a guarantee was violated."
         })
 public final class Simulate implements Callable<Integer> {
     private static final long MILLIS_PER_MINUTE = 60_000;
@@ -51,42 +51,48 @@ public final class Simulate implements Callable<Integer> {
     @Mixin
     private Output out = new Output();
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed. Default: a new one each time.")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed to run. Default: a random seed.")
     private @Nullable Long seed;
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "All seeds from A to B, until one breaks a promise.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "A..B",
+            description = "Runs the seeds from A to B, stopping at the first violation.")
     private @Nullable String seeds;
 
-    @Option(names = "--keep-going", description = "Goes on after a seed that broke a promise.")
+    @Option(names = "--keep-going", description = "Continues with the next seed after a violation.")
     private boolean keepGoing;
 
     @Option(
             names = "--minutes",
             paramLabel = "M",
             defaultValue = "3",
-            description = "How long faults are made, in simulated time; time to recover follows. Default: 3.")
+            description = "Simulated minutes of fault injection, followed by a recovery period. Default: 3.")
     private double minutes;
 
     @Option(
             names = "--faults",
             paramLabel = "N,N",
             split = ",",
-            description = "Makes only these of the faults that the seed plans, by their numbers; for one seed.")
+            description = "Injects only the faults with these numbers. Requires a single seed.")
     private @Nullable Set<Integer> faults;
 
-    @Option(names = "--no-shrink", description = "Does not look for a smaller set of faults after a broken promise.")
+    @Option(names = "--no-shrink", description = "Skips the search for a minimal set of faults after a violation.")
     private boolean noShrink;
 
-    @Option(names = "--coverage", description = "Prints at the end which faults met which steps of the protocol.")
+    @Option(names = "--coverage", description = "Reports which faults occurred during which protocol steps.")
     private boolean wantsCoverage;
 
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Writes everything that happens to this file, line by line; for one seed.")
+            description = "Writes every event to this file. Requires a single seed.")
     private @Nullable Path trace;
 
-    @Option(names = "--plant", paramLabel = "NAME", description = "Runs with a rule made wrong on purpose.")
+    @Option(
+            names = "--plant",
+            paramLabel = "NAME",
+            description = "Injects the named bug into the protocol, to test the checks.")
     private @Nullable String plant;
 
     @Option(
@@ -94,10 +100,10 @@ public final class Simulate implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "list",
             paramLabel = "all",
-            description = "Lists the rules that can be made wrong; with 'all', finds the first seed that reveals each.")
+            description = "Lists the bugs that can be injected; with 'all', finds the first seed that detects each.")
     private @Nullable String plants;
 
-    /** How to see each failure, which is told after everything else. */
+    /** A lab link for each failure, printed last. */
     private final List<String> links = new ArrayList<>();
 
     @Override
@@ -109,26 +115,26 @@ public final class Simulate implements Callable<Integer> {
 
     private int simulate() throws CommandFailedException {
         if (minutes <= 0 || minutes > MAX_MINUTES) {
-            throw usageError("--minutes is more than 0 and at most " + MAX_MINUTES + ".");
+            throw usageError("--minutes must be greater than 0 and at most " + MAX_MINUTES + ".");
         }
         String wanted = plants;
         if (wanted != null) {
             return switch (wanted) {
                 case "list" -> listInjectedBugs();
                 case "all" -> searchInjectedBugs();
-                default -> throw usageError("--plants takes nothing, or 'all'.");
+                default -> throw usageError("--plants accepts no value other than 'all'.");
             };
         }
         Range range = range();
         Path file = trace;
         if (file != null) {
             if (range.first() != range.last()) {
-                throw usageError("--trace is for one seed.");
+                throw usageError("--trace requires a single seed.");
             }
             return runWithTrace(run(range.first(), injectedBug()), file);
         }
         if (faults != null && range.first() != range.last()) {
-            throw usageError("--faults is for one seed.");
+            throw usageError("--faults requires a single seed.");
         }
         return runSeeds(range, injectedBug());
     }
@@ -137,7 +143,7 @@ public final class Simulate implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** Seeds, both ends included. */
+    /** An inclusive range of seeds. */
     private record Range(long first, long last) {}
 
     private Range range() {
@@ -148,7 +154,7 @@ public final class Simulate implements Callable<Integer> {
             return new Range(number, number);
         }
         if (one != null) {
-            throw usageError("Give --seed or --seeds.");
+            throw usageError("Specify either --seed or --seeds, not both.");
         }
         int dots = text.indexOf("..");
         try {
@@ -157,15 +163,15 @@ public final class Simulate implements Callable<Integer> {
                 return range;
             }
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            // It is said below.
+            // Reported below.
         }
-        throw usageError("--seeds '" + text + "' is not two numbers such as 1..200, the lesser one first.");
+        throw usageError("--seeds must be an ascending range such as 1..200, not '" + text + "'.");
     }
 
     private Optional<InjectedBug> injectedBug() {
         return Optional.ofNullable(plant)
                 .map(name -> InjectedBug.named(name)
-                        .orElseThrow(() -> usageError("There is no plant '" + name + "': known are "
+                        .orElseThrow(() -> usageError("Unknown bug '" + name + "'. Valid names: "
                                 + Arrays.stream(InjectedBug.values())
                                         .map(InjectedBug::cliName)
                                         .collect(Collectors.joining(", "))
@@ -185,7 +191,7 @@ public final class Simulate implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Looks for the first seed that finds each plant; one that none of them finds is a violation of its own. */
+    /** Finds the first seed that detects each injected bug. An undetected bug counts as a violation. */
     private int searchInjectedBugs() throws CommandFailedException {
         int code = ExitCode.OK;
         for (InjectedBug each : InjectedBug.values()) {
@@ -245,7 +251,7 @@ public final class Simulate implements Callable<Integer> {
             }
         }
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        out.note("%d seeds in %.1f s: %.0f events a second, %.0f times as fast as time"
+        out.note("%d seeds in %.1f s: %.0f events per second, %.0f times real time"
                 .formatted(count, seconds, events / seconds, simulatedMillis / 1e3 / seconds));
         if (wantsCoverage) {
             CoverageTable.of(covered).forEach(out::note);
@@ -259,7 +265,7 @@ public final class Simulate implements Callable<Integer> {
             printResult(run, report);
             return report.failure().isPresent() ? ExitCode.VIOLATION : ExitCode.OK;
         } catch (IOException e) {
-            throw new CommandFailedException(ExitCode.FAILED, "The trace cannot be written: " + e.getMessage());
+            throw new CommandFailedException(ExitCode.FAILED, "Cannot write the trace: " + e.getMessage());
         }
     }
 
@@ -282,29 +288,29 @@ public final class Simulate implements Callable<Integer> {
                                 report.events(),
                                 report.faults(),
                                 report.operations(),
-                                report.failure().isPresent() ? "VIOLATION" : "all held"),
+                                report.failure().isPresent() ? "VIOLATION" : "passed"),
                 line);
         report.failure().ifPresent(broken -> explain(run, report, broken));
     }
 
     private void explain(SeedRun run, SeedRun.Report report, SeedRun.Failure broken) {
-        out.note("Seed %d broke a promise after %.3f s of simulated time, on %s, commit %s:"
+        out.note("Seed %d violated a guarantee after %.3f s of simulated time, on %s, commit %s:"
                 .formatted(run.seed(), report.simulatedMillis() / 1e3, run.topology(), Build.commit()));
         out.note("  " + broken.invariant().description());
         out.note("  " + broken.message());
         SeedRun smallest = noShrink || run.only().isPresent() ? run : new Shrinker(SHRINKING_RUNS).shrink(run);
         if (smallest.only().isPresent()) {
-            out.note("These faults are enough:");
+            out.note("These faults are sufficient to reproduce it:");
             smallest.faultLines().forEach(line -> out.note("  " + line));
         }
-        out.note("What happened last:");
+        out.note("Last events:");
         smallest.lastLines().forEach(last -> out.note("  " + last));
-        out.note("Again: quorate simulate --seed " + run.seed() + " --minutes " + minutes
+        out.note("Reproduce: quorate simulate --seed " + run.seed() + " --minutes " + minutes
                 + run.bug().map(each -> " --plant " + each.cliName()).orElse("")
                 + smallest.only().map(Simulate::asOption).orElse(""));
         links.add(LabLink.toFailure(Build.name(), smallest, smallest.equals(run) ? report : smallest.run())
                 .map(link -> "See it: quorate lab '" + Lab.ADDRESS + "#" + link + "'")
-                .orElse("The failure of seed " + run.seed() + " is beyond the ten minutes that the lab shows."));
+                .orElse("The failure of seed " + run.seed() + " occurs after the ten minutes that the lab shows."));
     }
 
     private static String asOption(Set<Integer> numbers) {

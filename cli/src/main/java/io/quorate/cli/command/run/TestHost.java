@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /**
- * {@code quorate test-host}: a process of the JUnit extension, which runs one part after the other, so that only the first
- * waits for a JVM.
+ * {@code quorate test-host}: a helper process of the JUnit extension. It runs one node at a time and is reused, so that
+ * only the first test waits for a JVM to start.
  *
- * <p>It reads a command from each line, with tabs between the words, and answers {@code done} or {@code refused} with the
- * reason. It ends with its input, and so with the JVM of the tests.
+ * <p>It reads one tab-separated command per line and replies {@code done}, or {@code refused} and the reason. It exits
+ * when stdin closes, and therefore with the test JVM.
  */
 @Command(name = "test-host", hidden = true)
 public final class TestHost implements Callable<Integer> {
@@ -66,7 +66,8 @@ public final class TestHost implements Callable<Integer> {
             case "ahead" -> InjectedFaults.advanceClocks(Long.parseLong(words.get(1)));
             case "cut" -> InjectedFaults.cut(Boolean.parseBoolean(words.get(1)));
             case "end" -> stop();
-            default -> throw new InvalidSettingsException("quorate-test and the runtime are of different releases.");
+            default ->
+                throw new InvalidSettingsException("quorate-test and the Quorate runtime have different versions.");
         }
     }
 

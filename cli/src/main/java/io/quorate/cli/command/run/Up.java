@@ -29,12 +29,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate up}: a whole cluster. */
+/** {@code quorate up}: runs a whole cluster on this machine. */
 @Command(
         name = "up",
         description = {
-            "Starts a cluster and looks after it until Ctrl-C or 'quorate down'.",
-            "Started again with the same folder, it is the same cluster with the same data."
+            "Starts a local cluster and runs it until Ctrl-C or 'quorate down'.",
+            "Restarting with the same data directory resumes the same cluster with its data."
         })
 public final class Up implements Callable<Integer>, RunningCluster.Events {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
@@ -52,43 +52,41 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     @Option(
             names = "--workers",
             paramLabel = "N",
-            description = "How many workers, 1 to 99. Default: 4, or as many as last time.")
+            description = "Number of workers, 1 to 99. Default: 4, or the previous number.")
     private @Nullable Integer workers;
 
     @Option(
             names = "--controllers",
             paramLabel = "N",
-            description = "How many controllers: 1, 3 or 5; this cannot be changed later. Default: 1.")
+            description = "Number of controllers: 1, 3 or 5. Cannot be changed later. Default: 1.")
     private @Nullable Integer controllers;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "HTTP port of the first controller; further ones at +100 …, workers at +1 …, peers 1000 above, Redis"
-                            + " clients of workers 1000 below."
-                            + " Default: 8000.")
+            description = "HTTP port of the first controller. Other controllers use PORT+100, +200, ... and"
+                    + " workers PORT+1, +2, ... Each node's peer port is 1000 higher, and each worker's"
+                    + " Redis port 1000 lower. Default: 8000.")
     private @Nullable Integer port;
 
     @Option(
             names = "--processes",
-            description =
-                    "Runs each part as its own process, which can be killed and paused. Its log is DIR/<id>/log.txt.")
+            description = "Runs each node in its own process, which can be killed or paused. Each logs to"
+                    + " DIR/<id>/log.txt.")
     private boolean processes;
 
     @Option(
             names = "--secure",
-            description =
-                    "Has everybody sign in, and come by TLS. The first time it makes certificates and the user admin, and shows"
-                            + " the password; the cluster then stays so.")
+            description = "Requires authentication and TLS. The first run creates the certificates and the"
+                    + " user admin, and prints the password. The cluster stays secure on later runs.")
     private boolean secure;
 
     @Option(
             names = "--until-ready",
-            description = "Stops in order as soon as the cluster is ready, which shows how long a start takes.")
+            description = "Shuts down as soon as the cluster is ready; useful for measuring startup time.")
     private boolean untilReady;
 
-    /** For those who build a distribution: see {@link TrainingLoad}. */
+    /** Used when building a distribution; see {@link TrainingLoad}. */
     @Option(names = "--rehearse", hidden = true, paramLabel = "S")
     private @Nullable Integer trainingSeconds;
 
@@ -195,7 +193,7 @@ public final class Up implements Callable<Integer>, RunningCluster.Events {
     @Override
     public void nodeExited(String id, String line) {
         output.print(
-                id + " has ended: " + line + " Start it again with 'quorate start " + id + "'.",
+                id + " exited: " + line + " Restart it with 'quorate start " + id + "'.",
                 Map.of("event", "partEnded", "id", id, "line", line));
     }
 

@@ -17,10 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate worker}: one worker as this process. */
+/** {@code quorate worker}: runs one worker in this process. */
 @Command(
         name = "worker",
-        description = "Runs one worker in this process until it is told to stop (SIGTERM, Ctrl-C).",
+        description = "Runs one worker in the foreground until SIGTERM or Ctrl-C.",
         footer = "%nExample:%n  CONTROLLER=http://localhost:8000 ADDRESS=http://localhost:8001 ID=w1 quorate worker")
 public final class WorkerCommand implements Callable<Integer> {
     @Mixin
@@ -43,9 +43,9 @@ public final class WorkerCommand implements Callable<Integer> {
                 node,
                 () -> output.event(
                         "started",
-                        "Worker " + node.id() + " answers at " + node.httpAddress()
+                        "Worker " + node.id() + " is listening on " + node.httpAddress()
                                 + node.redisAddress()
-                                        .map(address -> ", Redis clients at " + address)
+                                        .map(address -> ", Redis protocol on " + address)
                                         .orElse("")));
     }
 }
