@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Interrupts a piece of work at each change that it makes on disk, and the recovery after that as well. */
 class CrashPointsTest {
     @Test
-    void nothingDurableIsLostWhereverTheCrashComes() throws IOException {
+    void noDurableRecordIsLostAtAnyCrashPoint() throws IOException {
         LogModel undisturbed = new LogModel();
         work(undisturbed);
         long operations = undisturbed.files().operations();

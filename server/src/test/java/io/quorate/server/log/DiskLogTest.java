@@ -59,7 +59,7 @@ class DiskLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void theLongestRecordsPassAndReleasedSegmentsAreUsedAgain(DirectWrites writes) throws IOException {
+    void maximumSizeRecordsAreWrittenAndReleasedSegmentsAreRecycled(DirectWrites writes) throws IOException {
         LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20).withDirectWrites(writes);
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
@@ -81,7 +81,7 @@ class DiskLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLogOfOneModeIsReadInTheOther(DirectWrites writes) throws IOException {
+    void aLogWrittenInOneIoModeIsReadableInBoth(DirectWrites writes) throws IOException {
         LogSettings settings = LogSettings.standard().withSegmentBytes(8 << 20);
         SharedLog log = open(settings.withDirectWrites(writes), 0);
         log.append(Bytes.utf8("a"));

@@ -15,7 +15,7 @@ class FormatVersionTest {
     private final LogHarness harness = new LogHarness(files);
 
     @Test
-    void aLogOfAnotherVersionIsRefusedWithOneLineAndNotTouched() throws IOException {
+    void anUnsupportedVersionIsRejectedWithoutChangingFiles() throws IOException {
         for (int version : new int[] {0, 2, 255}) {
             byte[] content = new byte[8_192];
             new BlockPrefix(version, 5).write(ByteBuffer.wrap(content), 0);
@@ -36,7 +36,7 @@ class FormatVersionTest {
     }
 
     @Test
-    void whatAnotherVersionLeftInARecycledFileDoesNotCount() throws IOException {
+    void staleBlocksOfAnotherVersionInARecycledFileAreIgnored() throws IOException {
         harness.openClean();
         harness.write(Bytes.utf8("a"));
         byte[] content = new byte[LogHarness.SMALL.segmentBytes()];

@@ -13,7 +13,7 @@ class FullDiskTest {
     private final LogHarness harness = new LogHarness(files);
 
     @Test
-    void onAFullDiskTheCurrentSegmentStillTakesRecords() throws IOException {
+    void theCurrentSegmentAcceptsRecordsOnAFullDisk() throws IOException {
         harness.openClean();
         files.limitTo(files.usedBytes() + 1_000);
 
@@ -27,7 +27,7 @@ class FullDiskTest {
     }
 
     @Test
-    void whatIsLeftOfADiskIsNotFilledInVain() throws IOException {
+    void preallocationIsNotAttemptedWithoutEnoughFreeSpace() throws IOException {
         harness.openClean();
         files.limitTo(files.usedBytes() + 1_000);
         files.tellFreeBytes();
@@ -40,7 +40,7 @@ class FullDiskTest {
     }
 
     @Test
-    void withoutRoomForASegmentTheWriterWaitsAndGoesOnWhenOldOnesAreReleased() throws IOException {
+    void aStarvedWriterResumesWhenOldSegmentsAreReleased() throws IOException {
         harness.openClean();
         for (int i = 1; i <= 20; i++) {
             harness.write(LogHarness.record(i, 3_000));
@@ -59,7 +59,7 @@ class FullDiskTest {
     }
 
     @Test
-    void theWriterGoesOnWhenTheDiskHasRoomAgain() throws IOException {
+    void aStarvedWriterResumesWhenDiskSpaceIsFreed() throws IOException {
         harness.openClean();
         files.limitTo(files.usedBytes());
         long appended = fillUntilStarved();
@@ -71,7 +71,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aLogThatCannotMakeItsFirstSegmentSaysSoAndLeavesTheOldOneAsItWas() throws IOException {
+    void openingOnAFullDiskFailsAndPreservesTheLog() throws IOException {
         harness.openClean();
         harness.write(LogHarness.record(1, 3_000));
         files.limitTo(files.usedBytes());
@@ -83,7 +83,7 @@ class FullDiskTest {
     }
 
     @Test
-    void renamesThatFailAreTriedAgain() throws IOException {
+    void failedRenamesAreRetried() throws IOException {
         harness.openClean();
         for (int i = 1; i <= 20; i++) {
             harness.write(LogHarness.record(i, 3_000));
@@ -100,7 +100,7 @@ class FullDiskTest {
     }
 
     @Test
-    void clientWritesLoseTheirRoomBeforeTheLogGivesUp() throws IOException {
+    void backpressureStartsBeforeTheLogFails() throws IOException {
         harness.openClean();
         assertThat(harness.log().hasCapacity()).isTrue();
         while (harness.log().hasCapacity()) {

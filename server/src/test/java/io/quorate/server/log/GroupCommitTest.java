@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
     @Test
-    void whatArrivesWhileABlockIsWrittenBecomesOneBlock() throws Exception {
+    void recordsAppendedDuringASyncShareTheNextBlock() throws Exception {
         GatedFiles files = new GatedFiles();
         CountDownLatch all = new CountDownLatch(1);
         LogListener listener = new LogListener() {
@@ -59,7 +59,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void recordsBeforeOneCallOfTheWriterShareABlock() throws Exception {
+    void recordsAppendedBeforeOneWriteCallShareABlock() throws Exception {
         GatedFiles files = new GatedFiles();
         RecoveredLog recovered = new LogOpener(
                         files, LogHarness.SMALL, new LogHarness(files), () -> LogHarness.IDENTITY)
@@ -78,7 +78,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void closingWritesWhatIsPending() throws Exception {
+    void closingWritesPendingRecords() throws Exception {
         GatedFiles files = new GatedFiles();
         LogHarness harness = new LogHarness(files);
         RecoveredLog recovered = new LogOpener(files, LogHarness.SMALL, harness, () -> LogHarness.IDENTITY)

@@ -19,7 +19,7 @@ class LogDamageTest {
     private final LogHarness harness = new LogHarness(files);
 
     @Test
-    void aFlippedBitInAnyBlockButTheLastIsDamage() throws IOException {
+    void aFlippedBitInAnyBlockButTheLastIsCorruption() throws IOException {
         writeRecords();
         List<SegmentInfo> segments = harness.log().segments();
         for (SegmentInfo segment : segments) {
@@ -35,7 +35,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aFlippedBitInTheLastBlockIsCutLikeATornOne() throws IOException {
+    void aFlippedBitInTheLastBlockIsTreatedAsATornWrite() throws IOException {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
         files.flip(SegmentNames.segment(last.segmentId()), (blocksIn(last) - 1) * 4_096 + 500, 3);
@@ -47,7 +47,7 @@ class LogDamageTest {
     }
 
     @Test
-    void afterAnOrderlyCloseEvenTheLastRecordsBlockCannotBeTakenForTorn() throws IOException {
+    void afterACleanCloseAnInvalidLastDataBlockIsCorruption() throws IOException {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
         harness.log().writeEnd();
@@ -57,7 +57,7 @@ class LogDamageTest {
     }
 
     @Test
-    void damageBehindALostLastBlockIsFoundByItsHeaderAlone() throws IOException {
+    void theHeaderOfAnInvalidLastBlockRevealsEarlierCorruption() throws IOException {
         writeRecords();
         SegmentInfo last = harness.log().segments().getLast();
         String name = SegmentNames.segment(last.segmentId());
@@ -71,7 +71,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aMissingSegmentInTheMiddleIsDamage() throws IOException {
+    void aMissingMiddleSegmentIsCorruption() throws IOException {
         writeRecords();
         SegmentInfo middle = harness.log().segments().get(1);
         files.remove(SegmentNames.segment(middle.segmentId()));
@@ -84,7 +84,7 @@ class LogDamageTest {
     }
 
     @Test
-    void missingSegmentsBesideSpareOnesAreDamage() throws IOException {
+    void spareFilesWithoutSegmentsAreCorruption() throws IOException {
         writeRecords();
         byte[] used = files.content(SegmentNames.segment(1));
         files.names().forEach(files::remove);
@@ -94,7 +94,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aSegmentOfAnotherLogIsDamageEvenIfItWouldFit() throws IOException {
+    void aSegmentOfAnotherLogIsCorruptionEvenIfItsNumbersMatch() throws IOException {
         FaultyLogFiles others = new FaultyLogFiles();
         LogHarness other = new LogHarness(others, LogHarness.SMALL, 77);
         writeRecords(other);
@@ -109,7 +109,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aSegmentThatLostItsEndIsDamage() throws IOException {
+    void aTruncatedSegmentIsCorruption() throws IOException {
         writeRecords();
         String name = SegmentNames.segment(1);
         byte[] content = files.content(name);
@@ -119,7 +119,7 @@ class LogDamageTest {
     }
 
     @Test
-    void anUnreadableSectorIsDamage() throws IOException {
+    void anUnreadableSectorIsCorruption() throws IOException {
         writeRecords();
         files.failReadsOf(
                 SegmentNames.segment(harness.log().segments().getLast().segmentId()));
@@ -128,7 +128,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aLogWhoseOnlySegmentHasLostItsBeginningIsNotTakenForANewOne() throws IOException {
+    void aLogWithACorruptFirstBlockIsNotMistakenForANewLog() throws IOException {
         harness.openClean();
         harness.write(LogHarness.record(1, RECORD_BYTES));
         files.flip(SegmentNames.segment(1), 30, 1);
@@ -137,7 +137,7 @@ class LogDamageTest {
     }
 
     @Test
-    void openingADamagedLogChangesNothing() throws IOException {
+    void openingACorruptLogChangesNothing() throws IOException {
         writeRecords();
         files.flip(SegmentNames.segment(2), 600, 1);
         long before = files.operations();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LogFailureTest {
     @Test
-    void aFailedSyncIsToldOnceAndThenEverythingIsRefused() throws Exception {
+    void aFailedSyncIsReportedOnceAndRejectsFurtherAppends() throws Exception {
         FaultyLogFiles files = new FaultyLogFiles();
         Listener listener = new Listener();
         SharedLog log = opened(files, listener);

@@ -16,7 +16,7 @@ class LogRecoveryTest {
     private final LogHarness harness = new LogHarness(files);
 
     @Test
-    void anEmptyFolderIsANewLog() throws IOException {
+    void anEmptyDirectoryIsANewLog() throws IOException {
         RecoveredLog.Clean clean = harness.openClean();
 
         assertThat(clean.firstSequence()).isEqualTo(1);
@@ -27,7 +27,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void sequenceNumbersGoOnAcrossRestarts() throws IOException {
+    void sequenceNumbersContinueAcrossRestarts() throws IOException {
         harness.openClean();
         assertThat(harness.write(Bytes.utf8("a"))).isEqualTo(1);
         assertThat(harness.write(Bytes.utf8("b"))).isEqualTo(2);
@@ -47,7 +47,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void recordsOfAllSizesComeBackInOrderOverManySegments() throws IOException {
+    void recordsOfAllSizesAreReplayedInOrderAcrossSegments() throws IOException {
         harness.openClean();
         for (int i = 1; i <= 200; i++) {
             harness.log().append(LogHarness.record(i, 1 + i * 59 % 12_000));
@@ -68,7 +68,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void restartsWithoutAppendsDoNotPileUpSegments() throws IOException {
+    void restartsWithoutAppendsDoNotAccumulateSegments() throws IOException {
         harness.openClean();
         harness.write(Bytes.utf8("a"));
         harness.write(Bytes.utf8("b"));
@@ -83,7 +83,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void recordsThatWereNotWrittenAreNotThere() throws IOException {
+    void unwrittenRecordsAreNotRecovered() throws IOException {
         harness.openClean();
         harness.write(Bytes.utf8("a"));
         harness.log().append(Bytes.utf8("b"));
@@ -92,7 +92,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void aBlockThatWasOnlyInTheCacheWhenItWasReadIsOnDiskAfterwards() throws IOException {
+    void recoveryMakesABlockFromThePageCacheDurable() throws IOException {
         harness.openClean();
         harness.write(Bytes.utf8("a"));
         files.losePowerAfter(1);
@@ -106,7 +106,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void strayFilesAreLeftAlone() throws IOException {
+    void unrelatedFilesAreIgnored() throws IOException {
         files.replace("notes.txt", new byte[] {1});
         files.replace("segment-1.log", new byte[] {2});
         files.replace("filling-0000000000000009.log", new byte[4_096]);
@@ -120,7 +120,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void recordsOfImpossibleLengthAreRefused() throws IOException {
+    void emptyAndOversizedRecordsAreRejected() throws IOException {
         harness.openClean();
 
         assertThatThrownBy(() -> harness.log().append(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
@@ -131,7 +131,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void aClosedLogRefusesAppends() throws IOException {
+    void aClosedLogRejectsAppends() throws IOException {
         harness.openClean();
         harness.log().close();
 

@@ -13,7 +13,7 @@ class RandomLogTest {
     private static final int STEPS = 150;
 
     @Test
-    void whateverHappensRecordsReportedDurableAreThereInOrderAndUnchanged() throws IOException {
+    void durableRecordsSurviveRandomFaultsInOrderAndUnchanged() throws IOException {
         long opened = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             try {

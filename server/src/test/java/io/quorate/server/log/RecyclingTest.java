@@ -13,7 +13,7 @@ class RecyclingTest {
     private final LogHarness harness = new LogHarness(files);
 
     @Test
-    void wholeSegmentsBelowTheReleasedSequenceGoAndOthersStay() throws IOException {
+    void onlyFullyReleasedSegmentsAreRecycled() throws IOException {
         harness.openClean();
         write(1, 42);
         List<SegmentInfo> before = harness.log().segments();
@@ -31,7 +31,7 @@ class RecyclingTest {
     }
 
     @Test
-    void theCurrentSegmentStaysHoweverMuchIsReleased() throws IOException {
+    void theCurrentSegmentIsNeverRecycled() throws IOException {
         harness.openClean();
         write(1, 42);
         harness.log().release(Long.MAX_VALUE);
@@ -42,7 +42,7 @@ class RecyclingTest {
     }
 
     @Test
-    void aSegmentStaysUntilTwoBlocksStandBehindIt() throws IOException {
+    void aSegmentIsRetainedUntilTwoBlocksFollowIt() throws IOException {
         harness.openClean();
         write(1, 5);
         while (harness.log().segments().getLast().firstSequence() < harness.durable()) {
@@ -59,7 +59,7 @@ class RecyclingTest {
     }
 
     @Test
-    void recycledFilesNeverBringTheirOldRecordsBack() throws IOException {
+    void recycledFilesNeverResurrectOldRecords() throws IOException {
         harness.openClean();
         long recycled = 0;
         for (int round = 0; round < 20; round++) {
@@ -78,7 +78,7 @@ class RecyclingTest {
     }
 
     @Test
-    void noMoreSparesAreKeptThanAskedFor() throws IOException {
+    void spareSegmentsAreLimited() throws IOException {
         harness.openClean();
         write(1, 60);
         harness.log().release(Long.MAX_VALUE);

@@ -19,7 +19,7 @@ class TornBlockTest {
     private static final int BLOCK_BYTES = 8_192;
 
     @Test
-    void aBlockTornAtAnyByteIsCutAndEverythingBeforeItStays() throws IOException {
+    void aBlockTornAtAnyByteIsDiscardedAndEarlierBlocksSurvive() throws IOException {
         for (int bytes = 0; bytes < BlockFormatV1.HEADER_BYTES + 40; bytes++) {
             survivesTear(Tear.prefix(bytes), 2);
         }
@@ -29,7 +29,7 @@ class TornBlockTest {
     }
 
     @Test
-    void aBlockOfWhichAnySectorsAreLostIsCut() throws IOException {
+    void aBlockWithMissingSectorsIsDiscarded() throws IOException {
         for (int sector = 0; sector <= writtenBytes() / Tear.SECTOR_BYTES; sector++) {
             survivesTear(Tear.hole(sector), 2);
             survivesTear(Tear.suffix((sector + 1) * Tear.SECTOR_BYTES), 2);
@@ -38,12 +38,12 @@ class TornBlockTest {
     }
 
     @Test
-    void aWholeBlockThatWasNeverReportedMayStay() throws IOException {
+    void aCompleteUnacknowledgedBlockMaySurvive() throws IOException {
         survivesTear(Tear.everything(), 3);
     }
 
     @Test
-    void whatWasCutNeverComesBack() throws IOException {
+    void aDiscardedBlockIsNeverResurrected() throws IOException {
         for (Tear firstTear : tears()) {
             for (Tear secondTear : List.of(Tear.nothing(), Tear.prefix(512), Tear.hole(0), Tear.everything())) {
                 cutTwice(firstTear, secondTear);
@@ -52,7 +52,7 @@ class TornBlockTest {
     }
 
     @Test
-    void theCutIsReportedInBytes() throws IOException {
+    void theDiscardedSizeIsReported() throws IOException {
         FaultyLogFiles files = tornLog(Tear.prefix(4_096));
 
         assertThat(new LogHarness(files).openClean().truncatedBytes()).isEqualTo(BLOCK_BYTES);

@@ -13,14 +13,14 @@ class LeadershipNotifierTest {
     }
 
     @Test
-    void aControllerIsNeverSaidToBeActiveAndNotActive() {
+    void activeElectedAndStandbyHaveDistinctMessages() {
         assertThat(line(true, "c1")).isEqualTo("Controller c1 is active, epoch 5");
         assertThat(line(false, "c1")).isEqualTo("Controller c1 is elected and takes over");
         assertThat(line(false, "c2")).isEqualTo("Controller c1 stands by; c2 is elected");
     }
 
     @Test
-    void withoutAnyItSaysWhatThatMeans() {
+    void theMessageWithoutALeaderExplainsTheImpact() {
         assertThat(LeadershipNotifier.line("c1", new Activity(false, 5, Optional.empty())))
                 .startsWith("No controller is active: workers serve on");
     }

@@ -64,7 +64,7 @@ class MembershipChangeTest {
     }
 
     @Test
-    void oneGrowsToFiveAndAnotherIsLeftWithEverything() {
+    void aGroupGrowsToFiveAndShrinksToOneWithoutLosingCommands() {
         try (GroupUnderTest group = group(1)) {
             group.commit("command", 6);
             List.of("c2", "c3", "c4", "c5").forEach(id -> add(group, id));
@@ -94,7 +94,7 @@ class MembershipChangeTest {
     }
 
     @Test
-    void aSurvivorGoesOnAloneAndThoseTakenForGoneEndWhenTheyReturn() throws Exception {
+    void aRecoveredControllerContinuesAloneAndFormerMembersStopWhenTheyReturn() throws Exception {
         try (GroupUnderTest group = group(3)) {
             group.commit("command", 6);
             group.awaitCommands(numbered("command", 6));

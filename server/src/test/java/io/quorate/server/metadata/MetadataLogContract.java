@@ -28,7 +28,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aControllerThatIsAloneBecomesActiveAndAppliesWhatItProposes() {
+    void aSingleControllerBecomesActiveAndAppliesItsProposals() {
         try (GroupUnderTest group = group(1)) {
             assertThat(group.active()).isEqualTo("c1");
             group.commit("a", 3);
@@ -37,7 +37,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void commandsAreAppliedInTheOrderInWhichTheyWereProposed() {
+    void commandsAreAppliedInProposalOrder() {
         try (GroupUnderTest group = group(1)) {
             String active = group.active();
             List<CompletableFuture<ProposalOutcome>> outcomes = new ArrayList<>();
@@ -52,7 +52,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void theOutcomeIsToldOnTheListenersThreadAfterTheCommandWasApplied() {
+    void theOutcomeIsReportedOnTheListenerThreadAfterTheCommandIsApplied() {
         try (GroupUnderTest group = group(1)) {
             RecordingListener listener = group.listener(group.active());
             CompletableFuture<List<String>> seen = new CompletableFuture<>();
@@ -67,7 +67,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void anEmptyCommandIsCommittedButNotHandedToTheListener() {
+    void anEmptyCommandIsCommittedButNotPassedToTheListener() {
         try (GroupUnderTest group = group(1)) {
             group.commit("a");
             group.commit("");
@@ -77,7 +77,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aCommandThatIsTooLargeIsRefused() {
+    void anOversizedCommandIsRejected() {
         try (GroupUnderTest group = group(1)) {
             String active = group.active();
             CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
@@ -98,7 +98,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aClosedLogRefusesAndIsClosedOnce() {
+    void aClosedLogRejectsProposalsAndCloseIsIdempotent() {
         try (GroupUnderTest group = group(1)) {
             group.active();
             MetadataLog log = group.log("c1");
@@ -117,7 +117,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void whatWasCommittedIsThereAfterARestartInALaterEpoch() {
+    void committedCommandsSurviveARestartIntoALaterEpoch() {
         try (GroupUnderTest group = group(1)) {
             group.commit("a", 20);
             long epoch = group.log("c1").activity().epoch();
@@ -130,7 +130,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aRestartGoesOnFromTheLastSnapshot() {
+    void aRestartResumesFromTheLatestSnapshot() {
         try (GroupUnderTest group = group(1, 10)) {
             group.commit("a", 35);
             Eventually.holds("three snapshots", () -> group.listener("c1").snapshots() >= 3);
@@ -153,7 +153,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aControllerThatHasCaughtUpWasToldWhatWasCommittedBeforeItsStart() {
+    void aCaughtUpControllerHasAppliedEverythingCommittedBeforeItsStartup() {
         try (GroupUnderTest group = group(3)) {
             group.commit("a", 5);
             String late = group.standby();
@@ -177,7 +177,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aPassiveControllerRefusesAndNamesTheActiveOne() {
+    void aStandbyRejectsProposalsAndNamesTheActiveController() {
         try (GroupUnderTest group = group(3)) {
             String active = group.active();
             CompletableFuture<ProposalOutcome> outcome = group.propose(group.standby(), "x");
@@ -186,7 +186,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void whenTheActiveControllerStopsAnotherTakesOverInALaterEpochWithAllThatWasCommitted() {
+    void failoverPreservesCommittedCommandsAndRaisesTheEpoch() {
         try (GroupUnderTest group = group(3)) {
             group.commit("a", 20);
             String first = group.active();
@@ -204,7 +204,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void aControllerThatFellBehindTheLogIsGivenASnapshot() {
+    void aControllerBehindTheCompactedLogReceivesASnapshot() {
         try (GroupUnderTest group = group(3, 10)) {
             group.commit("a", 5);
             String behind = group.standby();
@@ -221,7 +221,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void withoutAMajorityNothingIsCommittedAndNobodyStaysActive() {
+    void withoutAMajorityNothingIsCommittedAndTheLeaderStepsDown() {
         try (GroupUnderTest group = group(3)) {
             String active = group.active();
             group.running().stream().filter(id -> !id.equals(active)).forEach(group::stop);
@@ -232,7 +232,7 @@ abstract class MetadataLogContract {
     }
 
     @Test
-    void steppingDownHandsOverToAnother() {
+    void steppingDownTransfersLeadership() {
         try (GroupUnderTest group = group(3)) {
             String first = group.active();
             group.log(first).stepDown();

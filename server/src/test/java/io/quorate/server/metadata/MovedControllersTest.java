@@ -28,7 +28,7 @@ class MovedControllersTest {
     }
 
     @Test
-    void allAtOnceTheyFindEachOther() {
+    void theGroupRecoversWhenAllAddressesChangeAtOnce() {
         try (GroupUnderTest group = group()) {
             group.commit("before", 2);
         }
@@ -40,7 +40,7 @@ class MovedControllersTest {
     }
 
     @Test
-    void oneAfterTheOtherTheyGoOn() {
+    void theGroupStaysAvailableWhenAddressesChangeOneAtATime() {
         try (GroupUnderTest group = group()) {
             List<ControllerPeer> elsewhere = RatisGroups.peers(3);
             for (int i = 0; i < 3; i++) {
@@ -58,7 +58,7 @@ class MovedControllersTest {
     }
 
     @Test
-    void theAnswerOfAnotherControllerAtAnOldAddressDoesNotCount() throws ConnectException {
+    void aReplyFromAnotherControllerAtAStaleAddressIsRejected() throws ConnectException {
         RaftPeerId asked = RaftPeerId.valueOf("c2");
         RaftRpcReplyProto own =
                 RaftRpcReplyProto.newBuilder().setReplyId(asked.toByteString()).build();

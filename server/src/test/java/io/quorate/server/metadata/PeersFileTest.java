@@ -33,12 +33,12 @@ class PeersFileTest {
     private Path directory;
 
     @Test
-    void theTextOfVersion1StaysAsItIs() {
+    void version1MatchesTheGoldenText() {
         assertThat(PeersFile.encode(MEMBERSHIP)).isEqualTo(GOLDEN);
     }
 
     @Test
-    void theTextOfVersion2StaysAsItIs() throws IOException, MetadataLogException {
+    void version2MatchesTheGoldenText() throws IOException, MetadataLogException {
         PeersFile.write(directory, MEMBERSHIP.reconfigured());
 
         assertThat(PeersFile.in(directory))
@@ -47,14 +47,14 @@ class PeersFileTest {
     }
 
     @Test
-    void whatWasWrittenIsRead() throws IOException, MetadataLogException {
+    void theFileRoundTrips() throws IOException, MetadataLogException {
         assertThat(PeersFile.read(directory)).isEmpty();
         PeersFile.write(directory, MEMBERSHIP);
         assertThat(PeersFile.read(directory)).contains(MEMBERSHIP);
     }
 
     @Test
-    void everyChangedCharacterIsNoticed() throws IOException {
+    void everyChangedCharacterIsDetected() throws IOException {
         for (int i = 0; i < GOLDEN.length(); i++) {
             StringBuilder changed = new StringBuilder(GOLDEN);
             changed.setCharAt(i, '#');
@@ -64,7 +64,7 @@ class PeersFileTest {
     }
 
     @Test
-    void aNewerVersionIsNamed() throws IOException {
+    void aNewerVersionIsNamedInTheError() throws IOException {
         Files.writeString(PeersFile.in(directory), "quorate-controllers 3\nsomething else\n");
         assertThatExceptionOfType(MetadataLogException.class)
                 .isThrownBy(() -> PeersFile.read(directory))

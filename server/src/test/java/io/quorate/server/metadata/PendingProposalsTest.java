@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PendingProposalsTest {
     @Test
-    void theirNumberIsBounded() {
+    void theCountIsLimited() {
         PendingProposals open = new PendingProposals(2, 1_000);
         PendingProposal first = open.admit(Bytes.utf8("a"), outcome -> {}).orElseThrow();
         assertThat(open.admit(Bytes.utf8("b"), outcome -> {})).isPresent();
@@ -17,7 +17,7 @@ class PendingProposalsTest {
     }
 
     @Test
-    void theirBytesAreBounded() {
+    void theTotalSizeIsLimited() {
         PendingProposals open = new PendingProposals(100, 10);
         PendingProposal first = open.admit(Bytes.utf8("123456"), outcome -> {}).orElseThrow();
         assertThat(open.admit(Bytes.utf8("12345"), outcome -> {})).isEmpty();
@@ -27,7 +27,7 @@ class PendingProposalsTest {
     }
 
     @Test
-    void eachIsTakenOnce() {
+    void aProposalIsRemovedOnlyOnce() {
         PendingProposals open = new PendingProposals(2, 1_000);
         PendingProposal proposal = open.admit(Bytes.utf8("a"), outcome -> {}).orElseThrow();
         assertThat(open.remove(proposal)).isTrue();

@@ -58,34 +58,34 @@ class ProposerTest {
     }
 
     @Test
-    void aLeadershipLostBeforeTheAppendIsARefusalWithTheHint() {
+    void losingLeadershipBeforeTheAppendRejectsWithALeaderHint() {
         assertThat(propose(proposal -> CompletableFuture.failedFuture(notLeader()))
                         .join())
                 .isEqualTo(new Rejected(RejectReason.NOT_ACTIVE, Optional.of("c2")));
     }
 
     @Test
-    void aLeadershipLostAfterTheAppendLeavesTheFateUnknown() {
+    void losingLeadershipAfterTheAppendLeavesTheOutcomeUnknown() {
         assertThat(propose(proposal -> failAfterAppend(proposal, notLeader())).join())
                 .isInstanceOf(Unknown.class);
     }
 
     @Test
-    void aLeaderThatIsNotReadyRefuses() {
+    void aLeaderThatIsNotReadyRejects() {
         LeaderNotReadyException notReady = new LeaderNotReadyException(SELF);
         assertThat(propose(proposal -> CompletableFuture.failedFuture(notReady)).join())
                 .isEqualTo(new Rejected(RejectReason.NOT_ACTIVE, Optional.of("c2")));
     }
 
     @Test
-    void alackOfRoomIsARefusalAsOverloaded() {
+    void exhaustedResourcesAreReportedAsOverloaded() {
         ResourceUnavailableException full = new ResourceUnavailableException("full");
         assertThat(propose(proposal -> CompletableFuture.failedFuture(full)).join())
                 .isEqualTo(new Rejected(RejectReason.OVERLOADED, Optional.of("c2")));
     }
 
     @Test
-    void aBrokenLogRefusesBeforeTheAppendAndIsUnknownAfter() {
+    void aLogFailureRejectsBeforeTheAppendAndIsUnknownAfterIt() {
         IOException broken = new IOException("disk");
         assertThat(propose(proposal -> CompletableFuture.failedFuture(broken)).join())
                 .isEqualTo(new Rejected(RejectReason.CLOSED, Optional.of("c2")));
@@ -95,7 +95,7 @@ class ProposerTest {
     }
 
     @Test
-    void moreThanThereIsRoomForIsRefusedAtOnce() {
+    void proposalsAboveTheLimitAreRejectedImmediately() {
         CompletableFuture<RaftClientReply> never = new CompletableFuture<>();
         CompletableFuture<ProposalOutcome> first = propose(proposal -> never);
         CompletableFuture<ProposalOutcome> second = propose(proposal -> never);
@@ -106,7 +106,7 @@ class ProposerTest {
     }
 
     @Test
-    void whatIsOpenAtTheEndIsDecided() throws InterruptedException {
+    void pendingProposalsAreCompletedAtShutdown() throws InterruptedException {
         CompletableFuture<RaftClientReply> never = new CompletableFuture<>();
         CompletableFuture<Boolean> submitted = new CompletableFuture<>();
         CompletableFuture<ProposalOutcome> outcome = propose(proposal -> {

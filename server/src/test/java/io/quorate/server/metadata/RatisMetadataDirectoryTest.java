@@ -49,7 +49,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aFolderOfAnotherGroupIsRefused() {
+    void aDirectoryOfAnotherGroupIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(3);
         keepSomething(peers.subList(0, 1), 1, 10, RARELY);
         isRefused(alone(peers), "controller c1 of 1", "controller c1 of 3", "nothing was changed");
@@ -59,7 +59,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void anotherControllerInTheGroupIsRefused() {
+    void aChangedMemberIdInTheSettingsIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(3);
         RatisGroups.open(alone(peers), listener).close();
         List<ControllerPeer> others = List.of(peers.get(0), peers.get(1), new ControllerPeer("c4", "elsewhere", 9000));
@@ -67,7 +67,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aControllerThatIsAloneMayMove() {
+    void aSingleControllerMayChangeItsAddress() {
         keepSomething(RatisGroups.peers(1), 3, 10, RARELY);
         try (MetadataLog moved = RatisGroups.open(alone(RatisGroups.peers(1)), listener)) {
             Eventually.holds("it is active", () -> moved.activity().active());
@@ -76,7 +76,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aFolderThatIsInUseIsRefused() {
+    void aDirectoryInUseIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         try (MetadataLog _ = RatisGroups.open(alone(peers), listener)) {
             isRefused(alone(RatisGroups.peers(1)), "is in use by another controller");
@@ -84,7 +84,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aPortThatIsInUseIsRefusedAndTheFolderIsFreeAgain() throws IOException {
+    void aPortInUseFailsStartupAndUnlocksTheDirectory() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         int port = peers.getFirst().port();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -94,7 +94,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void snapshotsLetTheLogBeforeThemGo() throws IOException {
+    void snapshotsCompactTheLog() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 200, 20_000, 20);
         assertThat(names("snapshot.")).hasSizeLessThanOrEqualTo(MetadataLogLimits.SNAPSHOTS_RETAINED);
@@ -105,7 +105,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aPurgeThatWasInterruptedIsFinished() throws IOException {
+    void anInterruptedPurgeIsCompleted() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 200, 20_000, RARELY);
         Path first = files("log_0-").getFirst();
@@ -120,7 +120,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aDamagedSnapshotIsRefused() throws IOException {
+    void aCorruptSnapshotIsRejected() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 50, 100, 20);
         for (Path snapshot : files("snapshot.")) {
@@ -132,7 +132,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aSnapshotThatWasNotFinishedIsRemoved() throws IOException {
+    void aPartialSnapshotIsDeleted() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 50, 100, 20);
         Path unfinished = files("snapshot.").getFirst().resolveSibling("snapshot.9_99.unfinished");
@@ -142,7 +142,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aHalfWrittenLastEntryIsCut() throws IOException {
+    void aTornLastEntryIsTruncated() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 3, 20_000, RARELY);
         Path segment = openSegment();
@@ -157,7 +157,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void aDamagedEntryIsRefused() throws IOException {
+    void aCorruptEntryIsRejected() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         keepSomething(peers, 3, 20_000, RARELY);
         Path segment = openSegment();
@@ -168,7 +168,7 @@ class RatisMetadataDirectoryTest {
     }
 
     @Test
-    void noThreadThatKeepsTheProcessAliveIsLeft() {
+    void closingLeavesNoNonDaemonThreads() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         RatisGroups.start(directory, 3, RARELY).close();
         Eventually.holds(

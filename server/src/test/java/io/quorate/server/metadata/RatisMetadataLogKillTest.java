@@ -22,7 +22,7 @@ class RatisMetadataLogKillTest {
     private Path directory;
 
     @Test
-    void whatWasCommittedSurvivesAKill() throws IOException, InterruptedException {
+    void committedCommandsSurviveAKill() throws IOException, InterruptedException {
         int port = RatisGroups.peers(1).getFirst().port();
         Path noted = directory.resolve("committed");
         for (int kill = 1; kill <= KILLS; kill++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RatisSettingsTest {
     @Test
-    void aLeaderIsGivenTimeOnABusyMachineAndAFirstOneIsElectedSoon() {
+    void theElectionTimeoutIsLongButTheFirstOneIsShort() {
         List<ControllerPeer> peers = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new ControllerPeer("c" + number, "127.0.0.1", 9_000 + number))
                 .toList();
@@ -27,7 +27,7 @@ class RatisSettingsTest {
     }
 
     @Test
-    void aControllerWhoseSettingsNameNobodyElseWaitsForTheVotesOfItsGroup() {
+    void aJoiningControllerDoesNotUseTheSingleNodeTimeout() {
         Path unused = Path.of("unused");
         List<ControllerPeer> self = List.of(new ControllerPeer("c4", "127.0.0.1", 9_000));
 

@@ -70,7 +70,7 @@ class SecureGroupTest {
     }
 
     @Test
-    void itGoesOnWithAPlainControllerUntilTlsIsRequiredAndThenHearsControllersAlone() throws IOException {
+    void aPlaintextControllerIsAcceptedUntilTlsIsRequiredAndThenPeersMustAuthenticate() throws IOException {
         certify("c2");
         certify("c3");
         try (GroupUnderTest group = group()) {

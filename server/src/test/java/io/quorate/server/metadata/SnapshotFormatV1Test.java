@@ -18,18 +18,18 @@ class SnapshotFormatV1Test {
             "51524d455441" + "0001" + "0000000000000007" + "0000000000001267" + "00000005" + "7374617465" + "35b2d581";
 
     @Test
-    void theBytesOfVersion1StayAsTheyAre() {
+    void version1MatchesTheGoldenBytes() {
         assertThat(HexFormat.of().formatHex(SnapshotFormatV1.encode(SNAPSHOT))).isEqualTo(GOLDEN);
     }
 
     @Test
-    void whatWasWrittenIsRead() throws IOException {
+    void theGoldenBytesAreDecoded() throws IOException {
         assertThat(SnapshotFormatV1.decode(FILE, HexFormat.of().parseHex(GOLDEN)))
                 .isEqualTo(SNAPSHOT);
     }
 
     @Test
-    void everyChangedByteIsNoticed() {
+    void everyChangedByteIsDetected() {
         byte[] whole = SnapshotFormatV1.encode(SNAPSHOT);
         for (int i = 0; i < whole.length; i++) {
             byte[] changed = whole.clone();
@@ -39,7 +39,7 @@ class SnapshotFormatV1Test {
     }
 
     @Test
-    void everyCutIsNoticed() {
+    void everyTruncationIsDetected() {
         byte[] whole = SnapshotFormatV1.encode(SNAPSHOT);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -48,7 +48,7 @@ class SnapshotFormatV1Test {
     }
 
     @Test
-    void aNewerVersionIsNamed() {
+    void aNewerVersionIsNamedInTheError() {
         byte[] newer = SnapshotFormatV1.encode(SNAPSHOT);
         newer[7] = 2;
         assertThatIOException()

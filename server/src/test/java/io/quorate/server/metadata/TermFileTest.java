@@ -23,7 +23,7 @@ class TermFileTest {
     }
 
     @Test
-    void aNewTermIsDurableBeforeItsFirstEntriesAndCostsTheOthersNothing() throws IOException {
+    void theDirectoryIsSyncedOncePerTermBeforeItsFirstEntries() throws IOException {
         TermFile file = new TermFile(directory, synced::add);
         for (long term = 1; term <= 2; term++) {
             electedAt(term);

@@ -106,7 +106,7 @@ class TornTailTest {
     }
 
     @Test
-    void whateverSectorsOfTheLastEntryAreThereItIsCutUnlessAllAre() throws IOException {
+    void theLastEntryIsTruncatedIfAnySectorIsMissing() throws IOException {
         for (int beforeSector : new int[] {0, 1, 2, 4, 11, 30, 300}) {
             byte[] file = written(300, 2 * SECTOR - beforeSector - HEADER - 300 - AROUND_TWO_COMMANDS, 4 * SECTOR);
             assertThat(lastEntryAt).isEqualTo(2 * SECTOR - beforeSector);
@@ -127,7 +127,7 @@ class TornTailTest {
     }
 
     @Test
-    void anEntryThatHasAllItsSectorsAndDoesNotReadBackIsDamaged() throws IOException {
+    void anInvalidEntryWithAllItsSectorsIsCorrupt() throws IOException {
         byte[] file = written(300, 2 * SECTOR);
         for (int at = lastEntryAt; at < end; at++) {
             byte[] damaged = file.clone();
@@ -137,7 +137,7 @@ class TornTailTest {
     }
 
     @Test
-    void anEntryThatLacksSectorsBeforeAnotherIsDamaged() throws IOException {
+    void anEntryWithMissingSectorsFollowedByAnotherIsCorrupt() throws IOException {
         byte[] file = written(3 * SECTOR, 20);
         int all = (1 << sectors(HEADER, lastEntryAt)) - 1;
         for (int mask = 0; mask < all; mask++) {
@@ -146,7 +146,7 @@ class TornTailTest {
     }
 
     @Test
-    void whatIsNoSegmentIsLeft() throws IOException {
+    void aFileWithoutASegmentHeaderIsNotTruncated() throws IOException {
         for (String content : new String[] {"", "RaftLog2 and more"}) {
             byte[] file = content.getBytes(StandardCharsets.US_ASCII);
             assertThat(TornTail.validLength(segment, file)).isEqualTo(file.length);

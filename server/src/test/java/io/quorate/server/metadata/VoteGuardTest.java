@@ -32,7 +32,7 @@ class VoteGuardTest {
     private Path directory;
 
     @Test
-    void aControllerThatLostItsFolderDoesNotElectOneThatMissedADecision() throws IOException {
+    void aControllerThatLostItsDataDoesNotElectOneThatMissedACommit() throws IOException {
         Logger logger = (Logger) LoggerFactory.getLogger(VoteGuard.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
@@ -136,7 +136,7 @@ class VoteGuardTest {
     }
 
     @Test
-    void twoEmptyControllersDoNotFoundAGroupBesideOneThatHasALog() throws Exception {
+    void twoEmptyControllersDoNotBootstrapIfAThirdHasALog() throws Exception {
         try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
@@ -148,7 +148,7 @@ class VoteGuardTest {
     }
 
     @Test
-    void aGroupIsFoundedWithoutAnAbsentController() throws Exception {
+    void aGroupBootstrapsWithoutAnUnreachableController() throws Exception {
         try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
@@ -162,7 +162,7 @@ class VoteGuardTest {
     }
 
     @Test
-    void onlyTheWholeLogOfACurrentLeaderBringsTheVoteBackAlsoAfterARestart() throws Exception {
+    void votingResumesOnlyAfterCatchingUpWithACurrentLeaderEvenAcrossRestarts() throws Exception {
         MetadataDirectory.open(settings()).close();
         Files.createDirectory(directory.resolve("c1").resolve(MetadataDirectory.STORAGE));
         try (MetadataDirectory own = MetadataDirectory.open(settings())) {

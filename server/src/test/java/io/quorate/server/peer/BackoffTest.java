@@ -10,12 +10,12 @@ class BackoffTest {
     private final Backoff backoff = new Backoff(10, 1_000, new Random(1));
 
     @Test
-    void theFirstAttemptIsMadeAtOnce() {
+    void theFirstAttemptIsImmediate() {
         assertThat(backoff.nextMillis()).isZero();
     }
 
     @Test
-    void thePausesDoubleFromTenMillisecondsToOneSecondAndStayThere() {
+    void theDelayDoublesFromTenMillisecondsUpToOneSecond() {
         backoff.nextMillis();
         long longest = 20;
         for (int attempt = 0; attempt < 1_000; attempt++) {
@@ -25,7 +25,7 @@ class BackoffTest {
     }
 
     @Test
-    void thePausesDifferFromAttemptToAttempt() {
+    void theDelaysHaveJitter() {
         LongStream.range(0, 10).forEach(_ -> backoff.nextMillis());
         assertThat(LongStream.range(0, 20)
                         .map(_ -> backoff.nextMillis())
@@ -35,7 +35,7 @@ class BackoffTest {
     }
 
     @Test
-    void afterASuccessItBeginsAnew() {
+    void resetRestartsTheSequence() {
         LongStream.range(0, 10).forEach(_ -> backoff.nextMillis());
         backoff.reset();
         assertThat(backoff.nextMillis()).isZero();

@@ -63,7 +63,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aMessageBeforeTheGreetingIsNotHeard() {
+    void aMessageBeforeTheHandshakeIsNotDelivered() {
         try (RawPeer rude = RawPeer.dial(w2.address())) {
             rude.send(request("no greeting"));
             rude.awaitClosed();
@@ -73,7 +73,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aFlippedBitClosesTheConnectionBeforeTheMessageIsHeard() {
+    void aFlippedBitClosesTheConnectionWithoutDeliveringTheMessage() {
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
             byte[] flipped = request("flipped");
             flipped[flipped.length - 3] ^= 4;
@@ -87,7 +87,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aReplyWhereOnlyRequestsBelongClosesTheConnection() {
+    void aReplyOnAnIncomingConnectionClosesIt() {
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
             w3.send(FrameCodecTest.encoded(new Frame(Frame.Kind.REPLY, Bytes.utf8("wrong way")), 1));
             w3.awaitClosed();
@@ -96,7 +96,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aRequestWhereOnlyRepliesBelongClosesTheConnection() throws IOException {
+    void aRequestOnAnOutgoingConnectionClosesIt() throws IOException {
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w3", RawPeer.addressOf(server))));
             try (RawPeer w3 = RawPeer.welcome(server, worker("w3"))) {
@@ -108,7 +108,7 @@ class BadPeersTest {
     }
 
     @Test
-    void messagesThatTrickleInByteByByteAreHeardWhole() {
+    void aMessageSentByteByByteIsReassembled() {
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
             for (byte each : request("trickle")) {
                 w3.send(new byte[] {each});
@@ -119,7 +119,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aRefusedDiallerIsToldWhyAndTheReasonIsLogged() {
+    void aRejectionIsSentToTheInitiatorAndLogged() {
         PeerIdentity stranger = new PeerIdentity(Optional.of(new UUID(9, 9)), "w9", PeerRole.WORKER, new UUID(1, 1), 1);
         try (CapturedLog log = new CapturedLog(IncomingLink.class);
                 RawPeer w9 = RawPeer.dial(w2.address())) {
@@ -135,7 +135,7 @@ class BadPeersTest {
     }
 
     @Test
-    void anImpostorWhoWelcomesIsNotTrusted() throws IOException {
+    void aWelcomeFromTheWrongNodeIsRejected() throws IOException {
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w3", RawPeer.addressOf(server))));
             try (RawPeer impostor = RawPeer.welcome(server, worker("w4"))) {
@@ -146,7 +146,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aConnectionLostInTheMiddleOfAMessageLeavesNoPartOfIt() {
+    void aPartialMessageIsDiscardedWhenItsConnectionIsLost() {
         byte[] bytes = request("cut off");
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
             w3.send(java.util.Arrays.copyOf(bytes, bytes.length - 1));

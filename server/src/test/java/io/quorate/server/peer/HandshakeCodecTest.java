@@ -33,7 +33,7 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void theBytesOfTheHandshakeStayAsTheyAre() {
+    void theHandshakeMatchesTheGoldenBytes() {
         String worker = "01" + "00112233445566778899aabbccddeeff" + "01" + "ffeeddccbbaa99887766554433221100"
                 + "0000000000000102" + "0002" + "7731";
         assertThat(hex(new Hello(new ProtocolVersions(1, 2), WORKER, "w2")))
@@ -47,14 +47,14 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void everyGreetingIsReadAsItWasWritten() {
+    void everyHandshakeMessageRoundTrips() {
         for (Handshake handshake : HANDSHAKES) {
             assertThat(HandshakeCodec.decode(HandshakeCodec.encode(handshake))).contains(handshake);
         }
     }
 
     @Test
-    void aGreetingThatEndsEarlyIsNotRead() {
+    void aTruncatedHandshakeIsRejected() {
         for (Handshake handshake : HANDSHAKES) {
             Frame whole = HandshakeCodec.encode(handshake);
             for (int length = 0; length < whole.payload().length(); length++) {
@@ -77,7 +77,7 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void withoutTheMagicNumberNothingIsRead() {
+    void aWrongMagicNumberIsRejected() {
         for (Handshake handshake : HANDSHAKES) {
             Frame frame = HandshakeCodec.encode(handshake);
             byte[] other = frame.payload().toArray();
@@ -88,14 +88,14 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void aFrameOfAnotherKindIsNoGreeting() {
+    void aFrameOfAnotherKindIsNotAHandshake() {
         Bytes payload = HandshakeCodec.encode(HANDSHAKES.getFirst()).payload();
         assertThat(HandshakeCodec.decode(new Frame(Frame.Kind.REQUEST, payload)))
                 .isEmpty();
     }
 
     @Test
-    void anIdThatWouldWriteIntoTheLogIsNotRead() {
+    void anIdWithAControlCharacterIsRejected() {
         Frame frame = HandshakeCodec.encode(new Welcome(1, WORKER));
         byte[] bytes = frame.payload().toArray();
         bytes[bytes.length - 1] = '\n';
@@ -104,7 +104,7 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void aDetailIsCutToItsLimitAndCannotWriteLinesOfItsOwn() {
+    void aDetailIsTruncatedAndSanitized() {
         Rejection rejection = new Rejection(RejectReason.OTHER, "line\n" + "ü".repeat(1_000));
         Rejection read = (Rejection)
                 HandshakeCodec.decode(HandshakeCodec.encode(rejection)).orElseThrow();
@@ -112,7 +112,7 @@ class HandshakeCodecTest {
     }
 
     @Test
-    void aReasonOfALaterVersionIsKeptAsOther() {
+    void anUnknownReasonIsDecodedAsOther() {
         Frame frame = HandshakeCodec.encode(new Rejection(RejectReason.DUPLICATE, "new reason"));
         byte[] bytes = frame.payload().toArray();
         bytes[4] = 77;

@@ -29,7 +29,7 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void neighbouringVersionsTalkInTheNewestThatBothSpeak() {
+    void overlappingVersionsNegotiateTheNewestCommonOne() {
         assertThat(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEW, Optional.empty()))
                 .isEqualTo(new Welcome(4, W2));
         assertThat(HandshakeRules.respond(new Hello(NEW, worker("w1"), "w2"), W2, OLD, Optional.empty()))
@@ -39,7 +39,7 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void versionsWithoutACommonOneAreRefusedInBothDirections() {
+    void disjointVersionsAreRejectedInBothDirections() {
         assertThat(reason(HandshakeRules.respond(new Hello(OLD, worker("w1"), "w2"), W2, NEWEST, Optional.empty())))
                 .isEqualTo(RejectReason.INCOMPATIBLE_VERSION);
         assertThat(HandshakeRules.respond(new Hello(NEWEST, worker("w1"), "w2"), W2, OLD, Optional.empty()))
@@ -50,13 +50,13 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void processesOfDifferentClustersDoNotTalk() {
+    void aNodeOfAnotherClusterIsRejected() {
         Handshake answer = answer(in(Optional.of(new UUID(9, 9)), new UUID(1, 1), 1), Optional.empty());
         assertThat(reason(answer)).isEqualTo(RejectReason.OTHER_CLUSTER);
     }
 
     @Test
-    void aProcessWithoutAClusterTalksToAnyInBothDirections() {
+    void aNodeWithoutAClusterIsAcceptedInBothDirections() {
         PeerIdentity fresh = in(Optional.empty(), new UUID(1, 1), 1);
         assertThat(answer(fresh, Optional.empty())).isInstanceOf(Welcome.class);
         assertThat(HandshakeRules.respond(new Hello(OLD, W2, "w1"), fresh, OLD, Optional.empty()))
@@ -64,7 +64,7 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void whoeverIsNotTheWantedOneSaysSo() {
+    void aHelloForAnotherNodeIsRejected() {
         Handshake answer = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
         assertThat(answer)
                 .isEqualTo(new Rejection(
@@ -72,7 +72,7 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void anIdIsTakenOverByTheSameDiskInTheSameOrANewerIncarnationOnly() {
+    void onlyTheSameDiskWithTheSameOrANewerIncarnationReplacesAConnection() {
         Optional<UUID> cluster = Optional.of(TestPeer.CLUSTER);
         UUID disk = new UUID(1, 1);
         Optional<PeerIdentity> present = Optional.of(in(cluster, disk, 5));
@@ -83,7 +83,7 @@ class HandshakeRulesTest {
     }
 
     @Test
-    void aDiallerChecksWhoWelcomedIt() {
+    void theInitiatorValidatesTheWelcome() {
         Hello sent = new Hello(OLD, worker("w1"), "w2");
         assertThat(HandshakeRules.validate(new Welcome(4, W2), sent)).isEmpty();
         assertThat(HandshakeRules.validate(new Welcome(5, W2), sent).map(Rejection::reason))

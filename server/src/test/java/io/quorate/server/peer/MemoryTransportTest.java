@@ -49,7 +49,7 @@ class MemoryTransportTest {
     }
 
     @Test
-    void whoeverIsBehindHoldsTheSenderBackUntilItHasCaughtUp() {
+    void aSlowReceiverAppliesBackpressureUntilItCatchesUp() {
         CountDownLatch goesOn = new CountDownLatch(1);
         there.runOnContext(_ -> {
             transport.other().start(new RecordingReceiver());
@@ -66,7 +66,7 @@ class MemoryTransportTest {
     }
 
     @Test
-    void theOtherEndHearsOfACloseAfterWhatWasWritten() throws InterruptedException {
+    void closeIsDeliveredAfterEarlierWrites() throws InterruptedException {
         there.runOnContext(_ -> transport.other().start(new RecordingReceiver()));
         Future<Void> _ = transport.write(List.of(HALF));
         transport.close();

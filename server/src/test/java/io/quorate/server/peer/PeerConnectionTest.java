@@ -12,7 +12,7 @@ class PeerConnectionTest {
     }
 
     @Test
-    void anAbruptEndIsThatOfThePeer() {
+    void aResetIsReportedAsClosedByThePeer() {
         assertThat(reason("recvAddress(..) failed with error(-104): Connection reset by peer"))
                 .isEqualTo(PeerConnection.CLOSED_BY_PEER);
         assertThat(reason("sendAddress(..) failed with error(-32): Broken pipe"))
@@ -21,7 +21,7 @@ class PeerConnectionTest {
     }
 
     @Test
-    void ofOtherFailuresTheSystemsOwnWordsRemain() {
+    void otherFailuresKeepTheOperatingSystemMessage() {
         assertThat(reason("recvAddress(..) failed with error(-110): Connection timed out"))
                 .isEqualTo("Connection timed out");
         assertThat(reason("No route to host: /10.0.0.1:9001")).isEqualTo("No route to host: /10.0.0.1:9001");

@@ -37,7 +37,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aDiallerIsToldWhomItReached() {
+    void theInitiatorIsNotifiedOfThePeersIdentity() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         assertThat(w1.changes).containsExactly(new Change("w2", new LinkState.Connected(worker("w2"), 1)));
@@ -56,7 +56,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void whatIsSentBeforeTheLinkIsUpArrivesWhenItIs() {
+    void messagesSentWhileConnectingAreDelivered() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1"));
         boolean queued = loop.on(() -> {
@@ -69,7 +69,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void messagesArriveInTheOrderInWhichTheyWereSent() {
+    void messagesArriveInOrder() {
         TestPeer w2 = peer(worker("w2"));
         w2.onRequest((from, payload) -> w2.links().reply(from.id(), payload));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
@@ -81,7 +81,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aMessageWithoutALinkIsRefused() {
+    void aMessageWithoutALinkIsRejected() {
         TestPeer w1 = peer(worker("w1"));
         assertThat(w1.request("w9", "nobody")).isFalse();
         assertThat(w1.reply("w9", "nobody")).isFalse();
@@ -89,14 +89,14 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void nothingIsDialledAtTheOwnId() {
+    void aNodeDoesNotConnectToItself() {
         TestPeer w1 = peer(worker("w1"));
         w1.dial(w1);
         assertThat(w1.request("w1", "self")).isFalse();
     }
 
     @Test
-    void aPayloadAboveTheLimitIsABugOfTheCaller() {
+    void anOversizedPayloadThrows() {
         TestPeer w1 = peer(worker("w1"));
         Bytes tooLarge = Bytes.wrap(new byte[PeerLimits.MAX_FRAME_BYTES + 1]);
         assertThatThrownBy(() -> loop.run(() -> w1.links().request("w2", tooLarge)))
@@ -128,7 +128,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aRestartedPeerIsLinkedAgainWithItsNewIncarnation() {
+    void aRestartedPeerIsReconnectedWithItsNewIncarnation() {
         TestPeer w2 = peer(worker("w2", 1));
         HostPort address = w2.address();
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
@@ -145,7 +145,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void anotherProcessThanTheWantedOneIsRejected() {
+    void anUnexpectedNodeIsRejected() {
         assertThat(rejectionBy(worker("w3"), "w2")).isEqualTo(RejectReason.WRONG_TARGET);
     }
 
@@ -159,14 +159,14 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aFreshProcessWithoutAClusterIsLinked() {
+    void aNewNodeWithoutAClusterConnects() {
         TestPeer w2 = peer(worker("w2"));
         PeerIdentity fresh = new PeerIdentity(Optional.empty(), "w1", PeerRole.WORKER, new UUID(1, 1), 1);
         peer(fresh).linkedTo(w2);
     }
 
     @Test
-    void anotherDiskUnderTheIdOfALinkedPeerIsRejectedAsADuplicate() {
+    void anotherDiskWithTheIdOfAConnectedPeerIsRejectedAsADuplicate() {
         TestPeer w2 = peer(worker("w2"));
         initiator(worker("w1")).linkedTo(w2);
         TestPeer copy =
@@ -189,7 +189,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aPeerWithoutAnAddressAnyMoreIsClosed() {
+    void removingAnAddressClosesTheLink() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         loop.run(() -> w1.links().addresses(Map.of()));
@@ -198,7 +198,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aPeerWithANewAddressIsDialledThere() {
+    void changingAnAddressReconnects() {
         TestPeer before = peer(worker("w2", 1));
         TestPeer after = peer(worker("w2", 2));
         TestPeer w1 = peer(worker("w1")).linkedTo(before);
@@ -210,7 +210,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aPeerThatIsDownHasItsQueueBounded() {
+    void theQueueToADisconnectedPeerIsLimited() {
         TestPeer w1 = peer(worker("w1"));
         Bytes payload = Bytes.wrap(new byte[100_000]);
         long taken = loop.on(() -> {
@@ -224,7 +224,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void aClosedProcessHearsAndSendsNothingAnyMore() {
+    void closedLinksSendAndReportNothing() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         peer(worker("w3")).linkedTo(w1);
@@ -237,7 +237,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void whatWasSentBeforeCloseArrives() {
+    void messagesSentBeforeCloseAreDelivered() {
         TestPeer w2 = peer(worker("w2"));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         loop.await(() -> {
@@ -248,7 +248,7 @@ abstract class PeerNetworkContract {
     }
 
     @Test
-    void anAddressOnWhichAnotherListensIsRefusedUntilThatOneCloses() {
+    void anAddressInUseCannotBeBoundUntilItsListenerCloses() {
         TestPeer first = peer(worker("w1"));
         first.close();
         Optional<HostPort> address = Optional.of(first.address());

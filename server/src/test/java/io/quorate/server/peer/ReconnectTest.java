@@ -44,7 +44,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aLinkThatHadLastedIsDialledAgainAtOnce() throws IOException {
+    void aStableLinkReconnectsImmediately() throws IOException {
         TestPeer w1 = patient("w1", SHORT_TICK_MILLIS, ANY_PORT);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w2", RawPeer.addressOf(server))));
@@ -57,7 +57,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aPeerThatDialsIsDialledBackWithoutWaitingForTheBackOff() {
+    void anIncomingConnectionSkipsTheBackoffToThatPeer() {
         TestPeer before = patient("w2", NEVER_MILLIS, ANY_PORT);
         HostPort address = before.address();
         before.close();
@@ -69,7 +69,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aRestartedPeerThatDialsEndsTheLinkToWhatItWasBefore() throws IOException {
+    void aConnectionFromANewIncarnationClosesTheLinkToTheOldOne() throws IOException {
         TestPeer w1 = patient("w1", NEVER_MILLIS, ANY_PORT);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w2", RawPeer.addressOf(server))));

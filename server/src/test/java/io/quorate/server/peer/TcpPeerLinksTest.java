@@ -95,7 +95,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void whatIsSentInOneTurnLeavesInOneWrite() {
+    void messagesOfOneLoopIterationShareOneWrite() {
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         TestPeer w1 = peer("w1", NO_TICK_MILLIS).linkedTo(w2);
         loop.run(() -> IntStream.range(0, 1_000).forEach(n -> w1.links().request("w2", number(n))));
@@ -107,7 +107,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void theLargestMessageArrivesWhole() {
+    void aMaximumSizeMessageArrivesIntact() {
         byte[] large = new byte[PeerLimits.MAX_FRAME_BYTES];
         new Random(3).nextBytes(large);
         Bytes payload = Bytes.wrap(large);
@@ -119,7 +119,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void aPeerThatDoesNotReadHasItsQueueBoundedAndHoldsUpNobody() throws IOException {
+    void aPeerThatDoesNotReadHasALimitedQueueAndDoesNotBlockOthers() throws IOException {
         Bytes payload = Bytes.wrap(new byte[1 << 20]);
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         TestPeer w1 = peer("w1", NO_TICK_MILLIS);
@@ -160,7 +160,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void aQuietLinkStaysUpByPings() {
+    void pingsKeepAnIdleLinkAlive() {
         TestPeer w2 = peer("w2", SHORT_TICK_MILLIS);
         TestPeer w1 = peer("w1", SHORT_TICK_MILLIS).linkedTo(w2);
         Loop.eventually(
@@ -172,7 +172,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void aDialledPeerThatFallsSilentIsDisconnected() throws IOException {
+    void aSilentOutgoingConnectionTimesOut() throws IOException {
         TestPeer w1 = peer("w1", SHORT_TICK_MILLIS);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("gone", RawPeer.addressOf(server))));
@@ -186,7 +186,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void anAcceptedPeerThatFallsSilentIsClosed() {
+    void aSilentIncomingConnectionTimesOut() {
         TestPeer w2 = peer("w2", SHORT_TICK_MILLIS);
         try (RawPeer gone = RawPeer.linked(w2.address(), worker("gone"), "w2")) {
             gone.awaitClosed();
@@ -196,7 +196,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void whoeverDoesNotGreetIsClosed() throws IOException {
+    void aConnectionWithoutAHandshakeTimesOut() throws IOException {
         TestPeer w2 = new TestPeer(loop, worker("w2"))
                 .open(network(ProtocolVersions.CURRENT, SHORT_TICK_MILLIS, 3), Optional.of(ANY_PORT));
         try (RawPeer mute = RawPeer.dial(w2.address());
@@ -210,7 +210,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void anOlderAndANewerVersionTalkInTheOneThatBothSpeak() {
+    void anOlderAndANewerNodeNegotiateACommonVersion() {
         TestPeer newer = new TestPeer(loop, worker("newer"))
                 .open(network(new ProtocolVersions(2, 3), NO_TICK_MILLIS), Optional.of(ANY_PORT));
         TestPeer older = new TestPeer(loop, worker("older"))
@@ -226,7 +226,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void versionsWithoutACommonOneAreRejected() {
+    void disjointVersionsAreRejected() {
         TestPeer newest = new TestPeer(loop, worker("newest"))
                 .open(network(new ProtocolVersions(3, 4), NO_TICK_MILLIS), Optional.of(ANY_PORT));
         TestPeer oldest = new TestPeer(loop, worker("oldest"))
@@ -238,7 +238,7 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void aClusterLearntLaterIsToldInTheNextHandshake() {
+    void aNewlyLearnedClusterIsSentInTheNextHandshake() {
         PeerIdentity fresh = new PeerIdentity(
                 Optional.empty(), "w1", PeerRole.WORKER, worker("w1").diskUuid(), 1);
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
@@ -254,14 +254,14 @@ class TcpPeerLinksTest {
     }
 
     @Test
-    void anAddressOfNoValidIdIsABugOfTheCaller() {
+    void anAddressWithAnInvalidIdThrows() {
         TestPeer w1 = peer("w1", NO_TICK_MILLIS);
         assertThatThrownBy(() -> loop.run(() -> w1.links().addresses(Map.of("two words", ANY_PORT))))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aPortThatIsTakenIsSaidInOneLine() throws IOException {
+    void aPortInUseIsReportedWithAdvice() throws IOException {
         try (ServerSocket taken = RawPeer.listen()) {
             HostPort address = RawPeer.addressOf(taken);
             PeerNetwork network = network(ProtocolVersions.CURRENT, NO_TICK_MILLIS);

@@ -39,14 +39,14 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void withoutRecordsThatExpireNoneHave() {
+    void recordsWithoutATtlNeverExpire() {
         assertThat(store.expired(5, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
         store.write(meta(5, 0, 1, 1), List.of(put("a", record(1, "one")), remember("i", record(1, "two"))));
         assertThat(store.expired(5, Long.MAX_VALUE, ALL)).isEqualTo(NONE);
     }
 
     @Test
-    void whatHasExpiredComesInTheOrderInWhichItDid() {
+    void expiredRecordsAreReturnedInExpiryOrder() {
         store.write(
                 meta(5, 0, 1, 3),
                 List.of(
@@ -71,7 +71,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void aRecordHasExpiredFromItsExpiryOn() {
+    void aRecordExpiresExactlyAtItsExpiryTime() {
         store.write(meta(5, 0, 1), List.of(put("a", until(100))));
 
         assertThat(store.expired(5, 99, ALL)).isEqualTo(new Expiries(List.of(), 100));
@@ -79,7 +79,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void noMoreComeThanWereAskedFor() {
+    void theResultRespectsTheLimit() {
         store.write(
                 meta(5, 0, 1),
                 List.of(put("a", until(10)), put("b", until(20)), put("c", until(30)), put("d", until(40))));
@@ -91,7 +91,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void expiriesFromOneEndOfTimeToTheOtherAreInOrder() {
+    void extremeExpiryTimesAreOrdered() {
         store.write(
                 meta(5, 0, 1),
                 List.of(
@@ -137,7 +137,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void aRecordThatGetsItsOldExpiryBackIsFoundAgain() {
+    void aRecordWhoseOldExpiryIsRestoredIsFoundAgain() {
         Expiries found = new Expiries(List.of(ofClient("a", 100)), Record.NEVER);
         store.write(meta(5, 0, 1), List.of(put("a", until(100))));
         store.write(meta(5, 0, 2), List.of(put("a", until(300))));
@@ -151,7 +151,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void theRecordsOfABatchThatWasNotWrittenDoNotExpire() {
+    void recordsOfAStaleBatchAreNotIndexed() {
         store.write(meta(5, 1, 1), List.of(put("a", until(100))));
         store.write(meta(5, 0, 2), List.of(put("b", until(50))));
 
@@ -159,7 +159,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void whatWasReplacedDoesNotExpire() throws Exception {
+    void recordsOfAReplacedGenerationAreNotReturned() throws Exception {
         for (int partition = 1; partition <= 3; partition++) {
             store.write(meta(partition, 0, 1, 1), List.of(put(partition + "a", until(100)), remember("i", until(100))));
         }
@@ -177,7 +177,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void whatIsStagedDoesNotExpire() {
+    void stagedRecordsAreNotReturned() {
         store.stageSnapshot(5)
                 .add(StoreSamples.chunks(Map.of(key("a"), until(100))).getFirst());
         assertThat(store.expired(5, 300, ALL)).isEqualTo(NONE);
@@ -186,7 +186,7 @@ abstract class ExpiryContract extends SpaceContract {
     }
 
     @Test
-    void afterACrashTheSameHasExpired() throws Exception {
+    void expiriesSurviveACrash() throws Exception {
         store.write(
                 meta(5, 0, 1, 2),
                 List.of(

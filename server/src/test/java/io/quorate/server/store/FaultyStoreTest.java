@@ -44,7 +44,7 @@ class FaultyStoreTest extends KeyValueStoreContract {
     }
 
     @Test
-    void afterAFailedSyncACrashForgets() {
+    void aCrashAfterAFailedSyncLosesTheWrite() {
         FaultyStore faulty = (FaultyStore) store;
         faulty.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         faulty.fail(FaultyStore.Call.SYNC);

@@ -47,7 +47,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     private static final int STEPS = 150;
 
     @Test
-    void aNewStoreHoldsNothing() {
+    void aNewStoreIsEmpty() {
         assertThat(store.replicas()).isEmpty();
         assertThat(store.read(0, Space.KEYS, key("k"))).isEmpty();
         assertThat(StoreSamples.keysFrom(store, 0, Bytes.EMPTY, 10)).isEmpty();
@@ -90,7 +90,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void aBatchOfAGreaterGenerationBeginsEmpty() throws Exception {
+    void aBatchOfAHigherGenerationStartsEmpty() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.sync();
         store.write(meta(5, 1, 1), List.of(put("b", record(1, "again"))));
@@ -105,7 +105,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void aBatchThatClearsLeavesItsOwnKeysAndWhatIsRemembered() throws Exception {
+    void aClearingBatchLeavesOnlyItsOwnKeysAndTheIdempotencyRecords() throws Exception {
         store.write(meta(4, 0, 1), List.of(put("n", record(1, "neighbour"))));
         List<StoredChange> all =
                 List.of(put("a", record(1, "one")), put("b", record(1, "two")), remember("id", record(1, "done")));
@@ -131,7 +131,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void aDeletedReplicaKeepsItsMetaAlone() {
+    void aDeletedReplicaRetainsOnlyItsMeta() {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one"))));
         store.write(deleted(5, 0, 8), List.of());
 
@@ -163,12 +163,12 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void aDeletedReplicaHasNoChanges() {
+    void aBatchForADeletedReplicaMustBeEmpty() {
         assertThatIllegalArgumentException().isThrownBy(() -> store.write(deleted(5, 0, 8), List.of(delete("a"))));
     }
 
     @Test
-    void keysComeInTheOrderOfUnsignedBytesFromAfterTheGivenOne() {
+    void keysAreListedInUnsignedByteOrderFromTheStartKey() {
         Bytes high = Bytes.wrap(new byte[] {(byte) 0xFF, 0});
         Bytes higher = Bytes.wrap(new byte[] {(byte) 0xFF, (byte) 0x80});
         store.write(
@@ -189,7 +189,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void partitionsDoNotMix() {
+    void partitionsAreIsolated() {
         for (int partition : new int[] {0, 1, 255, 256, 16_383}) {
             store.write(meta(partition, 0, 1), List.of(put("k" + partition, record(1, "v" + partition))));
         }
@@ -199,7 +199,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void everyFormOfARecordIsKept() {
+    void everyKindOfRecordRoundTrips() {
         Bytes binary = Bytes.wrap(new byte[] {0, (byte) 0xC3, 0x28, -1});
         NavigableMap<Bytes, Record> records = new TreeMap<>();
         records.put(key("empty"), plain(new Value(Bytes.EMPTY, "", ValueForm.JSON)));
@@ -242,7 +242,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void digestTellsDifferentContentApartAndNothingElse() throws Exception {
+    void theDigestDependsOnTheContentOnly() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         long digest = store.digest(5);
         NavigableMap<Bytes, Record> content = content(store, 5);
@@ -265,7 +265,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void whatWasSyncedSurvivesACrash() throws Exception {
+    void syncedWritesSurviveACrash() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.write(meta(6, 0, 1), List.of(put("c", record(1, "other"))));
         store.write(meta(5, 0, 3), List.of(delete("a")));
@@ -278,7 +278,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void afterACrashTheMetaStandsForNoMoreThanIsThere() throws Exception {
+    void afterACrashTheMetaIsNeverAheadOfTheRecords() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         store.sync();
         List<StoredChange> unsynced = List.of(put("a", record(2, "two")), put("b", record(2, "two")));
@@ -293,7 +293,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void nothingCanBeDoneAfterClose() {
+    void everyCallFailsAfterClose() {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         SnapshotSource source = store.openSnapshot(5);
         SnapshotSink sink = store.stageSnapshot(5);
@@ -320,7 +320,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     }
 
     @Test
-    void itHoldsWhatItShouldThroughRandomStepsAndCrashes() throws Exception {
+    void theStoreMatchesTheModelThroughRandomStepsAndCrashes() throws Exception {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Random random = new Random(seed);
             // Partitions of their own, in the same store, for each seed.

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** What holds for the snapshots of every {@link KeyValueStore}. */
 abstract class SnapshotContract extends ExpiryContract {
     @Test
-    void aSnapshotComesInPiecesOfTheSizeAskedFor() {
+    void aSnapshotIsSplitIntoChunksOfTheRequestedSize() {
         NavigableMap<Bytes, Record> content = new TreeMap<>();
         for (int i = 0; i < 100; i++) {
             content.put(key("k" + i), record(i, "value " + i));
@@ -45,7 +45,7 @@ abstract class SnapshotContract extends ExpiryContract {
     }
 
     @Test
-    void aSnapshotIsNotMovedByLaterWritesInstallsAndDeletes() {
+    void aSnapshotIsIsolatedFromLaterWritesInstallsAndDeletes() {
         for (int partition = 1; partition <= 3; partition++) {
             store.write(
                     meta(partition, 0, 2),
@@ -112,7 +112,7 @@ abstract class SnapshotContract extends ExpiryContract {
     }
 
     @Test
-    void aSnapshotIsInstalledOnlyUnderAGreaterGeneration() {
+    void installingASnapshotRequiresAHigherGeneration() {
         store.write(meta(5, 3, 2), List.of(put("a", record(1, "one"))));
 
         assertThatIllegalArgumentException()
@@ -125,7 +125,7 @@ abstract class SnapshotContract extends ExpiryContract {
     }
 
     @Test
-    void piecesOutOfOrderAreRefused() {
+    void chunksOutOfOrderAreRejected() {
         Bytes chunk = chunks(Map.of(key("b"), record(8, "new"))).getFirst();
         SnapshotSink sink = store.stageSnapshot(5);
         sink.add(chunk);

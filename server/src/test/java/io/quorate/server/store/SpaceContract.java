@@ -64,7 +64,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void onlyClientsKeysAreListed() {
+    void onlyClientKeysAreListed() {
         store.write(meta(5, 0, 2, 2), List.of(put("b", ONE), remember("a", TWO), remember("c", TWO)));
 
         assertThat(StoreSamples.keysFrom(store, 5, Bytes.EMPTY, 10)).containsExactly(key("b"));
@@ -72,7 +72,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void aSnapshotHasClientsKeysFirst() {
+    void clientKeysComeFirstInASnapshot() {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < 30; i++) {
             records.put(ofClient("k" + i), record(i, "value"));
@@ -89,7 +89,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void aSnapshotOfWhatIsRememberedIsNotMovedByLaterWrites() {
+    void idempotencyRecordsInASnapshotAreIsolatedFromLaterWrites() {
         store.write(meta(5, 0, 2, 2), List.of(remember("a", ONE), remember("b", ONE)));
         try (SnapshotSource source = store.openSnapshot(5)) {
             store.write(meta(5, 0, 3, 2), List.of(remember("a", TWO), forget("b"), remember("c", TWO)));
@@ -99,7 +99,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void aSnapshotWithTheSpacesOutOfOrderIsRefused() {
+    void aSnapshotWithSpacesOutOfOrderIsRejected() {
         SnapshotSink sink = store.stageSnapshot(5);
         sink.add(StoreSamples.chunksOfAll(Map.of(remembered("a"), ONE)).getFirst());
         Bytes later = StoreSamples.chunksOfAll(Map.of(ofClient("b"), ONE)).getFirst();
@@ -108,14 +108,14 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void theDigestOfWhatIsRememberedIsTheSameInEveryStoreAndRelease() {
+    void theDigestOfIdempotencyRecordsIsTheSameInEveryStoreAndRelease() {
         store.write(meta(5, 0, 2, 1), List.of(put("a", ONE), remember("i", TWO)));
 
         assertThat(store.digest(5)).isEqualTo(GOLDEN_DIGEST);
     }
 
     @Test
-    void theDigestTellsTheSpacesApart() {
+    void theDigestDistinguishesSpaces() {
         store.write(meta(5, 0, 2, 1), List.of(put("a", ONE), remember("b", TWO)));
         store.write(meta(6, 0, 2, 0), List.of(put("a", ONE), put("b", TWO)));
         store.write(meta(7, 0, 2, 2), List.of(remember("a", ONE), remember("b", TWO)));
@@ -127,7 +127,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void aReplacedGenerationTakesAllSpacesWithIt() throws Exception {
+    void replacingAGenerationDiscardsAllSpaces() throws Exception {
         for (int partition = 1; partition <= 3; partition++) {
             store.write(meta(partition, 0, 2, 1), List.of(put("p" + partition, ONE), remember("i", TWO)));
         }
@@ -147,7 +147,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void whatIsRememberedSurvivesACrashWithItsCount() throws Exception {
+    void idempotencyRecordsAndTheirCountSurviveACrash() throws Exception {
         store.write(meta(5, 0, 2, 2), List.of(put("a", ONE), remember("i", ONE), remember("j", TWO)));
         store.write(meta(5, 0, 3, 1), List.of(forget("i")));
         store.sync();
@@ -158,7 +158,7 @@ abstract class SpaceContract extends StoreFixture {
     }
 
     @Test
-    void manyAreRememberedAndForgotten() throws Exception {
+    void manyIdempotencyRecordsAreAddedAndRemoved() throws Exception {
         int each = 1_500;
         for (int round = 0; round < 4; round++) {
             List<StoredChange> changes = new ArrayList<>();

@@ -26,7 +26,7 @@ class StoreCrashTest {
 
     @ParameterizedTest
     @CsvSource({"rocksdb, 1", "rocksdb, 2", "json, 1", "json, 2"})
-    void aKilledProcessLeavesWhatItSynced(String which, long seed) throws Exception {
+    void syncedWritesSurviveAKill(String which, long seed) throws Exception {
         Random random = new Random(seed);
         Process writer = start(which, seed);
         int reported = 0;

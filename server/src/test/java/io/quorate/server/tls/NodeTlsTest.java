@@ -103,7 +103,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void clientsComeWithTlsOrWithoutOnOnePort() throws Exception {
+    void onePortAcceptsTlsAndPlaintext() throws Exception {
         put(issued("localhost", "127.0.0.1"));
         int port = echo(NodeTls.with(directory, Optional.of("localhost")));
 
@@ -119,7 +119,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void aClientRefusesAnotherName() throws Exception {
+    void aClientRejectsAMismatchedHostName() throws Exception {
         put(issued("elsewhere"));
         int port = echo(NodeTls.with(directory, Optional.empty()));
 
@@ -129,7 +129,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void newFilesAreTakenUpAndBrokenOnesAreNot() throws Exception {
+    void validFilesAreReloadedAndInvalidOnesIgnored() throws Exception {
         BigInteger first = put(issued("localhost", "127.0.0.1")).getSerialNumber();
         NodeTls encryption = NodeTls.with(directory, Optional.empty());
         int port = echo(encryption);
@@ -150,7 +150,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void theKeyOfAnotherCertificateIsRefused() throws Exception {
+    void aMismatchedKeyIsRejected() throws Exception {
         put(issued("localhost"));
         byte[] key = Files.readAllBytes(directory.resolve("tls.key"));
         put(issued("localhost"));
@@ -168,7 +168,7 @@ class NodeTlsTest {
                 "-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END",
                 "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END"
             })
-    void aKeyThatCannotBeReadIsRefusedWithWhatToDo(String text) throws Exception {
+    void anUnreadableKeyIsRejectedWithAdvice(String text) throws Exception {
         put(issued("localhost"));
         Files.writeString(directory.resolve("tls.key"), text);
 
@@ -179,14 +179,14 @@ class NodeTlsTest {
     }
 
     @Test
-    void aFolderWithoutFilesIsRefused() {
+    void anEmptyDirectoryIsRejected() {
         assertThatThrownBy(() -> NodeTls.with(directory, Optional.empty()))
                 .isInstanceOf(InvalidCertificateException.class)
                 .hasMessageContaining("tls.crt does not exist");
     }
 
     @Test
-    void whoBeginsInPlainIsToldSoOnceTlsIsRequired() throws Exception {
+    void plaintextClientsAreRejectedOnceTlsIsRequired() throws Exception {
         put(issued("localhost", "127.0.0.1"));
         Path kept = directory.resolve("required");
         NodeTls encryption = NodeTls.with(directory, Optional.empty());
@@ -214,7 +214,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void aProcessThatCannotDoWhatIsRequiredIsToldWhatToDo() throws Exception {
+    void aCertificateForAnotherNodeFailsStartupIfTlsIsRequired() throws Exception {
         put(issued("localhost"));
         NodeTls encryption = NodeTls.with(directory, Optional.empty());
         Subject c1 = new Subject(Subject.Kind.CONTROLLER, "c1");
@@ -228,7 +228,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void aCertificateThatEndsSoonIsSaid() throws Exception {
+    void aCertificateThatExpiresSoonIsReported() throws Exception {
         put(issued("localhost"));
         assertThat(NodeTls.with(directory, Optional.empty()).expiresSoon()).isPresent();
         put(authority.issue(W1, List.of("localhost"), DAY.multipliedBy(31)));

@@ -155,7 +155,7 @@ class PemFilesTest {
     }
 
     @Test
-    void aChainInTheWrongOrderIsRefusedForThatReason() {
+    void aChainInTheWrongOrderIsRejectedForThatReason() {
         assertThatThrownBy(() -> PemFiles.keyManager(file(root + leaf), file(key)))
                 .hasMessageContaining("put the key's certificate before those of its CAs");
     }
@@ -168,7 +168,7 @@ class PemFilesTest {
     }
 
     @Test
-    void anEncryptedKeyIsRefusedWithTheCommandThatDecryptsIt() {
+    void anEncryptedKeyIsRejectedWithTheCommandThatDecryptsIt() {
         for (String text : List.of(
                 pem("ENCRYPTED PRIVATE KEY", new byte[48]),
                 pem("RSA PRIVATE KEY", new byte[48])

@@ -13,7 +13,7 @@ class SubjectTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"w1", "w1,OU=controller", "a + b = \"c\"", " ", "é#\\"})
-    void aCertificateNamesWhomItWasMadeFor(String name) throws Exception {
+    void theSubjectRoundTripsThroughACertificate(String name) throws Exception {
         Subject subject = new Subject(Subject.Kind.WORKER, name);
         assertThat(Subject.of(CertificateAuthority.create("Test", DAY)
                         .issue(subject, List.of(), DAY)
@@ -22,7 +22,7 @@ class SubjectTest {
     }
 
     @Test
-    void otherPartsOfANameDoNotMatter() {
+    void otherNameAttributesAreIgnored() {
         assertThat(Subject.named("CN=alice,OU=user,O=Example,C=DE")).contains(new Subject(Subject.Kind.USER, "alice"));
     }
 
@@ -38,7 +38,7 @@ class SubjectTest {
                 "CN=w1+OU=worker",
                 "CN=,OU=worker"
             })
-    void aNameThatLeavesAChoiceIsNobody(String name) {
+    void anIncompleteOrAmbiguousNameHasNoSubject(String name) {
         assertThat(Subject.named(name)).isEmpty();
     }
 }

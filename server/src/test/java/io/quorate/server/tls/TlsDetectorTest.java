@@ -29,7 +29,7 @@ class TlsDetectorTest {
     }
 
     @Test
-    void theRefusalOfAHealthCheckIsNotLogged(@TempDir Path directory) throws Exception {
+    void aRejectedHealthCheckIsNotLogged(@TempDir Path directory) throws Exception {
         NodeTls encryption = new TestCertificates(directory).encryption(new Subject(Subject.Kind.WORKER, "w1"));
         encryption.require(true);
         CompletableFuture<String> firstRejection = new CompletableFuture<>();

@@ -83,7 +83,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void aControllerThatHeardEverythingTakesAWordForTheRest() {
+    void anUpToDateControllerAcceptsCompactHeartbeats() {
         assertThat(worker.send(heartbeat(1, List.of()), 0)).isFalse();
         requestAnswered(1);
 
@@ -98,7 +98,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void newsAreARequest() {
+    void changesRequireAnHttpHeartbeat() {
         requestAnswered(1);
 
         assertThat(worker.send(heartbeat(2, List.of(REPORT)), 0)).isFalse();
@@ -106,7 +106,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void aControllerThatDoesNotKnowTheWorkerAsksForEverything() {
+    void aControllerThatDoesNotKnowTheWorkerRequestsAnHttpHeartbeat() {
         controller.received(identity(5), new Message.IdleHeartbeat(9, 0, 7, 1_800));
 
         assertThat(heard).isEmpty();
@@ -114,7 +114,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void anotherStartOfTheWorkerIsNotTakenForTheOneBefore() {
+    void aNewIncarnationIsNotMistakenForThePreviousOne() {
         requestAnswered(1);
 
         controller.received(identity(6), new Message.IdleHeartbeat(2, 0, 7, 1_800));
@@ -124,7 +124,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void anAnswerWithMoreInItIsAskedForAgainAsARequest() {
+    void aResponseWithContentTriggersAnHttpHeartbeat() {
         requestAnswered(1);
         answer = heardAs(2, true);
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
@@ -137,7 +137,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void whatIsNotAnsweredWithinASecondIsLost() {
+    void aCompactHeartbeatTimesOutAfterOneSecond() {
         requestAnswered(1);
         assertThat(worker.send(heartbeat(2, List.of()), 0)).isTrue();
 
@@ -147,7 +147,7 @@ class CompactHeartbeatsTest {
     }
 
     @Test
-    void withoutALinkItIsARequest() {
+    void withoutALinkTheHeartbeatUsesHttp() {
         requestAnswered(1);
         linked = false;
 

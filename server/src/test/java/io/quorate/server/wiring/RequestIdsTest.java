@@ -11,7 +11,7 @@ class RequestIdsTest {
     private static final UUID DISK = new UUID(7, -2);
 
     @Test
-    void noTwoStartsUseTheSameNumber() {
+    void incarnationsNeverShareAnId() {
         Set<Long> numbers = new HashSet<>();
 
         for (int incarnation = 1; incarnation <= 10; incarnation++) {
@@ -25,7 +25,7 @@ class RequestIdsTest {
     }
 
     @Test
-    void aNewDiskOfTheWorkerUsesOtherNumbers() {
+    void aNewDiskUsesDifferentIds() {
         assertThat(new RequestIds(new UUID(7, 5), 1).next()).isNotEqualTo(new RequestIds(DISK, 1).next());
     }
 }

@@ -34,7 +34,7 @@ class ScrubberTest {
     }
 
     @Test
-    void everythingIsReadSlowlyAndDamageIsTold(@TempDir Path directory) throws Exception {
+    void aScrubReadsEverythingAtALimitedRateAndReportsDamage(@TempDir Path directory) throws Exception {
         List<Integer> damaged = new ArrayList<>();
         try (JsonStore store = JsonStore.open(directory)) {
             for (int partition = 0; partition < 3; partition++) {

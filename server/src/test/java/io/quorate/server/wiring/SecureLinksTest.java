@@ -100,7 +100,7 @@ class SecureLinksTest {
     }
 
     @Test
-    void aProcessShowsWhoItIsAlsoWhereASessionIsResumed() throws Exception {
+    void aNodeAuthenticatesOnAResumedSessionToo() throws Exception {
         String c1 = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(C1)), C1, false));
         NodeHttpClient controllers = upstream(w1(false).controllers());
 
@@ -110,7 +110,7 @@ class SecureLinksTest {
     }
 
     @Test
-    void aProcessWithoutCertificatesIsAskedInPlainUnlessThatIsRefused() throws Exception {
+    void aNodeWithoutACertificateIsReachedInPlaintextUnlessTlsIsRequired() throws Exception {
         int c1 = process(links(Optional.empty(), C1, false));
 
         assertThat(ask(w1(false).controllers(), "http://127.0.0.1:" + c1)).isEqualTo("nobody");
@@ -119,7 +119,7 @@ class SecureLinksTest {
     }
 
     @Test
-    void whoIsNotTheWantedOneOrOfAnotherAuthorityIsNotAskedOnceTlsIsRequired() throws Exception {
+    void anUnexpectedOrUntrustedServerIsRejectedOnceTlsIsRequired() throws Exception {
         String worker = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(W1)), W1, false));
         NodeTls foreign = new TestCertificates(directory).encryption(C1);
         String stranger = "http://127.0.0.1:" + process(links(Optional.of(foreign), C1, false));
@@ -130,7 +130,7 @@ class SecureLinksTest {
     }
 
     @Test
-    void aProcessIsToldThatItsCertificateIsRefused() throws Exception {
+    void aNodeLearnsThatItsCertificateWasRejected() throws Exception {
         String c1 = "http://127.0.0.1:" + process(links(Optional.of(certified.encryption(C1)), C1, true));
         NodeTls foreign = certified.encryption(W1, new TestCertificates(directory));
 
@@ -139,14 +139,14 @@ class SecureLinksTest {
     }
 
     @Test
-    void whoAsksInPlainIsToldToUseHttpsOnceTlsIsRequired() throws Exception {
+    void aPlaintextClientIsAdvisedToUseHttpsOnceTlsIsRequired() throws Exception {
         int c1 = process(links(Optional.of(certified.encryption(C1)), C1, true));
 
         assertThat(ask(Dialer.PLAINTEXT, "http://127.0.0.1:" + c1)).contains("https instead of http");
     }
 
     @Test
-    void aProcessWithoutCertificateDoesNotStartWhereTlsIsRequired() {
+    void aNodeWithoutACertificateDoesNotStartIfTlsIsRequired() {
         assertThatThrownBy(() -> links(Optional.empty(), W1, true))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("set TLS_DIR");

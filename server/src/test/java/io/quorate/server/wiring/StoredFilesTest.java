@@ -25,7 +25,7 @@ class StoredFilesTest {
     Path directory;
 
     @Test
-    void aNewDataFolderIsPrivateAndThePathToItIsDurable() throws Throwable {
+    void aNewDataDirectoryIsPrivateAndItsPathIsDurable() throws Throwable {
         Path root = directory.resolve("nodes/w1");
 
         assertThat(FsyncRecorder.during(() -> DataDirectory.open(root).close()))
@@ -35,7 +35,7 @@ class StoredFilesTest {
     }
 
     @Test
-    void theDataOfAnEarlierReleaseBecomesPrivateButNotTheFolderAroundIt() throws Exception {
+    void existingDataBecomesPrivateButItsParentDirectoryDoesNot() throws Exception {
         Path root = existing(directory.resolve("w1"), "rwxr-xr-x");
         Path own = existing(root.resolve(".quorate"), "rwxr-xr-x");
 
@@ -46,7 +46,7 @@ class StoredFilesTest {
     }
 
     @Test
-    void accessForTheGroupAloneIsKept() throws Exception {
+    void groupOnlyAccessIsPreserved() throws Exception {
         Path own = existing(directory.resolve(".quorate"), "rwxr-x---");
 
         DataDirectory.open(directory).close();
@@ -55,7 +55,7 @@ class StoredFilesTest {
     }
 
     @Test
-    void aFolderWithAFileForEachKeyBecomesPrivate() throws Exception {
+    void aJsonStoreDirectoryBecomesPrivate() throws Exception {
         Path root = existing(directory.resolve("w1"), "rwxr-xr-x");
 
         JsonStore.open(root).close();
@@ -64,7 +64,7 @@ class StoredFilesTest {
     }
 
     @Test
-    void aFolderThatAllAccountsShareIsNotTakenFromThem() throws Exception {
+    void aSharedStickyDirectoryKeepsItsPermissions() throws Exception {
         Files.setAttribute(directory, "unix:mode", Integer.parseInt("1777", 8));
 
         JsonStore.open(directory).close();
@@ -84,7 +84,7 @@ class StoredFilesTest {
     }
 
     @Test
-    void theRequirementOfTlsIsDurable() throws Throwable {
+    void theTlsRequirementIsDurable() throws Throwable {
         Subject self = new Subject(Subject.Kind.WORKER, "w1");
         NodeTls tls = new TestCertificates(directory).encryption(self);
         tls.join(self, directory.resolve(DataDirectory.TLS_REQUIRED), false);

@@ -25,7 +25,7 @@ class BlockFormatV1Test {
     }
 
     @Test
-    void aBlockIsFilledUpWithZerosToFourKibibytes() {
+    void aBlockIsZeroPaddedToFourKibibytes() {
         ByteBuffer block = sampleBlock();
 
         assertThat(block.remaining()).isEqualTo(4_096);
@@ -35,7 +35,7 @@ class BlockFormatV1Test {
     }
 
     @Test
-    void theGoldenBytesReadBack() {
+    void theGoldenBytesAreDecoded() {
         ByteBuffer block = ByteBuffer.allocate(4_096).put(HexFormat.of().parseHex(GOLDEN));
 
         BlockHeader header = BlockFormatV1.readHeader(block, 0);
@@ -55,7 +55,7 @@ class BlockFormatV1Test {
     }
 
     @Test
-    void everyFlippedBitOfHeaderAndPayloadIsNoticed() {
+    void everyFlippedBitInHeaderOrPayloadIsDetected() {
         ByteBuffer block = sampleBlock();
         for (int bit = 0; bit < (BlockFormatV1.HEADER_BYTES + 15) * 8; bit++) {
             flip(block, bit);
@@ -67,7 +67,7 @@ class BlockFormatV1Test {
     }
 
     @Test
-    void aBufferThatIsUsedAgainLeavesNothingOfItsLastBlockBehind() {
+    void aReusedBufferContainsNoStaleBytes() {
         BlockBuffer buffer = new BlockBuffer(8_192);
         buffer.reset(1);
         buffer.add(LogHarness.record(1, 8_000));

@@ -25,7 +25,7 @@ class LogFilesContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsWrittenIsRead(Kind kind) throws IOException {
+    void writtenDataIsReadBack(Kind kind) throws IOException {
         LogFiles files = files(kind);
         ByteBuffer written = page(1);
         try (SegmentFile file = files.create("a")) {
@@ -77,7 +77,7 @@ class LogFilesContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void namesAreThoseOfFiles(Kind kind) throws IOException {
+    void namesListsAllFiles(Kind kind) throws IOException {
         LogFiles files = files(kind);
         assertThat(files.names()).isEmpty();
         create(files, "b", 1);
@@ -89,7 +89,7 @@ class LogFilesContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void creatingReplacesWhatWasThere(Kind kind) throws IOException {
+    void createReplacesAnExistingFile(Kind kind) throws IOException {
         LogFiles files = files(kind);
         create(files, "a", 1);
         files.create("a").close();

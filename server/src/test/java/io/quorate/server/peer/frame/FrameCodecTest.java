@@ -22,7 +22,7 @@ public class FrameCodecTest {
     }
 
     @Test
-    void theBytesOfAFrameStayAsTheyAre() {
+    void aFrameMatchesTheGoldenBytes() {
         assertThat(hex(new Frame(Frame.Kind.REQUEST, Bytes.utf8("quorate")), 1))
                 .isEqualTo("00000007" + "05" + "01" + "4c8ce8d4" + "71756f72617465");
         assertThat(hex(new Frame(Frame.Kind.REPLY, Bytes.utf8("quorate")), 2))
@@ -31,7 +31,7 @@ public class FrameCodecTest {
     }
 
     @Test
-    void theCodesOfTheKindsStayAsTheyAre() {
+    void theKindCodesNeverChange() {
         assertThat(Frame.Kind.values()).extracting(Frame.Kind::code).containsExactly(1, 2, 3, 4, 5, 6);
         assertThat(Frame.Kind.values())
                 .containsExactly(
@@ -44,7 +44,7 @@ public class FrameCodecTest {
     }
 
     @Test
-    void aFrameIsEncodedBehindWhatTheBufferHolds() {
+    void aFrameIsAppendedToTheBuffersContent() {
         Frame frame = new Frame(Frame.Kind.REQUEST, Bytes.utf8("x"));
         ByteBuf direct = Unpooled.directBuffer(4);
         direct.writeInt(7);

@@ -57,7 +57,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void framesThatArriveTogetherAreTakenApart() {
+    void severalFramesInOneChunkAreDecoded() {
         assertThat(decode(decoder, stream())).isEqualTo(completed());
     }
 
@@ -87,7 +87,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void noFlippedBitPasses() {
+    void everyFlippedBitIsDetected() {
         byte[] good = FrameCodecTest.encoded(FRAMES.getFirst(), 1);
         for (int bit = 0; bit < good.length * 8; bit++) {
             byte[] flipped = good.clone();
@@ -99,7 +99,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aWrongChecksumIsNamed() {
+    void aChecksumMismatchIsReported() {
         byte[] bytes = FrameCodecTest.encoded(FRAMES.getFirst(), 1);
         bytes[bytes.length - 1] ^= 1;
         assertThat(badReason(decode(decoder, Buffer.buffer(bytes)))).contains("checksum");
@@ -114,7 +114,7 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aFrameAboveTheLimitIsRefusedByItsHeaderAlone() {
+    void anOversizedFrameIsRejectedFromItsHeader() {
         decoder.handshakeDone(1, MAX_FRAME_BYTES);
         ByteBuffer header = ByteBuffer.allocate(FrameCodec.HEADER_BYTES)
                 .putInt(MAX_FRAME_BYTES + 1)
@@ -141,25 +141,25 @@ class FrameDecoderTest {
     }
 
     @Test
-    void aNegativeLengthIsRefused() {
+    void aNegativeLengthIsRejected() {
         assertThat(badReason(decode(decoder, Buffer.buffer(new byte[] {-1, -1, -1, -1, 5, 1, 0, 0, 0, 0}))))
                 .contains("length of 4294967295 bytes");
     }
 
     @Test
-    void anUnknownKindIsNamed() {
+    void anUnknownKindIsReported() {
         assertThat(badReason(decode(decoder, Buffer.buffer(new byte[] {0, 0, 0, 0, 99, 1, 0, 0, 0, 0}))))
                 .contains("kind 99");
     }
 
     @Test
-    void aFrameOfAnotherVersionThanTheAgreedOneIsRefused() {
+    void aFrameOfANonNegotiatedVersionIsRejected() {
         decoder.handshakeDone(2, MAX_FRAME_BYTES);
         assertThat(badReason(decode(decoder, stream()))).contains("version is 1 where 2 was agreed on");
     }
 
     @Test
-    void garbageIsRefusedOrWaitedForButNeverTakenForAFrame() {
+    void randomBytesNeverDecodeAsAFrame() {
         Random random = new Random(42);
         for (int round = 0; round < 2_000; round++) {
             byte[] garbage = new byte[random.nextInt(200)];

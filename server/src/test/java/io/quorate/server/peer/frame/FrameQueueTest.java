@@ -17,7 +17,7 @@ class FrameQueueTest {
     }
 
     @Test
-    void aFrameThatWouldExceedTheBoundIsNotTaken() {
+    void aFrameThatWouldExceedTheLimitIsRejected() {
         Frame frame = new Frame(Frame.Kind.REQUEST, Bytes.wrap(new byte[100]));
         long bound = 2L * (100 + COUNTED_BEYOND_PAYLOAD);
         assertThat(queue.offer(frame, bound)).isTrue();
@@ -27,14 +27,14 @@ class FrameQueueTest {
     }
 
     @Test
-    void emptyMessagesCountTowardsTheBoundToo() {
+    void emptyMessagesCountTowardsTheLimit() {
         Frame empty = new Frame(Frame.Kind.REQUEST, Bytes.EMPTY);
         assertThat(queue.offer(empty, COUNTED_BEYOND_PAYLOAD)).isTrue();
         assertThat(queue.offer(empty, 2 * COUNTED_BEYOND_PAYLOAD - 1)).isFalse();
     }
 
     @Test
-    void aFrameAloneIsTakenHoweverSmallTheBound() {
+    void anEmptyQueueAcceptsAFrameAboveTheLimit() {
         assertThat(queue.offer(ofSize(100), 10)).isTrue();
         assertThat(queue.offer(ofSize(100), 10)).isFalse();
     }
@@ -57,7 +57,7 @@ class FrameQueueTest {
     }
 
     @Test
-    void whatHasLeftMakesRoomAndAnEmptyQueueCountsNothing() {
+    void removingFramesReleasesTheirBytes() {
         queue.offer(ofSize(1_000), NO_LIMIT);
         queue.offer(ofSize(1_000), NO_LIMIT);
         queue.nextChunk();
@@ -66,7 +66,7 @@ class FrameQueueTest {
     }
 
     @Test
-    void clearingSaysHowManyWereLost() {
+    void clearReturnsTheNumberOfDroppedFrames() {
         queue.offer(ofSize(1_000), NO_LIMIT);
         queue.offer(ofSize(1_000), NO_LIMIT);
         assertThat(queue.clear()).isEqualTo(2);

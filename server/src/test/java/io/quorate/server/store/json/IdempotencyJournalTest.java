@@ -39,7 +39,7 @@ class IdempotencyJournalTest {
     }
 
     @Test
-    void aJournalHasThisText() throws Exception {
+    void theJournalMatchesTheGoldenText() throws Exception {
         IdempotencyJournal journal = journal();
         journal.append(change("a=", Optional.of(DONE)), Map.of());
         journal.append(change("b", Optional.of(DONE)), Map.of());
@@ -51,7 +51,7 @@ class IdempotencyJournalTest {
     }
 
     @Test
-    void aLineThatWasBeingWrittenInACrashIsDropped() throws Exception {
+    void aTornLineIsDropped() throws Exception {
         journal().append(change("a", Optional.of(DONE)), Map.of());
         int before = (int) Files.size(directory.resolve("5"));
         journal().append(change("b", Optional.of(DONE)), Map.of(key("a"), DONE));
@@ -66,7 +66,7 @@ class IdempotencyJournalTest {
     }
 
     @Test
-    void aDamagedLineIsDroppedAlone() throws Exception {
+    void onlyTheCorruptLineIsDropped() throws Exception {
         journal().append(change("a", Optional.of(DONE)), Map.of());
         journal().append(change("b", Optional.of(DONE)), Map.of());
         Path file = directory.resolve("5");
@@ -77,7 +77,7 @@ class IdempotencyJournalTest {
     }
 
     @Test
-    void manyChangesLeaveItShort() throws Exception {
+    void theJournalIsCompacted() throws Exception {
         IdempotencyJournal journal = journal();
         NavigableMap<Bytes, Record> records = new TreeMap<>();
         for (int i = 0; i < 3_000; i += 100) {

@@ -67,12 +67,12 @@ class JsonInstallTest {
     }
 
     @Test
-    void beforeTheDecisionNothingHappened() throws Exception {
+    void aCrashBeforeTheCommitKeepsTheOldState() throws Exception {
         check(staged("store"), before, 0);
     }
 
     @Test
-    void afterTheDecisionTheRestIsDoneWhereverItStopped() throws Exception {
+    void aCrashAtAnyPointAfterTheCommitCompletesTheInstall() throws Exception {
         for (int moved = 0; moved <= FILES; moved++) {
             JsonLayout layout = staged("store" + moved);
             decide(layout);
@@ -85,7 +85,7 @@ class JsonInstallTest {
     }
 
     @Test
-    void afterTheKeysAreMovedTheRestIsDone() throws Exception {
+    void aCrashAfterTheJournalsAreMovedCompletesTheInstall() throws Exception {
         JsonLayout layout = staged("store");
         decide(layout);
         for (int i = 0; i < FILES; i++) {
@@ -103,7 +103,7 @@ class JsonInstallTest {
     }
 
     @Test
-    void aSnapshotThatAnEarlierReleaseDecidedIsFinished() throws Exception {
+    void anInstallCommittedByAnEarlierReleaseIsCompleted() throws Exception {
         JsonLayout layout = staged("store");
         decide(layout);
         Files.delete(layout.installing(5).resolve(JsonInstall.REMEMBERED));
@@ -111,7 +111,7 @@ class JsonInstallTest {
     }
 
     @Test
-    void aFolderThatLostItsMetaLastIsRemoved() throws Exception {
+    void anInstallDirectoryWithoutAMetaIsRemoved() throws Exception {
         JsonLayout layout = staged("store");
         decide(layout).finish();
         Files.createDirectory(layout.installing(5));

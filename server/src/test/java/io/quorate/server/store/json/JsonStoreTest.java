@@ -74,7 +74,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aFileShowsItsRecord() throws Exception {
+    void aKeyFileContainsItsRecord() throws Exception {
         Record plain = new Record(Value.json("hello"), Revision.NONE, 0, Record.NEVER, "");
         Record full = new Record(
                 Value.raw(Bytes.wrap(new byte[] {-1, 0}), "image/png"),
@@ -95,7 +95,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aNameThatCannotBeTheKeyIsAHash() throws Exception {
+    void aKeyThatCannotBeAFileNameIsHashed() throws Exception {
         store.write(meta(5, 0, 1), List.of(put(".hidden", record(1, "one")), put("pid", record(1, "two"))));
 
         assertThat(file(".sha256-1692419006a88aab3372cf255367e2ccbc605066a5130dbeee69cb823d803eb5"))
@@ -105,7 +105,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aDamagedFileIsNoAbsentRecord() throws Exception {
+    void aCorruptFileIsReportedAsDamageNotAsAbsent() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         long digest = store.digest(5);
         for (String damage :
@@ -122,7 +122,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aChangedValueShowsInTheDigestAndOtherSpacesDoNot() throws Exception {
+    void theDigestReflectsValueChangesButNotWhitespace() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         long digest = store.digest(5);
         Files.writeString(root.resolve("a"), file("a").replace(": ", " :\n "));
@@ -138,7 +138,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aDeletedFileIsMissedAfterAStartToo() throws Exception {
+    void aDeletedFileIsDetectedEvenAfterARestart() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.sync();
         long digest = store.digest(5);
@@ -155,7 +155,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aDamagedRecordIsNotCopied() throws Exception {
+    void aSnapshotFailsOnACorruptRecord() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         Files.writeString(root.resolve("b"), "{}");
 
@@ -165,7 +165,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void filesOfOthersAreLeftAlone() throws Exception {
+    void unrelatedFilesAreUntouched() throws Exception {
         Files.writeString(root.resolve("README"), "mine");
         Files.writeString(root.resolve("theirs"), "{\"value\": \"theirs\"}");
         Files.createDirectory(root.resolve("folder"));
@@ -182,7 +182,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aSnapshotThatIsOpenLeavesNothingBehind() throws Exception {
+    void snapshotViewsAreRemovedOnCloseAndAtStartup() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         Path views = root.resolve(".quorate/views");
         try (SnapshotSource _ = store.openSnapshot(5)) {
@@ -195,14 +195,14 @@ class JsonStoreTest {
     }
 
     @Test
-    void aSecondStoreOnTheFolderIsRefused() {
+    void aSecondStoreOnTheDirectoryIsRejected() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
                 .withMessageContaining("in use by another process, or twice in this one");
     }
 
     @Test
-    void aNewerFormatAndDamagedBookkeepingAreRefused() throws Exception {
+    void aNewerFormatAndCorruptMetadataAreRejected() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         store.sync();
         store.close();
@@ -232,7 +232,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aFolderWithoutIdempotencyKeysOpens() throws Exception {
+    void aDirectoryWithoutIdempotencyJournalsOpens() throws Exception {
         Record expiring = expiring(1, "one", 100);
         store.write(meta(5, 0, 1), List.of(put("a", expiring), put("b", record(1, "two"))));
         store.sync();
@@ -253,7 +253,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aFileThatCannotBeReadAtTheStartDoesNotExpire() throws Exception {
+    void aFileThatIsUnreadableAtStartupDoesNotExpire() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.sync();
         Files.writeString(root.resolve("a"), "damaged");
@@ -264,7 +264,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void idempotencyKeysAreNotAmongTheFiles() throws Exception {
+    void idempotencyRecordsHaveNoKeyFiles() throws Exception {
         store.write(meta(5, 0, 1, 1), List.of(put("a", record(1, "one")), remember("i", record(1, "done"))));
         assertThat(root.resolve("i")).doesNotExist();
         assertThat(root.resolve(".quorate/remembered/5")).isNotEmptyFile();
@@ -274,7 +274,7 @@ class JsonStoreTest {
     }
 
     @Test
-    void aSnapshotOfManyKeysIsWhole() {
+    void aSnapshotWithManyKeysIsInstalledCompletely() {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         for (int i = 0; i < 1_300; i++) {
             records.put(new SpaceKey(Space.KEYS, key("k" + i)), record(1, "v"));

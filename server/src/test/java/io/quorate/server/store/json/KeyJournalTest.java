@@ -31,7 +31,7 @@ class KeyJournalTest {
     }
 
     @Test
-    void aJournalHasThisText() throws Exception {
+    void theJournalMatchesTheGoldenText() throws Exception {
         KeyJournal journal = journal();
         journal.append(List.of(key("a"), key("/")), List.of(), List.of());
         journal.append(List.of(), List.of(key("/")), List.of(key("/"), key("a")));
@@ -41,7 +41,7 @@ class KeyJournalTest {
     }
 
     @Test
-    void aLineThatWasBeingWrittenInACrashIsDropped() throws Exception {
+    void aTornLineIsDropped() throws Exception {
         String last = GOLDEN.substring(GOLDEN.lastIndexOf('\n', GOLDEN.length() - 2) + 1);
         String rest = GOLDEN.substring(0, GOLDEN.length() - last.length());
         for (int length = 0; length < last.length(); length++) {
@@ -56,7 +56,7 @@ class KeyJournalTest {
     }
 
     @Test
-    void aDamagedLineIsDroppedAlone() throws Exception {
+    void onlyTheCorruptLineIsDropped() throws Exception {
         write(GOLDEN.replace("+a", "+b"));
         assertThat(journal().read()).isEmpty();
         write(GOLDEN.replace("-", "+"));
@@ -68,7 +68,7 @@ class KeyJournalTest {
     }
 
     @Test
-    void manyChangesOfFewKeysLeaveItShort() throws Exception {
+    void theJournalIsCompacted() throws Exception {
         List<Bytes> many = new TreeSet<>(
                         IntStream.range(0, 600).mapToObj(i -> key("k" + i)).toList())
                 .stream().toList();

@@ -51,7 +51,7 @@ class RecordDirectoryTest {
         "pid, .sha256-",
         "process.json, .sha256-"
     })
-    void aKeyTellsTheNameOfItsFile(String key, String name) throws IOException {
+    void theFileNameIsDerivedFromTheKey(String key, String name) throws IOException {
         directory.write(List.of(text(key(key), "v")));
 
         String found = directory.names().getFirst();
@@ -67,7 +67,7 @@ class RecordDirectoryTest {
     }
 
     @Test
-    void namesOfUpTo200BytesTellTheKeyAndLongerOnesDoNot() throws IOException {
+    void namesLongerThan200BytesAreHashed() throws IOException {
         directory.write(List.of(text(key("k".repeat(200)), "v"), text(key("k".repeat(201)), "v")));
         directory.write(List.of(text(key("/".repeat(66)), "v"), text(key("/".repeat(67)), "v")));
 
@@ -82,7 +82,7 @@ class RecordDirectoryTest {
     }
 
     @Test
-    void everythingThatARecordHasComesBack() throws IOException {
+    void allRecordFieldsRoundTrip() throws IOException {
         List<KeyedRecord> records = new ArrayList<>();
         Value image = Value.raw(Bytes.wrap(new byte[] {-1, 0}), "image/png");
         for (int i = 0; i < 600; i++) {
@@ -113,7 +113,7 @@ class RecordDirectoryTest {
                 "pid | pid",
                 "k.tmp | k.tmp"
             })
-    void namesThatAnotherProgramEncodedTellTheKey(String name, String key) throws IOException {
+    void namesEncodedByOtherProgramsAreDecoded(String name, String key) throws IOException {
         assertThat(written(name, "{\"value\": \"v\"}")).isEqualTo(new Content.Found(text(key(key), "v")));
     }
 
@@ -130,12 +130,12 @@ class RecordDirectoryTest {
                 "{\"value\": null} | null",
                 "{\"value\": \"\", \"key\": \"k\"} | ``"
             })
-    void ofAnotherProgramsFileTheTextOfTheValueIsTaken(String content, String value) throws IOException {
+    void aForeignValueIsImportedAsText(String content, String value) throws IOException {
         assertThat(written("k", content)).isEqualTo(new Content.Found(text(key("k"), value)));
     }
 
     @Test
-    void whatAWorkerKeepsBesideItsKeysIsNoKey() throws IOException {
+    void auxiliaryFilesAreNotKeys() throws IOException {
         Files.createDirectory(root.resolve(".quorate"));
 
         assertThat(written("pid", "4711\n")).isEqualTo(new Content.NoKey());
@@ -145,7 +145,7 @@ class RecordDirectoryTest {
     }
 
     @Test
-    void whatIsNoRecordSaysWhy() throws IOException {
+    void malformedFilesAreReportedWithAReason() throws IOException {
         Files.createDirectory(root.resolve("inner"));
         String hashed = ".sha256-" + "0".repeat(64);
 

@@ -66,7 +66,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void theSpaceOfAClearedReplicaIsFreeOnceThatIsSynced() {
+    void syncReclaimsTheSpaceOfAClearedReplica() {
         Random random = new Random(1);
         for (int batch = 1; batch <= 4; batch++) {
             byte[] text = new byte[200_000];
@@ -112,7 +112,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void keysOfReplacedAbandonedAndForgottenGenerationsGo() throws Exception {
+    void keysOfReplacedAbandonedAndIncompleteGenerationsAreRemoved() throws Exception {
         Record expiring = expiring(1, "one", 100);
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", expiring), remember("i", expiring)));
         store.sync();
@@ -132,7 +132,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aSwitchThatIsNotOnDiskYetLosesNothing() throws Exception {
+    void anUnflushedGenerationSwitchLosesNothing() throws Exception {
         NavigableMap<Bytes, Record> before = new TreeMap<>();
         for (int i = 0; i < 2_000; i++) {
             before.put(key("k" + i), record(i, "v".repeat(100)));
@@ -149,7 +149,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void readersBesideInstallsSeeTheOldStateOrTheNew() throws Exception {
+    void concurrentReadersSeeTheStateBeforeOrAfterAnInstall() throws Exception {
         install(store, meta(5, 1, 1), Map.of(key("a"), record(1, "v"), key("b"), record(1, "v")));
         AtomicBoolean done = new AtomicBoolean();
         try (ExecutorService pool = Executors.newFixedThreadPool(1)) {
@@ -172,7 +172,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void closeWaitsForReadersAndRefusesThemAfterwards() throws Exception {
+    void closeWaitsForReadersAndRejectsLaterOnes() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
             List<Future<Optional<Record>>> readers =
@@ -196,7 +196,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aDamagedRecordIsNeitherAbsentNorCopied() throws Exception {
+    void aCorruptRecordFailsReadsAndSnapshots() throws Exception {
         store.write(meta(5, 0, 2), List.of(put("a", record(1, "one")), put("b", record(2, "two"))));
         store.close();
         RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
@@ -223,14 +223,14 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aSecondStoreOnTheFolderIsRefused() {
+    void aSecondStoreOnTheDirectoryIsRejected() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
                 .withMessageContaining("in use by another process, or twice in this one");
     }
 
     @Test
-    void aNewerFormatIsRefused() throws Exception {
+    void aNewerFormatIsRejected() throws Exception {
         store.close();
         RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
@@ -246,7 +246,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aFamilyOfANewerReleaseIsRefused() throws Exception {
+    void anUnknownColumnFamilyIsRejected() throws Exception {
         try (Options options = new Options().setCreateIfMissing(true);
                 RocksDB db = RocksDB.open(options, directory.resolve("newer").toString())) {
             db.createColumnFamily(new ColumnFamilyDescriptor("versions".getBytes(StandardCharsets.UTF_8)))
@@ -258,7 +258,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aRocksDbOfSomethingElseIsRefused() throws Exception {
+    void aForeignDatabaseIsRejected() throws Exception {
         try (Options options = new Options().setCreateIfMissing(true);
                 RocksDB db = RocksDB.open(options, directory.resolve("other").toString())) {
             db.put(new byte[] {1}, new byte[] {2});
@@ -269,7 +269,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void aDamagedRecordOfAReplicaIsRefused() throws Exception {
+    void aCorruptReplicaMetaRecordIsRejected() throws Exception {
         store.close();
         RocksDatabase database = RocksDatabase.open(directory.resolve("store"), memory);
         try (var _ = database.enter();
@@ -285,7 +285,7 @@ class DatabaseStoreTest {
     }
 
     @Test
-    void damagedFilesAreRefused() throws Exception {
+    void aCorruptManifestIsRejected() throws Exception {
         store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
         store.sync();
         store.close();

@@ -73,7 +73,7 @@ class OldRocksDirectoryTest {
     }
 
     @Test
-    void itOpensWithAllThatItHoldsAndCanDoWhatIsNew() throws Exception {
+    void anOldDatabaseOpensWithItsContentAndSupportsNewFeatures() throws Exception {
         Map<Bytes, Record> content = Map.of(key("a"), record(1, "a"), key("b"), record(1, "b"));
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT)) {
             make();

@@ -38,13 +38,13 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void aReplicasStateHasTheseBytes() {
+    void theMetaRecordMatchesTheGoldenBytes() {
         assertThat(hex(ReplicaStateV2.encode(STATE))).isEqualTo(GOLDEN);
         assertThat(ReplicaStateV3.decode(bytes(GOLDEN))).isEqualTo(STATE);
     }
 
     @Test
-    void aStateOfVersionOneIsReadAsOneThatRemembersNothing() {
+    void version1IsReadWithZeroIdempotencyRecords() {
         assertThat(ReplicaStateV3.decode(bytes(GOLDEN_V1))).isEqualTo(state(0));
     }
 
@@ -57,14 +57,14 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void aStateOfALaterVersionIsRefused() {
+    void aNewerMetaRecordVersionIsRejected() {
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> ReplicaStateV3.decode(bytes("04" + SAME_IN_BOTH + "00000007" + "90fe5258")))
                 .withMessageContaining("unknown format version 4");
     }
 
     @Test
-    void everyDamagedByteIsNoticed() {
+    void everyCorruptByteIsDetected() {
         noticesDamage(GOLDEN);
         noticesDamage(GOLDEN_V1);
         noticesDamage(GOLDEN_V3);
@@ -85,13 +85,13 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void theFormatHasTheseBytes() throws Exception {
+    void theFormatRecordMatchesTheGoldenBytes() throws Exception {
         assertThat(hex(StoreFormat.encode(1))).isEqualTo("01" + "a016d052");
         StoreFormat.check(bytes("01" + "a016d052"), Path.of("data"));
     }
 
     @Test
-    void aNewerFormatIsRefusedWhateverFollows() {
+    void aNewerFormatIsRejectedRegardlessOfItsLayout() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(bytes("03ffff"), Path.of("data")))
                 .withMessage("the store in data has format 3, this release reads up to format 2; nothing was changed:"
@@ -104,7 +104,7 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void theKeysInRocksDbHaveTheseBytes() {
+    void rocksDbKeysMatchTheGoldenBytes() {
         assertThat(hex(Bytes.wrap(DataKeys.of(5, 17, Bytes.utf8("key")))))
                 .isEqualTo("00000005" + "00000011" + "6b6579");
         assertThat(hex(Bytes.wrap(DataKeys.end(5, 17)))).isEqualTo("00000005" + "00000012");
@@ -125,7 +125,7 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void theKeysOfExpiriesInRocksDbHaveTheseBytes() {
+    void expiryKeysMatchTheGoldenBytes() {
         Due due = new Due(Space.IDEMPOTENCY, Bytes.utf8("key"), 1_700_000_000_000L);
         assertThat(hex(Bytes.wrap(ExpiryKeys.of(5, 17, due))))
                 .isEqualTo("00000005" + "00000011" + "8000018bcfe56800" + "02" + "6b6579");
@@ -137,7 +137,7 @@ class ReplicaStateV2Test {
     }
 
     @Test
-    void whatIsNoKeyOfAnExpiryIsNoticed() {
+    void aMalformedExpiryKeyIsDetected() {
         byte[] whole = ExpiryKeys.of(5, 17, new Due(Space.KEYS, Bytes.EMPTY, 1));
         byte[] otherSpace = whole.clone();
         otherSpace[16] = 3;

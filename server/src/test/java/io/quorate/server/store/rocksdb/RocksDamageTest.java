@@ -130,7 +130,7 @@ class RocksDamageTest {
     }
 
     @Test
-    void aStoreThatACompactionStoppedGoesOnAfterTheNextStart() throws Exception {
+    void aStoreStoppedByAFailedCompactionResumesAfterARestart() throws Exception {
         flipABit();
         assertThatExceptionOfType(UncheckedIOException.class)
                 .isThrownBy(() -> {
@@ -156,7 +156,7 @@ class RocksDamageTest {
     }
 
     @Test
-    void aMendedStoreGetsRidOfTheDamagedFile() throws Exception {
+    void aRepairedStoreDiscardsTheCorruptFile() throws Exception {
         flipABit();
         for (int partition : damaged()) {
             install(store, meta(partition, 1, 20), written.getOrDefault(partition, new TreeMap<>()));
@@ -171,7 +171,7 @@ class RocksDamageTest {
     }
 
     @Test
-    void readersFindEverythingWhileReplicasMove() throws Exception {
+    void readsSucceedDuringAMigration() throws Exception {
         store.close();
         Files.createDirectories(directory.resolveSibling("store-next"));
         store = RocksStore.open(directory, memory);

@@ -77,7 +77,7 @@ class RocksExpiryTest {
     }
 
     @Test
-    void anEntryThatIsLeftBehindGoesWhenItsTimeHasCome() throws Exception {
+    void aStaleEntryIsRemovedWhenItFallsDue() throws Exception {
         store.write(meta(1), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.write(meta(2), List.of(put("a", expiring(2, "v", 200)), delete("b")));
         assertThat(store.expired(5, 99, 10)).isEqualTo(new Expiries(List.of(), 100));
@@ -94,7 +94,7 @@ class RocksExpiryTest {
     }
 
     @Test
-    void aReplicaThatNobodySearchesLosesThemToo() throws Exception {
+    void writesRemoveStaleEntriesWithoutASearch() throws Exception {
         List<StoredChange> puts = new ArrayList<>();
         List<StoredChange> deletes = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
@@ -118,7 +118,7 @@ class RocksExpiryTest {
     }
 
     @Test
-    void aCallLooksAtABoundedNumberOfThem() {
+    void aSearchRemovesALimitedNumberOfStaleEntries() {
         int count = RocksExpiries.MAX_REMOVED + 10;
         List<StoredChange> puts = new ArrayList<>();
         List<StoredChange> deletes = new ArrayList<>();
@@ -136,7 +136,7 @@ class RocksExpiryTest {
     }
 
     @Test
-    void aDamagedRecordIsNotTakenForOneThatIsGone() throws Exception {
+    void aCorruptRecordIsNotMistakenForADeletedOne() throws Exception {
         store.write(meta(2), List.of(put("a", expiring(1, "v", 100)), put("b", expiring(1, "v", 100))));
         store.sync();
         store.close();
@@ -153,7 +153,7 @@ class RocksExpiryTest {
     }
 
     @Test
-    void anEntryThatIsWrittenAgainMeanwhileStays() throws Exception {
+    void aConcurrentlyRewrittenEntryIsNotRemoved() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         try (ExecutorService pool = Executors.newFixedThreadPool(1)) {
             Future<?> looking = pool.submit(() -> {

@@ -15,7 +15,7 @@ class HeartbeatSenderTest {
     }
 
     @Test
-    void aControllerThatAnsweredIsNotSaidToBeSilent() {
+    void aControllerThatRespondedIsNotReportedAsUnreachable() {
         assertThat(trouble(new HeartbeatResponse.NotReady("it is being registered")))
                 .isEqualTo("the controller at http://c1:8000 does not take it yet: it is being registered;"
                         + " it keeps trying");

@@ -32,7 +32,7 @@ class IdentityFileTest {
     }
 
     @Test
-    void onlyARegistrationAdvancesTheConfirmedStart() throws Exception {
+    void onlyARegistrationAdvancesTheConfirmedIncarnation() throws Exception {
         IdentityFile file = new IdentityFile(directory.resolve("identity"));
         Identity registered = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
                 .nextIncarnation(17)
@@ -43,7 +43,7 @@ class IdentityFileTest {
     }
 
     @Test
-    void theStartThatStoppedInOrderLastIsRememberedByTheNextOnes() throws Exception {
+    void theLastGracefulShutdownSurvivesLaterIncarnations() throws Exception {
         IdentityFile file = new IdentityFile(directory.resolve("identity"));
         Identity stopped = new Identity("w1", new UUID(7, 1), 0, Optional.empty(), StorageKind.ROCKSDB)
                 .nextIncarnation(17)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkEventsTest {
     @Test
-    void aWorkerCannotSpeakForTheControllers() {
+    void aWorkerCannotSendControllerMessages() {
         assertThat(List.of(
                         new Message.Directives(List.of()),
                         new Message.MapChanged(ClusterMap.EMPTY),

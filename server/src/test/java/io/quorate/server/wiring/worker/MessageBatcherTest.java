@@ -70,7 +70,7 @@ final class MessageBatcherTest {
     }
 
     @Test
-    void moreThanAMessageHoldsGoesInSeveralInOrder() {
+    void anOversizedBatchIsSplitInOrder() {
         for (int i = 0; i < MANY; i++) {
             bundles.reply("w2", new Replication.Appended(i % 64, 1, SELF, i, i));
             bundles.request("w2", new Replication.LeaseRequest(i % 64, 1, SELF, i));

@@ -62,7 +62,7 @@ class WorkerDiskTest {
     }
 
     @Test
-    void aWorkerWhoseStoreDoesNotOpenStartsEmptyAndKeepsIt(@TempDir Path directory) throws Exception {
+    void aWorkerWithACorruptStoreQuarantinesItAndStartsEmpty(@TempDir Path directory) throws Exception {
         WorkerDisk first = open(directory);
         Member before = first.member();
         first.store().write(ReplicaMeta.dropped(3, 0, 7), List.of());
