@@ -1,4 +1,4 @@
-/** The processes of a cluster: adapters around the core, and the wiring of controller and worker. */
+/** Controller and worker processes: the I/O adapters around the core, and their wiring. */
 @NullMarked
 package io.quorate.server;
 

@@ -3,8 +3,8 @@ package io.quorate.server.fault;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Faults of the whole machine, staged for a test. Only {@code quorate test-host} sets them, so in any other process the
- * clock is the system's and nothing is cut. Thread-safe.
+ * Machine-wide faults injected by tests. Only {@code quorate test-host} sets them; every other process uses the system
+ * clocks and is never partitioned. Thread-safe.
  */
 public final class InjectedFaults {
     private static volatile long clockAdvanceMillis;
@@ -12,7 +12,7 @@ public final class InjectedFaults {
 
     private InjectedFaults() {}
 
-    /** Sets both clocks so far ahead of the system's, as if that time had passed in an instant. */
+    /** Sets both clocks {@code millis} ahead of the system clocks, as if that time had passed instantly. */
     public static void advanceClocks(long millis) {
         clockAdvanceMillis = millis;
     }
@@ -25,7 +25,7 @@ public final class InjectedFaults {
         return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(clockAdvanceMillis);
     }
 
-    /** Cuts a worker off from all other processes, though not from its clients; or ends that. */
+    /** Starts or heals a network partition between this worker and all other nodes. Clients still reach it. */
     public static void cut(boolean isolate) {
         cut = isolate;
     }

@@ -1,4 +1,4 @@
-/** What a test may do to a process of its own. */
+/** Fault injection for nodes that are started by tests. */
 @NullMarked
 package io.quorate.server.fault;
 

@@ -14,13 +14,12 @@ import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates folders durably, and keeps other accounts out of those that hold data.
+ * Creates directories durably and restricts access to data directories.
  *
- * <p>RocksDB, Ratis and Logback create their files with the permissions of the umask, so it is the folder around them
- * that protects them.
+ * <p>RocksDB, Ratis and Logback create files according to the umask, so only the enclosing directory protects them.
  */
 public final class Directories {
-    /** The permissions of a new file with data that is not in a private folder. */
+    /** Permissions for a new data file outside a private directory. */
     public static final FileAttribute<Set<PosixFilePermission>> PRIVATE_FILE = permissions("rw-------");
 
     private static final FileAttribute<Set<PosixFilePermission>> PRIVATE_DIRECTORY = permissions("rwx------");
@@ -30,16 +29,16 @@ public final class Directories {
 
     private Directories() {}
 
-    /** Permissions for a new file or folder, written as {@code ls} prints them. The umask may reduce them. */
+    /** Parses permissions in {@code ls} notation for a new file or directory. The umask still applies. */
     public static FileAttribute<Set<PosixFilePermission>> permissions(String text) {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
     }
 
     /**
-     * Creates the folder and its missing parents, and syncs their names: syncing a file does not make the path to it
+     * Creates the directory and any missing parents, and syncs each parent: syncing a file does not make its path
      * durable.
      *
-     * @param attributes apply to the folder itself if it is new, and not to its parents
+     * @param attributes applied to the directory if it is new, but not to its parents
      */
     public static Path create(Path directory, FileAttribute<?>... attributes) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
@@ -57,19 +56,19 @@ public final class Directories {
         try {
             sync(parent);
         } catch (AccessDeniedException writeOnly) {
-            // A folder that may be written but not read cannot be opened for a sync.
+            // A parent without read permission cannot be opened for fsync.
         }
         return directory;
     }
 
-    /** Creates a folder that only its owner can enter. An existing folder may have other uses and is left as it is. */
+    /** Creates an owner-only directory. An existing directory may have other uses and is left unchanged. */
     public static Path createPrivate(Path directory) throws IOException {
         return create(directory, PRIVATE_DIRECTORY);
     }
 
     /**
-     * Like {@link #createPrivate}, for a folder that holds nothing but Quorate's files: an existing one that is open to
-     * every account becomes private too. Access for the group alone is an operator's choice, and is kept.
+     * Like {@link #createPrivate}, for a directory that only Quorate uses: an existing world-accessible directory is
+     * also made private. Group-only access is the operator's choice and is preserved.
      */
     public static Path ensurePrivate(Path directory) throws IOException {
         createPrivate(directory);
@@ -78,7 +77,7 @@ public final class Directories {
             return directory;
         }
         if ((mode & STICKY_BIT) != 0) {
-            warn(directory, "it is a shared folder");
+            warn(directory, "it is a shared directory");
             return directory;
         }
         try {
@@ -92,13 +91,13 @@ public final class Directories {
     private static void warn(Path directory, String reason) {
         LoggerFactory.getLogger(Directories.class)
                 .warn(
-                        "Every local account has access to {}, and its permissions cannot be changed ({}). Use a folder"
-                                + " that belongs to this account, or remove the access with 'chmod o-rwx'.",
+                        "Every local user has access to {}, and its permissions cannot be changed ({})."
+                                + " Use a directory that this user owns, or remove the access with 'chmod o-rwx'.",
                         directory,
                         reason);
     }
 
-    /** Makes the creation, renaming and deletion of the folder's entries durable. */
+    /** Syncs the directory, which makes creations, renames and deletions of its entries durable. */
     public static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);

@@ -1,4 +1,4 @@
-/** Creates folders that survive a power failure and that other accounts cannot read. Every adapter may use it. */
+/** Durable, private directories. Every adapter may use this package. */
 @NullMarked
 package io.quorate.server.files;
 

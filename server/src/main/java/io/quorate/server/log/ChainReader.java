@@ -6,15 +6,9 @@ import io.quorate.server.log.block.RecordVisitor;
 import io.quorate.server.log.disk.SegmentNames;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the chain of blocks from one segment to the next and hands out their records. */
+/** Reads consecutive blocks across segments and passes their records to a visitor. */
 final class ChainReader {
-    /**
-     * A block that was read.
-     *
-     * @param segmentId the segment that it stands in
-     * @param offset where in the segment it begins
-     * @param header what it says about itself
-     */
+    /** The segment, byte offset and header of a block. */
     record BlockLocation(long segmentId, long offset, BlockHeader header) {}
 
     private final RecordVisitor visitor;
@@ -23,7 +17,6 @@ final class ChainReader {
     private long nextSequence;
     private @Nullable BlockLocation last;
 
-    /** Reads the chain from the given block on. */
     ChainReader(BlockHeader first, RecordVisitor visitor) {
         this.visitor = visitor;
         logId = first.logId();
@@ -31,26 +24,23 @@ final class ChainReader {
         nextSequence = first.firstSequence();
     }
 
-    /** The number of the block that comes next in the chain. */
+    /** The block number that is expected next. */
     long nextNumber() {
         return nextNumber;
     }
 
-    /** The sequence number of the record that comes next. */
+    /** The record sequence number that is expected next. */
     long nextSequence() {
         return nextSequence;
     }
 
-    /** The block that was read last, or null before any. */
+    /** The last block read, or null. */
     @Nullable
     BlockLocation last() {
         return last;
     }
 
-    /**
-     * Reads a segment up to the block before the given number or to the first that does not fit; returns where it
-     * ended.
-     */
+    /** Reads a segment until block {@code beforeNumber} or the first invalid block, and returns the end offset. */
     long read(SegmentReader segment, long segmentId, long beforeNumber) throws UnreadableException {
         long offset = 0;
         while (nextNumber < beforeNumber && !segment.endsBefore(offset)) {
@@ -59,9 +49,9 @@ final class ChainReader {
                 break;
             }
             if (header.firstSequence() != nextSequence) {
-                throw new IllegalStateException("block " + nextNumber + " in " + SegmentNames.segment(segmentId)
-                        + " is intact and begins with record " + header.firstSequence() + " instead of "
-                        + nextSequence + ": it was written wrongly");
+                throw new IllegalStateException("Block " + nextNumber + " in " + SegmentNames.segment(segmentId)
+                        + " has valid checksums but starts at record " + header.firstSequence() + " instead of "
+                        + nextSequence);
             }
             segment.records(header, offset, visitor);
             last = new BlockLocation(segmentId, offset, header);

@@ -2,7 +2,7 @@ package io.quorate.server.log;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the log's threads count while they work. */
+/** Counters updated by the log's threads. */
 final class LogCounters {
     final AtomicLong recordsWritten = new AtomicLong();
     final AtomicLong bytesWritten = new AtomicLong();

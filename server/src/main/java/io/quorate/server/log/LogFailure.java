@@ -3,7 +3,7 @@ package io.quorate.server.log;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The one failure after which a log refuses everything. Thread-safe. */
+/** Records the first fatal error, after which the log rejects all appends. Thread-safe. */
 final class LogFailure {
     private final PendingRecords pending;
     private final LogListener listener;
@@ -14,10 +14,10 @@ final class LogFailure {
         this.listener = listener;
     }
 
-    /** Refuses appends from here on and tells the listener, once. */
+    /** Rejects further appends and notifies the listener, once. */
     void report(Throwable cause) {
         if (first.compareAndSet(null, cause)) {
-            pending.rejectAppends("the log has failed and takes nothing more: " + cause.getMessage());
+            pending.rejectAppends("The log has failed and accepts no more records: " + cause.getMessage());
             listener.failed(cause);
         }
     }

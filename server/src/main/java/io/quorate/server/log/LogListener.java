@@ -1,13 +1,13 @@
 package io.quorate.server.log;
 
-/** Told what becomes of appended records. Both methods must return quickly: nothing is written meanwhile. */
+/** Receives durability and failure notifications. Callbacks block the writer, so they must return quickly. */
 public interface LogListener {
-    /** Everything up to the sequence number is on disk. Called on the writer thread, with growing numbers. */
+    /** All records up to {@code sequence} are durable. Called on the writer thread, in increasing order. */
     void durable(long sequence);
 
     /**
-     * The log can no longer tell what is on disk, and refuses everything from now on: the process has to end. Called
-     * once at most, on any thread.
+     * The on-disk state is unknown and the log rejects all appends, so the process must exit. Called at most once, on
+     * any thread.
      */
     void failed(Throwable cause);
 }

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Opens the log in a folder: reads it, cuts what a crash left unfinished, and begins a new segment.
+ * Recovers the log in a directory: replays it, discards a torn last block, and starts a new segment.
  *
- * <p>The last block is written again as the first of the new segment. So it is on disk even if it was only in a cache
- * when it was read, the cut bytes behind it are superseded for good before anybody is told what survived, and no segment
- * of before a restart is ever written to again. Only then are segments recycled that hold nothing else.
+ * <p>The last valid block is copied to the start of the new segment. This makes it durable even if it was read from the
+ * page cache, permanently supersedes the torn bytes before recovery is reported, and ensures that nothing is appended
+ * to a segment from before the restart. Segments that hold only that block are recycled afterwards.
  */
 public final class LogOpener {
     private final LogFiles files;
@@ -34,7 +34,7 @@ public final class LogOpener {
     private final LogCounters counters = new LogCounters();
     private final ReadWindow window = new ReadWindow();
 
-    /** {@code newIdentity} gives the random number of a log that is begun. */
+    /** {@code newLogId} supplies the random ID of a new log. */
     LogOpener(LogFiles files, LogSettings settings, LogListener listener, LongSupplier newLogId) {
         this.files = files;
         this.settings = settings;
@@ -43,10 +43,10 @@ public final class LogOpener {
     }
 
     /**
-     * Reads the log in a folder, telling the visitor every record that survived, and opens it for appends. Blocks until
-     * all is read. One process at a time may use the folder, which need not exist; seeing to that is the caller's task.
+     * Replays the log into the visitor and opens it for appends. Blocks until the replay is complete. The directory
+     * need not exist; the caller must ensure that only one process uses it.
      *
-     * @throws IOException when the folder or its disk does not allow it; the log on disk is as it was
+     * @throws IOException on an I/O error; the log's records are unchanged
      */
     public static RecoveredLog open(Path directory, LogSettings settings, RecordVisitor visitor, LogListener listener)
             throws IOException {
@@ -59,7 +59,7 @@ public final class LogOpener {
         }
     }
 
-    /** Tells the visitor every record, then hands the log, if it is whole, to {@code starting}. */
+    /** Replays the log and, if it is intact, passes it to {@code starter}. */
     RecoveredLog open(RecordVisitor visitor, Consumer<SharedLog> starter) throws IOException {
         return switch (new LogScan(files, visitor, window).scan()) {
             case ScanResult.Unusable unusable -> unusable.outcome();
@@ -113,8 +113,9 @@ public final class LogOpener {
     private BlockBuffer copyOf(BlockLocation last) throws IOException {
         int blockBytes = last.header().blockBytes();
         if (blockBytes > settings.segmentBytes()) {
-            throw new IOException("the log's last block takes " + blockBytes + " bytes, more than a segment of "
-                    + settings.segmentBytes() + ": set a greater segment size. Nothing was changed");
+            throw new IOException(
+                    "The last block of the log has " + blockBytes + " bytes and does not fit in a segment of "
+                            + settings.segmentBytes() + " bytes. Increase the segment size. Nothing was changed.");
         }
         BlockBuffer copy = new BlockBuffer(blockBytes);
         try (SegmentReader segment = new SegmentReader(files, last.segmentId(), window)) {
@@ -124,8 +125,8 @@ public final class LogOpener {
     }
 
     /**
-     * A segment's only block may have been read from a cache that does not survive. Were it lost once the next segment
-     * has begun, its segment would look damaged until it is recycled.
+     * A segment's only block may have been read from the page cache. If it were lost after the next segment has
+     * started, its segment would look corrupt until it is recycled.
      */
     private void rewrite(BlockLocation only, BlockBuffer copy) throws IOException {
         BlockHeader header = only.header();
@@ -140,7 +141,7 @@ public final class LogOpener {
         for (long segmentId : SegmentNames.fillings(names)) {
             files.delete(SegmentNames.filling(segmentId));
         }
-        files.sync(); // what an earlier process left undecided is decided before new files get names
+        files.sync(); // make the previous process's renames durable before assigning new file names
         return new SegmentAllocator(
                 files, settings, counters, SegmentNames.nextSegmentId(names), SegmentNames.spares(names));
     }

@@ -14,11 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a log from its folder and judges whether it is whole.
+ * Reads a log directory and checks that the log is intact.
  *
- * <p>A segment whose first block is intact says where in the chain of blocks it begins; blocks with that number or
- * greater ones in older segments are superseded by it. Segments without an intact first block may only follow the
- * others: the next one is made ready before it is needed.
+ * <p>A segment's first block gives its position in the block sequence, and supersedes blocks with the same or a higher
+ * number in older segments. Segments without a valid first block are preallocated ones and may only come last.
  */
 final class LogScan {
     private final LogFiles files;
@@ -32,7 +31,7 @@ final class LogScan {
         this.window = window;
     }
 
-    /** Reads everything and tells the visitor each record; what it was told is void unless the log is whole. */
+    /** Passes every record to the visitor. The caller must discard the records unless the log is intact. */
     ScanResult scan() throws IOException {
         try {
             List<String> names = files.names();
@@ -56,7 +55,7 @@ final class LogScan {
             throws UnreadableException {
         String name = SegmentNames.segment(segmentId);
         if (!segment.hasAlignedSize()) {
-            return ScanResult.corrupt(name, segment.sizeBytes(), null, 0, "the file has lost its end");
+            return ScanResult.corrupt(name, segment.sizeBytes(), null, 0, "the file is truncated");
         }
         BlockPrefix prefix = segment.prefix(0);
         if (prefix != null && prefix.segmentId() == segmentId && prefix.version() != BlockFormatV1.VERSION) {
@@ -85,13 +84,13 @@ final class LogScan {
                     .findFirst()
                     .orElseThrow();
             long known = SegmentChain.firstBlock(written.getLast()).lastSequence();
-            return ScanResult.corrupt(damaged.name(), 0, null, known, "the segment's first block does not read back");
+            return ScanResult.corrupt(damaged.name(), 0, null, known, "the first block of the segment is invalid");
         }
         chain = new ChainReader(SegmentChain.firstBlock(written.getFirst()), visitor);
         return new SegmentChain(files, window, chain, written).read(unused);
     }
 
-    /** Only the very first block of a new log may be missing, and it is no longer than 4 KiB. */
+    /** Without any valid block, the log is new only if nothing but a torn first block (4 KiB) was ever written. */
     private ScanResult scanUnwritten(List<SegmentChain.Start> unused) throws IOException {
         for (SegmentChain.Start start : unused) {
             try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
@@ -100,7 +99,7 @@ final class LogScan {
                     at += SegmentFile.ALIGNMENT_BYTES;
                 }
                 if (!segment.endsBefore(at)) {
-                    return ScanResult.corrupt(start.name(), at, null, 0, "no segment's first block reads back");
+                    return ScanResult.corrupt(start.name(), at, null, 0, "no segment has a valid first block");
                 }
             }
         }

@@ -5,15 +5,14 @@ import io.quorate.server.log.disk.DirectWrites;
 import io.quorate.server.log.disk.SegmentFile;
 
 /**
- * The sizes of a log.
+ * Size settings of the log.
  *
- * @param segmentBytes the size of a segment's file, a multiple of 4 KiB that holds at least one greatest block
- * @param blockBytes the size of the buffers in which blocks are put together, a multiple of 4 KiB up to 4 MiB; a longer
- *     record gets a block of its own size
- * @param maxRecordBytes the longest record, at most {@link SharedLog#MAX_RECORD_BYTES}
- * @param maxPendingBytes beyond this many waiting bytes {@link SharedLog#hasCapacity()} is false
- * @param spareSegments how many recycled files are kept for later use; the rest are deleted
- * @param directWrites whether to go around the page cache
+ * @param segmentBytes the segment file size: a multiple of 4 KiB that holds the largest block
+ * @param blockBytes the block buffer size: a multiple of 4 KiB up to 4 MiB; a longer record gets its own block
+ * @param maxRecordBytes the maximum record size, at most {@link SharedLog#MAX_RECORD_BYTES}
+ * @param maxPendingBytes the backpressure threshold; see {@link SharedLog#hasCapacity()}
+ * @param spareSegments how many recycled files are retained for reuse; the rest are deleted
+ * @param directWrites whether to use direct I/O
  */
 public record LogSettings(
         int segmentBytes,
@@ -22,16 +21,14 @@ public record LogSettings(
         int maxPendingBytes,
         int spareSegments,
         DirectWrites directWrites) {
-    /** The greatest segment, in bytes. */
     public static final int MAX_SEGMENT_BYTES = 64 << 20;
 
-    /** How many times {@code maxPendingBytes} may wait before the log gives up. */
+    /** The log fails when more than this multiple of {@code maxPendingBytes} is pending. */
     public static final int PENDING_LIMIT_FACTOR = 4;
 
-    /** How long closing waits for a segment on a full disk. */
+    /** How long closing waits for a new segment when the disk is full. */
     public static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
-    /** Refuses sizes that do not fit together. */
     public LogSettings {
         requireAligned("segmentBytes", segmentBytes);
         requireAligned("blockBytes", blockBytes);
@@ -49,21 +46,20 @@ public record LogSettings(
                     "segmentBytes is " + segmentBytes + ", must be " + largestBlock + " to " + MAX_SEGMENT_BYTES);
         }
         if (maxPendingBytes < 1 || spareSegments < 0) {
-            throw new IllegalArgumentException("maxPendingBytes must be positive and spareSegments not negative");
+            throw new IllegalArgumentException(
+                    "maxPendingBytes must be positive and spareSegments must not be negative");
         }
     }
 
-    /** Segments of 16 MiB, buffers of 1 MiB, 16 MiB pending, two spare segments, direct when possible. */
+    /** The defaults: 16 MiB segments, 1 MiB buffers, 16 MiB pending, two spare segments, direct I/O if possible. */
     public static LogSettings standard() {
         return new LogSettings(16 << 20, 1 << 20, SharedLog.MAX_RECORD_BYTES, 16 << 20, 2, DirectWrites.WHEN_POSSIBLE);
     }
 
-    /** These settings with segments of another size. */
     public LogSettings withSegmentBytes(int bytes) {
         return new LogSettings(bytes, blockBytes, maxRecordBytes, maxPendingBytes, spareSegments, directWrites);
     }
 
-    /** These settings with another way to write. */
     public LogSettings withDirectWrites(DirectWrites writes) {
         return new LogSettings(segmentBytes, blockBytes, maxRecordBytes, maxPendingBytes, spareSegments, writes);
     }

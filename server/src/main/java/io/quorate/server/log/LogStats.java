@@ -1,17 +1,17 @@
 package io.quorate.server.log;
 
 /**
- * What a log has done since it was opened.
+ * Statistics since the log was opened.
  *
  * @param recordsWritten records made durable
- * @param bytesWritten bytes of the blocks written, padding included
+ * @param bytesWritten block bytes written, including padding
  * @param syncs blocks made durable, each by one write and one sync
- * @param syncNanosTotal nanoseconds spent in those
- * @param pendingBytes bytes of records that wait for the disk now
- * @param segmentsFilled segments made from nothing
- * @param segmentsRecycled segments that were used again or kept for it
- * @param preparationFailures attempts to make the next segment that failed, as on a full disk
- * @param starved whether the writer waits for a segment now, because none could be made
+ * @param syncNanosTotal total duration of those writes and syncs
+ * @param pendingBytes record bytes that are not yet durable
+ * @param segmentsFilled segments created by zero-filling a new file
+ * @param segmentsRecycled segments retained for reuse
+ * @param preparationFailures failed attempts to recycle or preallocate a segment, as on a full disk
+ * @param starved whether the writer is currently waiting for a segment
  */
 public record LogStats(
         long recordsWritten,

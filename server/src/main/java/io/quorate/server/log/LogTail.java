@@ -5,23 +5,23 @@ import io.quorate.server.log.block.BlockHeader;
 import io.quorate.server.log.disk.SegmentFile;
 import org.jspecify.annotations.Nullable;
 
-/** What follows the last block that reads back: nothing that counts, or proof that something is missing. */
+/** Examines the bytes after the last valid block, to distinguish a torn write from corruption. */
 final class LogTail {
     private final long logId;
     private final ChainReader chain;
     private @Nullable BlockHeader proof;
     private long tornBytes;
 
-    /** The block that comes next in the chain, once that is read to its end, is the first that does not read back. */
+    /** Once {@code chain} has been read to its end, its next block number identifies the missing block. */
     LogTail(long logId, ChainReader chain) {
         this.logId = logId;
         this.chain = chain;
     }
 
     /**
-     * Looks through a segment from an offset on. The next block is begun only when the last is durable, so a header that
-     * calls the missing block durable proves damage, and without one the missing block was never acknowledged. Headers
-     * count even when the payload behind them is lost.
+     * Scans a segment from an offset. A block is written only after the previous one is durable, so a later header that
+     * records the missing block as durable proves corruption. Without such a header the missing block is treated as a
+     * torn write that was never acknowledged. A header counts even if its payload is lost.
      */
     void examine(SegmentReader segment, long fromOffset) throws UnreadableException {
         if (!segment.endsBefore(fromOffset)) {
@@ -35,13 +35,13 @@ final class LogTail {
         }
     }
 
-    /** A later block that was written when the missing one was durable, or null. */
+    /** The header of a block that was written after the missing block was durable, or null. */
     @Nullable
     BlockHeader proof() {
         return proof;
     }
 
-    /** The bytes that a crash left of the missing block, as far as that can be told. */
+    /** The estimated size of the torn block. */
     long tornBytes() {
         return tornBytes;
     }

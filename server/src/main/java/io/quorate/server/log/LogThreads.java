@@ -2,7 +2,7 @@ package io.quorate.server.log;
 
 import java.io.IOException;
 
-/** The two threads of a log: one writes blocks, one keeps house. Both sleep while there is nothing to do. */
+/** The log's writer thread and maintenance thread. Both sleep when idle. */
 final class LogThreads {
     private static final long RETRY_MILLIS = 500;
 
@@ -31,7 +31,7 @@ final class LogThreads {
         return threads;
     }
 
-    /** Returns when everything pending is written, or cannot be, and both threads have ended. */
+    /** Waits until all pending records are written, or writing fails, and both threads have exited. */
     void stop() {
         closing = true;
         writerWakeup.signal();
@@ -45,8 +45,7 @@ final class LogThreads {
         try {
             boolean more = true;
             while (more && !failure.isReported()) {
-                boolean stopping =
-                        closing; // read before the step: what was appended before closing is still seen by it
+                boolean stopping = closing; // read first, so that the step sees every record appended before close
                 more = switch (log.writeOnce()) {
                     case WROTE -> true;
                     case IDLE -> !stopping && awaitSignal();
@@ -72,7 +71,8 @@ final class LogThreads {
         }
         boolean signalled = writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS);
         if (!signalled) {
-            failure.report(new IOException("the log was closed while the disk had no room for its last records"));
+            failure.report(new IOException(
+                    "The log was closed before its last records were written, because the disk is full"));
         }
         return signalled;
     }

@@ -6,13 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes pending blocks one after another. A block is begun only when the one before it is on disk.
- *
- * <p>Used by one thread.
- */
+/** Writes pending blocks sequentially, each after the previous one is durable. Used by one thread. */
 final class LogWriter {
-    /** The result of a step. */
     enum Step {
         /** A block was made durable. */
         WROTE,
@@ -49,7 +44,7 @@ final class LogWriter {
         return durableSequence;
     }
 
-    /** Writes one block if there is one. An exception means that what is on disk is unknown. */
+    /** Writes the next block, if any. After an exception the on-disk state is unknown. */
     Step step() throws IOException {
         if (next == null) {
             next = pending.poll();
@@ -70,8 +65,8 @@ final class LogWriter {
     }
 
     /**
-     * Ends the log with an empty block: it proves that the last block with records was durable, so damage to that one is
-     * not taken for a write that a crash interrupted. Left out when no segment has room for it.
+     * Appends an empty block to prove that the last block with records was durable, so that its corruption is not
+     * mistaken for a torn write. Skipped if no segment has space.
      */
     void close() throws IOException {
         BlockBuffer last = new BlockBuffer(SegmentFile.ALIGNMENT_BYTES);

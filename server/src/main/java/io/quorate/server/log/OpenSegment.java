@@ -4,7 +4,7 @@ import io.quorate.server.log.disk.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A segment that blocks can be written to, one after another. */
+/** A segment that is open for appending blocks. */
 final class OpenSegment {
     private final long segmentId;
     private final SegmentFile file;
@@ -29,7 +29,7 @@ final class OpenSegment {
         return nextOffset + blockBytes <= sizeBytes;
     }
 
-    /** Makes a block durable behind the last one. */
+    /** Appends a block and syncs it. */
     void write(ByteBuffer block) throws IOException {
         int length = block.remaining();
         file.write(block, nextOffset);
@@ -41,12 +41,11 @@ final class OpenSegment {
         file.close();
     }
 
-    /** Closes the file when nothing depends on how that goes. */
     void closeQuietly() {
         try {
             file.close();
         } catch (IOException ignored) {
-            // Every block was synced when it was written: there is nothing that closing could lose.
+            // Every block was synced when it was written, so a failed close loses nothing.
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that wait for the disk, as blocks to be: the owner fills one buffer while the writer writes another.
+ * Buffers records into blocks for group commit: the appender fills one buffer while the writer writes another.
  *
- * <p>Thread-safe. The lock is held for one copy of a record at most.
+ * <p>Thread-safe. The lock is held for at most one record copy.
  */
 final class PendingRecords {
     private static final int SPARE_BUFFERS = 2;
@@ -27,7 +27,6 @@ final class PendingRecords {
     private boolean writerIdle;
     private @Nullable String rejection;
 
-    /** The first record gets the given sequence number; {@code arrived} is called when the writer has to be woken. */
     PendingRecords(LogSettings settings, long nextSequence, Runnable wakeWriter) {
         this.settings = settings;
         this.nextSequence = nextSequence;
@@ -36,11 +35,11 @@ final class PendingRecords {
         filling.reset(nextSequence);
     }
 
-    /** Takes a record and returns its sequence number. */
+    /** Buffers a record and returns its sequence number. */
     long append(Bytes record) {
         if (record.isEmpty() || record.length() > settings.maxRecordBytes()) {
             throw new IllegalArgumentException(
-                    "a record of " + record.length() + " bytes: must be 1 to " + settings.maxRecordBytes());
+                    "Record has " + record.length() + " bytes, must be 1 to " + settings.maxRecordBytes());
         }
         long sequence;
         lock.lock();
@@ -60,7 +59,7 @@ final class PendingRecords {
         return sequence;
     }
 
-    /** Calls the writer if it waits for records and there are some. */
+    /** Wakes the writer if it is idle and records are pending. */
     void wakeWriterIfIdle() {
         boolean isDue;
         lock.lock();
@@ -75,7 +74,7 @@ final class PendingRecords {
         }
     }
 
-    /** The next block to write, or null: then {@link #wakeWriterIfIdle} calls once there is one. */
+    /** Returns the next block to write, or returns null and marks the writer as idle. */
     @Nullable
     BlockBuffer poll() {
         lock.lock();
@@ -92,7 +91,7 @@ final class PendingRecords {
         }
     }
 
-    /** Takes a buffer back whose block is on disk. */
+    /** Returns a buffer to the pool once its block is durable. */
     void written(BlockBuffer buffer) {
         lock.lock();
         try {
@@ -103,7 +102,7 @@ final class PendingRecords {
         }
     }
 
-    /** From here on appends are refused with this sentence; the first one given stays. */
+    /** Makes all further appends fail with this message. The first message wins. */
     void rejectAppends(String message) {
         lock.lock();
         try {

@@ -3,35 +3,32 @@ package io.quorate.server.log;
 /** The result of opening a log. */
 public sealed interface RecoveredLog {
     /**
-     * The log is whole and takes appends.
+     * The log is intact and accepts appends.
      *
-     * @param log the open log
-     * @param firstSequence the oldest record that was read, {@code lastSequence + 1} when there was none
-     * @param lastSequence the newest, 0 when there never was one; the next append gets the number after it
-     * @param truncatedBytes bytes of a last block that was never reported durable and did not survive whole, as far as
-     *     its length is known
+     * @param firstSequence the oldest record replayed, or {@code lastSequence + 1} if there was none
+     * @param lastSequence the newest record, or 0 for a new log; the next append gets the following number
+     * @param truncatedBytes the estimated size of a discarded torn block, which was never reported durable
      */
     record Clean(SharedLog log, long firstSequence, long lastSequence, long truncatedBytes) implements RecoveredLog {}
 
     /**
-     * Something that was durable does not read back. Nothing was changed on disk, no log is open, and what the visitor
-     * was told is void: whose records are missing cannot be known.
+     * Durable data is unreadable. Nothing was changed and no log is open. The replayed records must be discarded,
+     * because any partition's records may be missing.
      *
-     * @param segment the file in which reading ended
-     * @param offsetBytes where in it
-     * @param lastSequence the last record that reads back, 0 when none does
-     * @param knownSequence the greatest record that surely existed, as far as what is left tells
-     * @param reason one line for the operator
+     * @param segment the file in which the replay stopped
+     * @param offsetBytes the offset in that file
+     * @param lastSequence the last readable record, or 0
+     * @param knownSequence the highest record that is known to have existed
+     * @param reason a one-line message for the operator
      */
     record Corrupt(String segment, long offsetBytes, long lastSequence, long knownSequence, String reason)
             implements RecoveredLog {}
 
     /**
-     * The log was written by another version of the format. Nothing was changed and no log is open.
+     * The log has an unsupported format version. Nothing was changed and no log is open.
      *
-     * @param segment the file that says so
-     * @param version the format version found
-     * @param reason one line for the operator
+     * @param segment the file with that version
+     * @param reason a one-line message for the operator
      */
     record UnsupportedVersion(String segment, int version, String reason) implements RecoveredLog {}
 }

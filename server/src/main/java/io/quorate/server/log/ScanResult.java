@@ -5,19 +5,19 @@ import io.quorate.server.log.block.BlockFormatV1;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The result of reading a log's folder, which changes nothing. */
+/** The result of a read-only scan of the log directory. */
 sealed interface ScanResult {
-    /** There never was a log. {@code unused}: segments to which nothing durable was ever written. */
+    /** No log exists. {@code unused} lists preallocated segments without a durable block. */
     record New(List<Long> unused) implements ScanResult {}
 
     /**
-     * A log without a hole.
+     * A log without gaps.
      *
-     * @param segments those that hold it, oldest first, with the records that count in each
-     * @param superseded segments whose blocks all stand again in later ones
-     * @param unused segments behind the end, without a durable block
-     * @param last the last block
-     * @param tornBytes bytes behind it that are cut
+     * @param segments the live segments, oldest first, with the record range of each
+     * @param superseded segments whose blocks were all copied to later ones
+     * @param unused trailing segments without a durable block
+     * @param last the last valid block
+     * @param tornBytes torn bytes after that block, to be discarded
      */
     record Intact(
             List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last, long tornBytes)
@@ -26,20 +26,17 @@ sealed interface ScanResult {
     /** The log cannot be opened. */
     record Unusable(RecoveredLog outcome) implements ScanResult {}
 
-    /** The log has a hole, which the reason describes in one line. */
     static Unusable corrupt(String segment, long offset, @Nullable ChainReader chain, long known, String what) {
         long last = chain == null ? 0 : chain.nextSequence() - 1;
-        String reason =
-                "the log is damaged: " + segment + " at byte " + offset + ": " + what + ". Records up to " + last
-                        + " read back" + (known > last ? ", records up to " + known + " were written" : "")
-                        + ". Nothing was changed; the files have to be set aside";
+        String reason = "The log is corrupt: " + segment + " at byte " + offset + ": " + what + ". Records up to "
+                + last + " are readable" + (known > last ? ", but records up to " + known + " were written" : "")
+                + ". Nothing was deleted.";
         return new Unusable(new RecoveredLog.Corrupt(segment, offset, last, Math.max(known, last), reason));
     }
 
-    /** The log has a format that this version does not know. */
     static Unusable unsupportedVersion(String segment, int version) {
-        String reason = segment + " is of log format version " + version + ", this version of Quorate reads "
-                + BlockFormatV1.VERSION + ": start the version that wrote it. Nothing was changed";
+        String reason = segment + " has log format version " + version + ", but this release reads version "
+                + BlockFormatV1.VERSION + ". Start the release that wrote it. Nothing was changed.";
         return new Unusable(new RecoveredLog.UnsupportedVersion(segment, version, reason));
     }
 }

@@ -12,13 +12,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the next segment ready, made of a file out of use or filled with zeros, so that the writer never waits for it.
+ * Preallocates the next segment, from a recycled file or by zero-filling a new one, so that the writer need not wait.
  *
- * <p>{@link #take} is for the writer; everything else is for one thread at a time beside it. An {@link IOException} of
- * these methods leaves the log as sound as before and may be tried again; an {@link UncheckedIOException} does not.
+ * <p>The writer calls {@link #take}; the other methods are for one maintenance thread. An {@link IOException} leaves
+ * the log consistent and may be retried; an {@link UncheckedIOException} is fatal.
  *
- * <p>A file gets a use number greater than all before each time that it becomes a segment, so that blocks which it
- * already holds are never taken for blocks of this use.
+ * <p>A file gets a new, higher segment ID each time it is activated, so stale blocks in it are never considered valid.
  */
 final class SegmentAllocator {
     private static final int FILL_CHUNK_BYTES = 1 << 20;
@@ -29,7 +28,7 @@ final class SegmentAllocator {
     private final ArrayDeque<Long> spares;
     private final AtomicReference<@Nullable OpenSegment> ready = new AtomicReference<>();
     private long nextSegmentId;
-    private long nextFilling; // never the same name twice: a crash may bring an older file of that name back
+    private long nextFilling; // never reused: a crash may resurrect a deleted file of the same name
 
     SegmentAllocator(
             LogFiles files, LogSettings settings, LogCounters counters, long nextSegmentId, Collection<Long> spares) {
@@ -41,7 +40,7 @@ final class SegmentAllocator {
         this.spares = new ArrayDeque<>(spares);
     }
 
-    /** The segment that is ready, if any: it is the caller's now. */
+    /** Hands over the preallocated segment, or returns null if none is ready. */
     @Nullable
     OpenSegment take() {
         return ready.getAndSet(null);
@@ -51,13 +50,13 @@ final class SegmentAllocator {
         return ready.get() == null;
     }
 
-    /** Makes a segment ready; there must be none. */
+    /** Preallocates a segment. Requires {@link #isEmpty}. */
     void prepare() throws IOException {
         OpenSegment segment = reuse();
         ready.set(segment == null ? fill() : segment);
     }
 
-    /** Takes the file of a segment whose records are not needed any more. */
+    /** Retains the file of a released segment for reuse, or deletes it if there are enough spares. */
     void recycle(long segmentId) throws IOException {
         String name = SegmentNames.segment(segmentId);
         if (spares.size() < settings.spareSegments()) {
@@ -102,12 +101,12 @@ final class SegmentAllocator {
         }
     }
 
-    /** A disk that is nearly full is not filled up in vain: others need what is left of it. */
+    /** Fails early rather than exhaust a nearly full disk with a segment that cannot be completed. */
     private void requireFreeSpace() throws IOException {
         long free = files.freeBytes();
         if (free >= 0 && free < settings.segmentBytes()) {
-            throw new IOException("no room for a log segment: the disk has " + free + " bytes left, a segment takes "
-                    + settings.segmentBytes());
+            throw new IOException("Not enough disk space for a log segment: " + free + " bytes free, "
+                    + settings.segmentBytes() + " needed");
         }
     }
 
@@ -123,8 +122,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * The file becomes a segment. The number counts as used only when all went well, so a failure in between is repaired
-     * by the next attempt: an unused segment older than a used one would look like damage.
+     * Renames the file to its segment name. The ID is consumed only on success, so the next attempt reuses it: an
+     * unused segment before a used one would look like corruption.
      */
     private OpenSegment activate(String name, SegmentFile file) throws IOException {
         try {
@@ -141,7 +140,7 @@ final class SegmentAllocator {
         try {
             files.sync();
         } catch (IOException e) {
-            throw new UncheckedIOException("the names of the log's files could not be made durable", e);
+            throw new UncheckedIOException("Cannot sync the log directory", e);
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which segments hold the log, and which of them may go. Thread-safe.
+ * Tracks the live segments and decides when the oldest can be recycled. Thread-safe.
  *
- * <p>A segment goes only while two blocks stay: with a single one, damage to that block would leave nothing that proves
- * that there ever was a log.
+ * <p>At least two blocks are always retained: if a single remaining block were corrupted, nothing would prove that a
+ * log ever existed.
  */
 final class SegmentCatalog {
     private static final int MIN_RETAINED_BLOCKS = 2;
@@ -20,33 +20,33 @@ final class SegmentCatalog {
     private int currentBlocks = 1;
     private long releasedBelow;
 
-    /** Begins with a current segment that holds one block. */
+    /** The current segment initially holds one block. */
     SegmentCatalog(Collection<SegmentInfo> older, SegmentInfo current) {
         this.older = new ArrayDeque<>(older);
         this.current = current;
     }
 
-    /** The writer went on to another segment. */
+    /** Records that the writer has rolled over to a new segment. */
     synchronized void rolled(long segmentId, long sizeBytes) {
         older.add(current);
         current = new SegmentInfo(segmentId, current.lastSequence() + 1, current.lastSequence(), sizeBytes);
         currentBlocks = 0;
     }
 
-    /** A block is durable; returns whether a segment can go now that could not before. */
+    /** Records a durable block and returns whether that made a segment recyclable. */
     synchronized boolean wrote(long lastSequence) {
         current = current.withLastSequence(lastSequence);
         currentBlocks++;
         return currentBlocks <= MIN_RETAINED_BLOCKS && releasable() != null;
     }
 
-    /** Returns whether a segment can go now. */
+    /** Raises the release point and returns whether a segment is recyclable. */
     synchronized boolean release(long belowSequence) {
         releasedBelow = Math.max(releasedBelow, belowSequence);
         return releasable() != null;
     }
 
-    /** The oldest segment if nothing in it is needed any more, else null. */
+    /** Returns the oldest segment if all its records are released, otherwise null. */
     synchronized @Nullable SegmentInfo releasable() {
         SegmentInfo oldest = older.peek();
         int blocksElsewhere = Math.max(0, older.size() - 1);
@@ -57,7 +57,7 @@ final class SegmentCatalog {
         return releasable ? oldest : null;
     }
 
-    /** The oldest segment is out of use, for good. */
+    /** Removes the oldest segment after it was recycled. */
     synchronized void released() {
         older.remove();
     }

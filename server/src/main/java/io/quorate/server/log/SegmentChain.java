@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The segments whose first blocks are intact, read as one chain. */
+/** Reads the segments that have a valid first block as one sequence of blocks. */
 final class SegmentChain {
     private final LogFiles files;
     private final ReadWindow window;
@@ -33,7 +33,7 @@ final class SegmentChain {
         return Objects.requireNonNull(start.first());
     }
 
-    /** Reads all records, then looks behind the end and through the unused segments for proof of missing ones. */
+    /** Replays all records, then scans the tail and the unused segments for evidence of lost blocks. */
     ScanResult read(List<Start> unused) throws IOException {
         for (int i = 0; i < starts.size(); i++) {
             Start following = i + 1 < starts.size() ? starts.get(i + 1) : null;
@@ -56,8 +56,8 @@ final class SegmentChain {
                     end,
                     chain,
                     proof.lastSequence(),
-                    "block " + chain.nextNumber() + " does not read back, but block " + proof.number()
-                            + " was written when it was durable");
+                    "block " + chain.nextNumber() + " is invalid, but block " + proof.number()
+                            + " shows that it was durable");
         }
         List<Long> unusedIds = unused.stream().map(Start::segmentId).toList();
         return new ScanResult.Intact(retained, superseded, unusedIds, last, tail.tornBytes());
@@ -95,16 +95,13 @@ final class SegmentChain {
                 offset,
                 chain,
                 firstBlock(starts.getLast()).lastSequence(),
-                "block " + chain.nextNumber() + " does not read back or is missing, but block " + later.number()
-                        + " is there");
+                "block " + chain.nextNumber() + " is invalid or is missing, but block " + later.number() + " exists");
     }
 
     /**
-     * A segment's file and the block that it begins with.
+     * A segment file and its first block.
      *
-     * @param segmentId the use that its name speaks of
-     * @param sizeBytes its length
-     * @param first its first block, or null when that is not intact or none of this use
+     * @param first null if the block is invalid or left over from before the file was recycled
      */
     record Start(long segmentId, long sizeBytes, @Nullable BlockHeader first) {
         String name() {

@@ -1,12 +1,12 @@
 package io.quorate.server.log;
 
 /**
- * One segment of the log as it stands.
+ * A live segment of the log.
  *
- * @param segmentId the number of this use of the file, greater than that of every segment before it
- * @param firstSequence the sequence number of its first record
- * @param lastSequence that of its last durable record, {@code firstSequence - 1} when it has none
- * @param sizeBytes the bytes that its file takes on disk, filled or not
+ * @param segmentId higher than the ID of every earlier segment; a recycled file gets a new ID
+ * @param firstSequence the sequence number of the first record
+ * @param lastSequence the last durable record, or {@code firstSequence - 1} if there is none
+ * @param sizeBytes the file size, including preallocated space
  */
 public record SegmentInfo(long segmentId, long firstSequence, long lastSequence, long sizeBytes) {
     SegmentInfo withLastSequence(long sequence) {

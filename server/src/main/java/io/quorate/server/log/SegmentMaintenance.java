@@ -2,15 +2,13 @@ package io.quorate.server.log;
 
 import java.io.IOException;
 
-/** The work behind the writer: it recycles old segments and makes the next one ready. */
+/** Recycles released segments and preallocates the next one, off the writer thread. */
 final class SegmentMaintenance {
-    /** The result of a step. */
     enum Result {
-        /** Something was done; there may be more. */
+        /** There may be more work. */
         PROGRESSED,
-        /** There is nothing to do. */
         IDLE,
-        /** There is something to do, but it is not possible now, as on a full disk. */
+        /** Work is due but failed, for example because the disk is full. */
         BLOCKED
     }
 
@@ -27,7 +25,7 @@ final class SegmentMaintenance {
         this.segmentReady = segmentReady;
     }
 
-    /** Does one thing. Segments go first: they may be the room that the next one needs. */
+    /** Performs one task. Recycling comes first because it may free the space for the next segment. */
     Result step() {
         SegmentInfo old = catalog.releasable();
         if (old == null && !allocator.isEmpty()) {

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the blocks of one segment; one at a time is open over the same window. */
+/** Reads the blocks of one segment. Only one reader at a time may use a {@link ReadWindow}. */
 final class SegmentReader implements AutoCloseable {
     private final long segmentId;
     private final SegmentFile file;
@@ -31,7 +31,6 @@ final class SegmentReader implements AutoCloseable {
         return sizeBytes;
     }
 
-    /** Whether the file has the length that a segment can have. */
     boolean hasAlignedSize() {
         return sizeBytes > 0 && sizeBytes % SegmentFile.ALIGNMENT_BYTES == 0;
     }
@@ -40,14 +39,14 @@ final class SegmentReader implements AutoCloseable {
         return offset + SegmentFile.ALIGNMENT_BYTES > sizeBytes;
     }
 
-    /** What a block of any version at an offset begins with, or null when none does. */
+    /** Returns the version-independent block prefix at an offset, or null if there is none. */
     @Nullable
     BlockPrefix prefix(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
         return BlockPrefix.read(window.bytes(), index);
     }
 
-    /** The header of a block of this use of the segment at an offset, or null when there is none. */
+    /** Returns the block header at an offset, or null if there is none with this segment's ID. */
     @Nullable
     BlockHeader header(long offset) throws UnreadableException {
         int index = load(offset, SegmentFile.ALIGNMENT_BYTES);
@@ -55,7 +54,7 @@ final class SegmentReader implements AutoCloseable {
         return header != null && header.segmentId() == segmentId ? header : null;
     }
 
-    /** The header at an offset if the whole block is as it was written, else null. */
+    /** Returns the block header at an offset if both header and payload are valid, otherwise null. */
     @Nullable
     BlockHeader intactBlock(long offset) throws UnreadableException {
         BlockHeader header = header(offset);
@@ -66,13 +65,13 @@ final class SegmentReader implements AutoCloseable {
         return BlockFormatV1.payloadIntact(header, window.bytes(), index) ? header : null;
     }
 
-    /** Hands out the records of an intact block. */
+    /** Passes the records of a valid block to the visitor. */
     void records(BlockHeader header, long offset, RecordVisitor visitor) throws UnreadableException {
         int index = load(offset, header.blockBytes());
         BlockFormatV1.readRecords(header, window.bytes(), index, visitor);
     }
 
-    /** Copies the records of an intact block into a buffer of at least its size. */
+    /** Copies the records of a valid block into a buffer that is at least as large. */
     void copy(BlockHeader header, long offset, BlockBuffer target) throws UnreadableException {
         int index = load(offset, header.blockBytes());
         target.copyPayload(header, window.bytes(), index + BlockFormatV1.HEADER_BYTES);
@@ -103,7 +102,7 @@ final class SegmentReader implements AutoCloseable {
         file.close();
     }
 
-    /** A part of a segment cannot be read. */
+    /** An I/O error at a known offset of a segment. */
     static final class UnreadableException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -125,7 +124,7 @@ final class SegmentReader implements AutoCloseable {
         }
     }
 
-    /** The part of a file that was read last, shared by those who read a log's files one after another. */
+    /** A read-ahead buffer, shared by the readers of consecutive segments. */
     static final class ReadWindow {
         private static final int READ_AHEAD_BYTES = 1 << 20;
 
@@ -133,17 +132,16 @@ final class SegmentReader implements AutoCloseable {
         private long start;
         private int length;
 
-        /** The bytes of which {@link #load} gave an index; until the next one. */
+        /** The buffered bytes, valid until the next {@link #load}. */
         ByteBuffer bytes() {
             return bytes;
         }
 
-        /** Forgets what was read, because another file follows. */
         void invalidate() {
             length = 0;
         }
 
-        /** Sees to it that a part of a file is in the window, and returns the index of its first byte there. */
+        /** Loads a file range unless it is already buffered, and returns its index in {@link #bytes}. */
         int load(SegmentFile file, long sizeBytes, long offset, int wantedBytes) throws IOException {
             if (offset < start || offset + wantedBytes > start + length) {
                 invalidate();

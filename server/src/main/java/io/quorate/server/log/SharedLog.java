@@ -8,14 +8,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a worker's records become durable: one owner thread appends, one writer thread does the writing.
+ * A worker's write-ahead log, shared by all its partitions so that one sync serves them all. Records are opaque.
  *
- * <p>Records are opaque. What arrives while a block is being written goes into the next block, so batches grow with the
- * load and nothing waits for a timer. Only {@link #append} is bound to the owner thread; every other method may be
- * called from any thread.
+ * <p>Three threads use it:
+ * <ul>
+ * <li>The event loop calls {@link #append}, which copies the record into {@link PendingRecords}, and {@link #write} at
+ *     the end of each iteration. It never waits for the disk.
+ * <li>The writer ({@link LogWriter}) writes and syncs one block at a time, then notifies the {@link LogListener}.
+ *     Records that arrive meanwhile form the next block, so group commit needs no timer.
+ * <li>The maintenance thread ({@link SegmentMaintenance}) recycles released segments and preallocates the next one, so
+ *     that a block write never has to extend a file.
+ * </ul>
+ *
+ * <p>Invariants: sequence numbers have no gaps, even across restarts. A block is written only after the previous one is
+ * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link LogTail}). A
+ * failed block write or sync is never retried; it fails the log permanently.
+ *
+ * <p>{@link LogOpener} recovers a log. Only {@link #append} is confined to one thread.
  */
 public final class SharedLog implements AutoCloseable {
-    /** The longest record, in bytes; {@link LogSettings} may set less. */
+    /** The maximum record size; {@link LogSettings} may lower it. */
     public static final int MAX_RECORD_BYTES = BlockFormatV1.MAX_RECORD_BYTES;
 
     private final LogSettings settings;
@@ -49,7 +61,7 @@ public final class SharedLog implements AutoCloseable {
         threads = LogThreads.start(this, failure, writerWakeup, maintenanceWakeup);
     }
 
-    /** One step of the writer: writes a block if there is one, and tells the listener. */
+    /** One writer step: writes the next block, if any, and notifies the listener. */
     LogWriter.Step writeOnce() throws IOException {
         LogWriter.Step step = writer.step();
         if (step == LogWriter.Step.WROTE) {
@@ -58,59 +70,57 @@ public final class SharedLog implements AutoCloseable {
         return step;
     }
 
-    /** One step of the work behind the writer. */
     SegmentMaintenance.Result maintainOnce() {
         return maintenance.step();
     }
 
-    /** Writes the last block; called once nothing is pending. */
+    /** Writes the closing block. Requires that nothing is pending. */
     void writeEnd() throws IOException {
         writer.close();
     }
 
     /**
-     * Takes a record of 1 to {@link LogSettings#maxRecordBytes()} bytes and returns its sequence number: 1, 2, 3 and so
-     * on without a gap, also across restarts. Returns at once; {@link #write} has the record written, and it is durable
-     * when {@link #durableSequence()} has reached its number.
+     * Buffers a record of 1 to {@link LogSettings#maxRecordBytes()} bytes and returns its sequence number, starting at
+     * 1. Does not block. The record is durable once {@link #durableSequence()} reaches that number; see {@link #write}.
      *
-     * @throws IllegalArgumentException when the record is empty or too long
-     * @throws IllegalStateException when the log has failed or was closed
+     * @throws IllegalArgumentException if the record is empty or too long
+     * @throws IllegalStateException if the log has failed or is closed
      */
     public long append(Bytes record) {
         if (pending.pendingBytes() > settings.pendingLimitBytes()) {
-            failure.report(new IOException("the log has " + pending.pendingBytes()
-                    + " bytes waiting for the disk, more than " + settings.pendingLimitBytes()));
+            failure.report(new IOException("The disk is not keeping up: " + pending.pendingBytes()
+                    + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));
         }
         return pending.append(record);
     }
 
-    /** Has the writer begin with what was appended. One call after several records puts them into one block. */
+    /** Wakes the writer. Calling this once after several appends lets them share a block. */
     public void write() {
         pending.wakeWriterIfIdle();
     }
 
     /**
-     * Whether further client writes should be let in: false while more than {@link LogSettings#maxPendingBytes()} wait
-     * for the disk. Records of the protocol may be appended all the same, up to
-     * {@link LogSettings#PENDING_LIMIT_FACTOR} times as much; beyond that the log fails.
+     * The backpressure signal for client writes: false while more than {@link LogSettings#maxPendingBytes()} are
+     * pending. Protocol records may still be appended, up to {@link LogSettings#PENDING_LIMIT_FACTOR} times that
+     * amount; beyond that the log fails.
      */
     public boolean hasCapacity() {
         return pending.hasCapacity();
     }
 
-    /** The greatest sequence number that is on disk together with everything before it; 0 when nothing is. */
+    /** The sequence number up to which all records are durable, or 0. */
     public long durableSequence() {
         return writer.durableSequence();
     }
 
-    /** The segments that hold the log, oldest first; the last one is being written to. */
+    /** The live segments, oldest first. The last one is being written. */
     public List<SegmentInfo> segments() {
         return catalog.segments();
     }
 
     /**
-     * Everything below the sequence number may be forgotten. Whole segments are recycled behind the scenes, oldest
-     * first; a smaller number than before changes nothing.
+     * Allows records below the sequence number to be discarded. Whole segments are recycled in the background, oldest
+     * first. A lower number than before has no effect.
      */
     public void release(long belowSequence) {
         if (catalog.release(belowSequence)) {
@@ -118,23 +128,22 @@ public final class SharedLog implements AutoCloseable {
         }
     }
 
-    /** Counters since the log was opened. */
     public LogStats stats() {
         return counters.read(pending.pendingBytes());
     }
 
-    /** The bytes that the log's file system still has for this process, or -1 when it does not say. */
+    /** The usable space of the log's file system, or -1 if unknown. */
     public long freeBytes() {
         return files.freeBytes();
     }
 
     /**
-     * Writes what is pending and stops. Returns after the last write; if a full disk keeps the last records from being
-     * written for {@link LogSettings#CLOSE_TIMEOUT_MILLIS}, the log fails instead and they were never reported durable.
+     * Writes the pending records and stops the threads. If a full disk blocks the writer for {@link
+     * LogSettings#CLOSE_TIMEOUT_MILLIS}, the log fails instead and those records are never reported durable.
      */
     @Override
     public void close() {
-        pending.rejectAppends("the log is closed");
+        pending.rejectAppends("The log is closed");
         if (threads != null) {
             threads.stop();
         }
@@ -145,15 +154,12 @@ public final class SharedLog implements AutoCloseable {
     }
 
     /**
-     * Where a log goes on after it was opened.
+     * The initial state of a recovered or new log.
      *
-     * @param logId the random number that its blocks carry
-     * @param durableNumber the number of the last block, which is the only one in the segment
-     * @param segment the segment to write to
-     * @param info the same segment for the catalog
-     * @param older the segments before it
-     * @param allocator where further segments come from
-     * @param counters what is counted
+     * @param logId the random ID in every block header
+     * @param durableNumber the number of the last block, which is the only one in {@code segment}
+     * @param info the catalog entry for {@code segment}
+     * @param older the earlier live segments
      */
     record Start(
             long logId,

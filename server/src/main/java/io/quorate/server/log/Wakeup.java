@@ -3,7 +3,7 @@ package io.quorate.server.log;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes one sleeping thread; a call that comes while it is awake is kept for its next sleep. */
+/** Wakes one waiting thread. A signal that arrives while the thread is running is kept for its next wait. */
 final class Wakeup {
     private final Semaphore signals = new Semaphore(0);
 
@@ -18,7 +18,7 @@ final class Wakeup {
         signals.drainPermits();
     }
 
-    /** Returns whether it was called before the time was over. */
+    /** Returns whether a signal arrived before the timeout. */
     boolean await(long millis) throws InterruptedException {
         boolean signalled = signals.tryAcquire(millis, TimeUnit.MILLISECONDS);
         signals.drainPermits();

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The addresses of the group's controllers: what they said last, else what the settings say, else what the log does. */
+/** The controllers' addresses. Precedence: last advertised, then configured, then recorded in the log. */
 final class ControllerAddresses {
     private final String self;
     private final Map<String, ControllerPeer> peers = new ConcurrentHashMap<>();
@@ -19,21 +19,20 @@ final class ControllerAddresses {
         return of(self);
     }
 
-    /** The controller with that id, which is one of the group's. */
     ControllerPeer of(String id) {
-        return find(id).orElseThrow(() -> new IllegalArgumentException("No controller of the group: " + id));
+        return find(id).orElseThrow(() -> new IllegalArgumentException("Unknown controller: " + id));
     }
 
     Optional<ControllerPeer> find(String id) {
         return Optional.ofNullable(peers.getOrDefault(id, logged.get(id)));
     }
 
-    /** Takes in what the log says of a controller. */
+    /** Records an address from a Raft configuration. */
     void logged(ControllerPeer peer) {
         logged.put(peer.id(), peer);
     }
 
-    /** Takes in what a controller says of itself; answers whether it has moved. */
+    /** Records the address that a controller advertises, and returns whether it changed. */
     boolean advertised(ControllerPeer peer) {
         Optional<ControllerPeer> before = find(peer.id());
         if (peer.id().equals(self) || (before.isEmpty() && peers.size() >= MetadataLogLimits.MAX_ADDRESSES)) {

@@ -5,19 +5,20 @@ import java.util.regex.Pattern;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * A member of the group of controllers.
+ * A member of the controller group.
  *
  * @param id 1 to 64 letters, digits, dots, underscores or hyphens; unique in the group
- * @param http its address for clients and workers; may be empty
- * @param host the name or address under which the other controllers reach it
- * @param port its port for the other controllers, 1 to 65535
+ * @param http the address for clients and workers; may be empty
+ * @param host the host name or IP address for Raft traffic
+ * @param port the Raft port, 1 to 65535
  */
 public record ControllerPeer(String id, String http, String host, int port) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     public ControllerPeer {
         if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException("A controller's id has 1 to 64 letters, digits, '.', '_' or '-': " + id);
+            throw new IllegalArgumentException(
+                    "A controller ID must be 1 to 64 letters, digits, '.', '_' or '-': " + id);
         }
         if (host.isBlank() || host.chars().anyMatch(Character::isWhitespace)) {
             throw new IllegalArgumentException(
@@ -28,21 +29,21 @@ public record ControllerPeer(String id, String http, String host, int port) {
         }
     }
 
-    /** A controller without an address for clients. */
+    /** A controller without an HTTP address. */
     public ControllerPeer(String id, String host, int port) {
         this(id, "", host, port);
     }
 
-    /** Host and port as one address, an IPv6 address in brackets. */
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     public String address() {
         boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return (bareIpv6 ? "[" + host + "]" : host) + ":" + port;
     }
 
     /**
-     * A controller with host and port as one address.
+     * Parses a {@code host:port} address.
      *
-     * @throws IllegalArgumentException when id or address have another form
+     * @throws IllegalArgumentException if the ID or the address is malformed
      */
     public static ControllerPeer at(String id, String http, String address) {
         int colon = address.lastIndexOf(':');
@@ -54,7 +55,7 @@ public record ControllerPeer(String id, String http, String host, int port) {
         return at(peer.getId().toString(), Objects.requireNonNullElse(peer.getClientAddress(), ""), peer.getAddress());
     }
 
-    /** As the log names it once the group has changed; the group that a log begins with has no HTTP addresses. */
+    /** The peer as logged after a membership change. The initial configuration has no HTTP addresses. */
     RaftPeer toRaftPeer() {
         return RaftPeer.newBuilder()
                 .setId(id)

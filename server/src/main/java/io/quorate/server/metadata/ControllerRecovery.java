@@ -21,16 +21,17 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * The folder of a stopped controller whose group has lost its majority for good. The caller holds the folder's lock.
+ * Offline recovery from permanent quorum loss: turns a stopped controller's directory into a new single-member group,
+ * like etcd's {@code --force-new-cluster}. The caller holds the directory lock.
  *
- * <p>Every entry of its log counts, committed or not, as it would if this controller were elected.
+ * <p>Every log entry is applied, committed or not, as it would be if this controller had won an election.
  */
 public final class ControllerRecovery {
     private static final String LOG = "current";
     private static final String SNAPSHOTS = "sm";
     private static final String CONFIGURATION = "raft-meta.conf";
 
-    /** How the name of an empty file beside the log begins; it ends with the time of the recovery. */
+    /** The name prefix of an empty marker file; the suffix is the recovery time. */
     private static final String MARKER_PREFIX = "survived-";
 
     private final Path directory;
@@ -45,17 +46,17 @@ public final class ControllerRecovery {
     }
 
     /**
-     * Tells the listener the newest snapshot and all commands after it; changes nothing.
+     * Replays the latest snapshot and all later commands into the listener, without changing any file.
      *
-     * @throws MetadataLogException when the folder is not that of a member
-     * @throws IOException when it is damaged
+     * @throws MetadataLogException if the directory does not belong to a group member
+     * @throws IOException if it is corrupt
      */
     public static ControllerRecovery read(Path directory, MetadataLog.Listener listener)
             throws IOException, MetadataLogException {
         Optional<Membership> membership = PeersFile.read(directory);
         if (membership.isEmpty() || Files.exists(directory.resolve(MetadataDirectory.REMOVED))) {
-            throw new MetadataLogException(
-                    "Folder " + directory + " is not that of a member of the group: take that of another controller.");
+            throw new MetadataLogException("Directory " + directory
+                    + " does not belong to a member of the controller group. Use another controller's" + " directory.");
         }
         ControllerRecovery recovery = new ControllerRecovery(directory, membership.get());
         recovery.readSnapshot(listener);
@@ -63,7 +64,7 @@ public final class ControllerRecovery {
         return recovery;
     }
 
-    /** When the controller was last made a group of its own, in milliseconds of the wall clock. */
+    /** Returns the wall-clock time of the last recovery, if there was one. */
     static Optional<Long> lastRecoveryMillis(Path storage) throws IOException {
         return SnapshotFiles.list(storage).stream()
                 .map(file -> String.valueOf(file.getFileName()))
@@ -111,7 +112,7 @@ public final class ControllerRecovery {
         }
         for (LogEntryProto entry : entries.tailMap(index, false).values()) {
             if (entry.getIndex() != ++index) {
-                throw new IOException("entry " + index + " of the log is missing");
+                throw new IOException("log entry " + index + " is missing");
             }
             epoch = entry.getTerm();
             Bytes command =
@@ -128,7 +129,7 @@ public final class ControllerRecovery {
         return membership.controllerId();
     }
 
-    /** The epoch of the last entry. Of two survivors that with the greater one knows more, then that with the greater index. */
+    /** The epoch of the last entry. Logs are compared by epoch, then by index, to find the most recent one. */
     public long epoch() {
         return epoch;
     }
@@ -138,7 +139,7 @@ public final class ControllerRecovery {
         return index;
     }
 
-    /** The group as this controller knew it last. */
+    /** The last membership known to this controller. */
     public List<ControllerPeer> members() {
         return membership.isReconfigured()
                 ? ProtoUtils.toRaftPeers(loggedPeers).stream()
@@ -148,10 +149,10 @@ public final class ControllerRecovery {
     }
 
     /**
-     * Makes this controller, which must be among the members, a group of its own that begins with a state. Wherever it is cut off, the folder opens with
-     * either the former log or the new one.
+     * Makes this controller, which must be a member, a single-member group with the given state. After a crash at any
+     * point, the directory opens with either the old log or the new one.
      *
-     * @return where the former log is kept
+     * @return the directory to which the old log was moved
      */
     public Path forceNewGroup(Bytes state, long nowMillis) throws IOException {
         prepare(new Snapshot(Era.next(epoch), index + 1, state), nowMillis);
@@ -168,7 +169,7 @@ public final class ControllerRecovery {
         return quarantine;
     }
 
-    /** Writes the files that Ratis would have after it was sent this snapshot. */
+    /** Writes the files that Ratis would have after installing this snapshot. */
     private void prepare(Snapshot snapshot, long nowMillis) throws IOException {
         ControllerPeer self = members().stream()
                 .filter(peer -> peer.id().equals(id()))

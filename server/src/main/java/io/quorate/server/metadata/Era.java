@@ -3,30 +3,31 @@ package io.quorate.server.metadata;
 import java.io.IOException;
 
 /**
- * The epochs between two recoveries from a lost majority.
+ * An era is the range of epochs (Raft terms) between two recoveries from quorum loss: the upper 32 bits of an epoch.
  *
- * <p>A survivor goes on in the next era. Controllers that were taken for gone may come back and elect one of their own,
- * whose log would replace the survivor's. So whoever speaks in an earlier era is turned away before it learns an epoch.
+ * <p>A recovered controller continues in the next era. Controllers presumed lost may return and elect a leader whose
+ * log would replace the recovered one, so requests from an earlier era are rejected before the sender learns the epoch.
  */
 final class Era {
     private static final int EPOCH_BITS = 32;
+    /** Sent to other controllers, which compare it: the text must not change. */
     private static final String REJECTION = "The group was recovered without this controller";
 
     private Era() {}
 
-    /** The first epoch of the era after that of an epoch. */
+    /** Returns the first epoch of the following era. */
     static long next(long epoch) {
         return ((epoch >> EPOCH_BITS) + 1) << EPOCH_BITS;
     }
 
-    /** Throws what is to be answered to a request of an earlier era. */
+    /** Rejects a request from an earlier era. */
     static void check(long epochOfRequest, long ownEpoch) throws IOException {
         if (next(epochOfRequest) <= ownEpoch) {
             throw new IOException(REJECTION);
         }
     }
 
-    /** Whether another controller has answered that. */
+    /** Whether the failure is another controller's rejection by {@link #check}. */
     static boolean isRejection(Exception failure) {
         return REJECTION.equals(failure.getMessage());
     }

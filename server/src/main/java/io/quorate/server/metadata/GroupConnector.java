@@ -21,9 +21,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 
-/** The connections that a controller opens to the others of its group: by TLS if both have certificates. */
+/** Opens connections to the other controllers, over TLS if both sides have certificates. */
 final class GroupConnector {
-    /** An address that a controller has left may swallow packets; its name is looked up again after this time. */
+    /** A controller's former address may drop packets; after this timeout the host name is resolved again. */
     private static final int CONNECT_MILLIS = 3_000;
 
     private final RaftProperties properties;
@@ -38,7 +38,7 @@ final class GroupConnector {
         this.tls = tls;
     }
 
-    /** Connects to a controller where it is now; waits until it is certain who answers. */
+    /** Connects to the controller's current address and waits for the TLS handshake, if any. */
     NettyRpcProxy open(RaftPeer peer) throws IOException {
         String id = peer.getId().toString();
         plaintextPeers.remove(peer.getId());
@@ -72,17 +72,17 @@ final class GroupConnector {
         }
     }
 
-    /** Ratis refuses a host name with an underscore, so it is given the IP address. */
+    /** Ratis rejects host names with an underscore, so it is given the IP address. */
     private static String resolve(String host) throws ConnectException {
         try {
             return InetAddress.getByName(host).getHostAddress();
         } catch (UnknownHostException unknown) {
-            // Ratis connects again only after a failure to connect.
+            // Ratis reconnects only after a ConnectException.
             throw new ConnectException("Cannot resolve " + unknown.getMessage());
         }
     }
 
-    /** The loop, except that a channel gets our limit and these handlers: Ratis lets nobody else near its channels. */
+    /** Wraps the event loop group to add the connect timeout and handlers: Ratis has no hook for its channels. */
     private EventLoopGroup withHandlers(SslHandler... handlers) {
         return (EventLoopGroup) Proxy.newProxyInstance(
                 GroupConnector.class.getClassLoader(),
@@ -100,7 +100,7 @@ final class GroupConnector {
                 });
     }
 
-    /** Whether the connection to a controller is plain, and may not be any more. */
+    /** Whether the connection to a controller is plaintext although TLS is now required. */
     boolean isOutdated(RaftPeerId id) {
         return !tls.allowsPlaintext() && plaintextPeers.remove(id);
     }

@@ -37,20 +37,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port on which a controller hears the others of its group.
+ * The server side of the Raft port.
  *
- * <p>It speaks the protocol of Ratis's Netty transport and takes what servers ask each other. That transport would also
- * take what clients ask of a group, such as other members, from anybody.
+ * <p>It speaks the protocol of Ratis's Netty transport but accepts only server-to-server RPCs. The stock transport
+ * would also accept unauthenticated client requests, such as membership changes.
  */
 final class GroupListener {
     private static final Logger LOG = LoggerFactory.getLogger(GroupListener.class);
 
-    /** How a connection with TLS begins: a record with a part of the handshake. */
+    /** The first byte of a TLS connection: the content type of a handshake record. */
     private static final int TLS_HANDSHAKE = 0x16;
 
     private static final int TLS_VERSION = 0x03;
 
-    /** Who opens a connection has something to say at once. */
+    /** Connections that send nothing for this long are closed. */
     private static final long FIRST_BYTES_TIMEOUT_MILLIS = 10_000;
 
     private final RaftServer server;
@@ -60,12 +60,12 @@ final class GroupListener {
     private final InetSocketAddress address;
     private final EventLoopGroup acceptorGroup = new NioEventLoopGroup(1);
 
-    /** Requests are answered on the loop of their connection, which waits for the disk. */
+    /** Requests are handled on their connection's event loop, and block it on disk I/O. */
     private final EventLoopGroup handlerGroup = new NioEventLoopGroup(MetadataLogLimits.MAX_CONTROLLERS);
 
     private Optional<Channel> channel = Optional.empty();
 
-    /** @param onRequest told of each request that is taken */
+    /** @param onRequest called for each accepted request */
     GroupListener(
             RaftServer server,
             GroupTls tls,
@@ -112,7 +112,7 @@ final class GroupListener {
         }
     }
 
-    /** Looks whether a connection begins with TLS. */
+    /** Detects whether a connection starts with a TLS handshake. */
     private final class TlsDetector extends ByteToMessageDecoder {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
@@ -132,7 +132,7 @@ final class GroupListener {
             if (in.readableBytes() < 2) {
                 return;
             }
-            // A message that begins like this would have 22 bytes, too few for any.
+            // As plaintext, this prefix would announce a 22-byte message, which is shorter than any valid one.
             boolean startsWithTls =
                     in.getByte(in.readerIndex()) == TLS_HANDSHAKE && in.getByte(in.readerIndex() + 1) == TLS_VERSION;
             Optional<SSLEngine> engine = startsWithTls ? tls.serverEngine() : Optional.empty();
@@ -152,14 +152,13 @@ final class GroupListener {
         }
     }
 
-    /** Does not gather more than the longest message has. */
+    /** Limits the buffered bytes to the maximum message size. */
     private static final class BoundedFrameDecoder extends ProtobufVarint32FrameDecoder {
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
             super.decode(context, in, out);
             if (out.isEmpty() && in.readableBytes() > MetadataLogLimits.MAX_MESSAGE_BYTES) {
-                throw new TooLongFrameException(
-                        "A message has more than " + MetadataLogLimits.MAX_MESSAGE_BYTES + " bytes");
+                throw new TooLongFrameException("Message exceeds " + MetadataLogLimits.MAX_MESSAGE_BYTES + " bytes");
             }
         }
     }
@@ -180,14 +179,14 @@ final class GroupListener {
                     ? !tls.allowsPlaintext()
                     : !tls.authenticates(handler.engine().getSession(), controller)) {
                 throw new SSLPeerUnverifiedException(
-                        "it has no certificate of controller " + controller + ", who it says to be");
+                        "the peer claims to be controller " + controller + " but did not present its certificate");
             }
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
             tls.rejected(context.channel().remoteAddress(), failure);
-            LOG.debug("Closes the connection of {}", context.channel().remoteAddress(), failure);
+            LOG.debug("Closing the connection from {}", context.channel().remoteAddress(), failure);
             var _ = context.close();
         }
     }
@@ -201,7 +200,7 @@ final class GroupListener {
                 request.getStartLeaderElectionRequest().getServerRequest();
             default ->
                 throw new IllegalArgumentException(
-                        "Servers do not ask each other for " + request.getRaftNettyServerRequestCase());
+                        "Not a server-to-server request: " + request.getRaftNettyServerRequestCase());
         };
     }
 

@@ -36,17 +36,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This controller's server in the Ratis group. */
+/** This controller's Ratis server. */
 final class GroupMember {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
 
     private static final long CLOSE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** A leader sends more often than this, given the usual election timeout. */
+    /** Longer than the leader's heartbeat interval at the default election timeout. */
     private static final long MIN_OBSERVATION_NANOS =
             TimeUnit.MILLISECONDS.toNanos(MetadataLogLimits.ELECTION_TIMEOUT_MILLIS * 2 / 3);
 
-    /** The leader whose messages arrive, and when that was seen first. */
+    /** The current leader and when this follower first observed it. */
     private record ObservedLeader(RaftPeerId leader, long sinceNanos) {}
 
     private final String controllerId;
@@ -70,11 +70,9 @@ final class GroupMember {
     }
 
     /**
-     * Starts the server.
+     * Starts the server, on a daemon thread because Ratis's threads inherit the daemon flag.
      *
-     * <p>It is started on a daemon thread, because Ratis's threads are what the thread that starts them is.
-     *
-     * @param clientId under which commands are submitted; no two servers, nor two runs of one, have the same
+     * @param clientId the ID under which commands are submitted; unique for each server and each run
      */
     static GroupMember start(
             MetadataLogSettings settings,
@@ -92,10 +90,10 @@ final class GroupMember {
         try {
             return start.get();
         } catch (ExecutionException failed) {
-            throw new IOException("The group member does not start", failed.getCause());
+            throw new IOException("Cannot start the Raft server", failed.getCause());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted while the group member was starting");
+            throw new InterruptedIOException("Interrupted while starting the Raft server");
         }
     }
 
@@ -130,7 +128,7 @@ final class GroupMember {
         }
     }
 
-    /** All controllers agree on the group before the cluster has an identity of its own: it follows from the name. */
+    /** Derives the group ID from the cluster name, since no cluster UUID exists yet. The seed must not change. */
     static RaftGroup groupOf(String name, List<ControllerPeer> peers) {
         String seed = "quorate controllers of " + name;
         return RaftGroup.valueOf(
@@ -147,7 +145,7 @@ final class GroupMember {
         return addresses.find(id);
     }
 
-    /** The members by id, one that is joining or leaving included; none once the server is closed. */
+    /** Returns the members sorted by ID, including one that is joining or leaving; empty once closed. */
     List<ControllerPeer> members() {
         try {
             return server.getDivision(groupId).getRaftConf().getAllPeers().stream()
@@ -159,7 +157,7 @@ final class GroupMember {
         }
     }
 
-    /** Has the group consist of others, if it still consists of those before. Waits for the server's lock. */
+    /** Changes the membership if it still equals {@code before}. Blocks on the server's lock. */
     CompletableFuture<RaftClientReply> change(List<ControllerPeer> before, List<ControllerPeer> after)
             throws IOException {
         after.stream().filter(peer -> !before.contains(peer)).forEach(addresses::advertised);
@@ -179,10 +177,9 @@ final class GroupMember {
     }
 
     /**
-     * Whether what the leader said to have committed, since this server was started, is applied here.
+     * Whether this follower has applied everything that the leader has reported as committed since startup.
      *
-     * <p>The first message of a leader may be one that it had made before, for a server that was away. So what it says
-     * counts from a later one on.
+     * <p>The leader's first message may have been built while this server was down, so only later ones are trusted.
      */
     synchronized boolean caughtUp() {
         try {
@@ -198,7 +195,7 @@ final class GroupMember {
             return lastContactNanos(division) - observed.sinceNanos() >= MIN_OBSERVATION_NANOS
                     && hasApplied(division, leader);
         } catch (IOException e) {
-            LOG.debug("Controller {} has no part in the group", controllerId, e);
+            LOG.debug("Controller {} has no Raft division", controllerId, e);
             return false;
         }
     }
@@ -212,7 +209,7 @@ final class GroupMember {
         return System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(millisAgo);
     }
 
-    /** Whether everything is applied here that the leader says to have committed. */
+    /** Whether the applied index has reached the leader's reported commit index. */
     private static boolean hasApplied(RaftServer.Division division, RaftPeerId leader) {
         return division.getCommitInfos().stream()
                 .filter(commit ->
@@ -221,7 +218,7 @@ final class GroupMember {
                         commit -> commit.getCommitIndex() <= division.getInfo().getLastAppliedIndex());
     }
 
-    /** Waits for the server's lock, for which a disk may have to finish. */
+    /** Blocks on the server's lock, which may be held during disk I/O. */
     CompletableFuture<RaftClientReply> submit(PendingProposal proposal) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(clientId)
@@ -239,7 +236,7 @@ final class GroupMember {
         }
     }
 
-    /** Hands leadership to the follower that answered last: the one most likely to be up to date. */
+    /** Transfers leadership to the follower that responded last, which is the most likely to be up to date. */
     void transferLeadership() {
         try {
             Optional<RaftPeerId> follower = info().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
@@ -249,7 +246,7 @@ final class GroupMember {
                 transferLeadershipTo(follower.get());
             }
         } catch (IOException | ExecutionException | TimeoutException failed) {
-            LOG.info("Controller {} could not hand over", controllerId, failed);
+            LOG.info("Controller {} failed to transfer leadership", controllerId, failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -263,34 +260,34 @@ final class GroupMember {
                 .get(MetadataLogLimits.STEP_DOWN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         if (!reply.isSuccess()) {
             LOG.info(
-                    "Controller {} keeps leading: {}",
+                    "Controller {} failed to transfer leadership: {}",
                     controllerId,
                     reply.getException().getMessage());
         }
     }
 
-    /** Ends the server on a thread of its own, since Ratis waits without a bound for some of its parts. */
+    /** Closes the server on a separate thread, because parts of the Ratis shutdown have no timeout. */
     void close() throws InterruptedException {
         Thread closing = Thread.ofPlatform()
                 .daemon()
                 .name("metadata-close-" + controllerId)
                 .start(this::closeServer);
         if (!closing.join(Duration.ofMillis(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS))) {
-            LOG.warn("Controller {}'s group member is still closing", controllerId);
+            LOG.warn("Timed out waiting for the Raft server of controller {} to close", controllerId);
         }
     }
 
-    /** Closing the server does not wait for the division, which holds the files, when another part fails. */
+    /** If another component fails, closing the server does not wait for the division, which holds the files. */
     private void closeServer() {
         try {
             server.close();
         } catch (IOException | IllegalStateException failed) {
-            LOG.debug("Controller {}'s server was not running as a whole", controllerId, failed);
+            LOG.debug("The Raft server of controller {} was not fully running", controllerId, failed);
         }
         try {
             awaitClosed(server.getDivision(groupId));
         } catch (IOException failed) {
-            LOG.debug("Controller {} had no part in the group to close", controllerId, failed);
+            LOG.debug("Controller {} has no Raft division to close", controllerId, failed);
         }
     }
 

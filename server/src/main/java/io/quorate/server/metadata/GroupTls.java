@@ -6,9 +6,9 @@ import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 
-/** How controllers show each other who they are. */
+/** Mutual TLS between controllers. */
 public interface GroupTls {
-    /** For a controller without a certificate, which believes what others say. */
+    /** For a controller without a certificate: plaintext only, and peers are not authenticated. */
     GroupTls NONE = new GroupTls() {
         @Override
         public Optional<SSLEngine> clientEngine(String controllerId) {
@@ -37,25 +37,24 @@ public interface GroupTls {
         public void rejected(SocketAddress from, Throwable failure) {}
     };
 
-    /** For a connection to a controller, whose handshake fails if another process answers; empty if it has to be plain. */
+    /** Returns an engine whose handshake succeeds only with that controller; empty if this node has no certificate. */
     Optional<SSLEngine> clientEngine(String controllerId);
 
     /**
-     * A handshake with a controller has failed, and the connection is to be plain instead.
+     * Permits a plaintext connection after a failed handshake.
      *
-     * @throws ConnectException when it may not be; with a line that says why and what to do
+     * @throws ConnectException if that is not allowed, with a message for the operator
      */
     void fallBackToPlaintext(String controllerId, Throwable failure) throws ConnectException;
 
-    /** For who has dialled, and begins with TLS; empty if this controller does not speak it. */
+    /** Returns an engine for an incoming TLS connection; empty if this node has no certificate. */
     Optional<SSLEngine> serverEngine();
 
-    /** Whether connections may be plain. */
     boolean allowsPlaintext();
 
-    /** Whether the one who has dialled is that controller. */
+    /** Whether the session's client certificate belongs to that controller. */
     boolean authenticates(SSLSession session, String controllerId);
 
-    /** Somebody has dialled and is turned away. */
+    /** Reports a rejected incoming connection. */
     void rejected(SocketAddress from, Throwable failure);
 }

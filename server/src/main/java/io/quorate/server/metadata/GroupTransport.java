@@ -46,11 +46,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis's Netty transport, except that it follows controllers to new addresses, and knows who they are by certificates.
+ * Ratis's Netty transport, extended with address changes and certificate authentication.
  *
- * <p>Ratis keeps the address that a controller joined with. So the leader says where it is, and so does a controller
- * that asks for votes, as one does that is not found by the leader. Whoever answers must be the one who was asked: an
- * address may be another controller's by now, whose acknowledgement would count twice.
+ * <p>Ratis retains the address that a controller joined with. Leaders therefore advertise their current address in each
+ * append, and candidates in each vote request; a follower that the leader cannot find becomes a candidate. Every reply
+ * must come from the intended controller: the address may now belong to another one, whose acknowledgement would count
+ * twice.
  */
 final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerProxyMap<NettyRpcProxy>> {
     private static final Logger LOG = LoggerFactory.getLogger(GroupTransport.class);
@@ -67,10 +68,10 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
     private final GroupConnector connector;
     private final VoteGuard guard;
 
-    /** What this controller, as a leader, knows of each follower. */
+    /** The replication progress of each follower while this controller leads. */
     private final Map<RaftPeerId, FollowerInfo> followers;
 
-    /** Why a controller does not answer, for those that do not. */
+    /** The unreachable controllers, with the last logged reason. */
     private final Map<RaftPeerId, String> unreachable = new ConcurrentHashMap<>();
 
     private GroupTransport(
@@ -92,7 +93,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         this.server = server;
     }
 
-    /** The type that Ratis instantiates by its name. */
+    /** Instantiated by Ratis through reflection. */
     static final class Type implements RpcType {
         @Override
         public String name() {
@@ -140,7 +141,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         }
     }
 
-    /** What a server with this transport is made with. */
+    /** The parameters for building a server with this transport. */
     static Parameters parameters(ControllerAddresses addresses, GroupTls tls, VoteGuard guard) {
         Parameters parameters = new Parameters();
         parameters.put(GUARD, guard, VoteGuard.class);
@@ -159,7 +160,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
                     context.getOrDefault(HOST, ""),
                     Integer.parseInt(context.getOrDefault(PORT, "")));
             if (addresses.advertised(peer)) {
-                LOG.info("Controller {} is at {} now", peer.id(), peer.address());
+                LOG.info("Controller {} changed its address to {}", peer.id(), peer.address());
                 getProxies().resetProxy(id);
             }
         }
@@ -235,9 +236,8 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
                 && response.getNextIndex() == RaftLog.LEAST_VALID_LOG_INDEX
                 && follower != null
                 && follower.getMatchIndex() != RaftLog.INVALID_LOG_INDEX) {
-            // It has lost its folder. Ratis would keep counting the lost entries, and resend none while the log is
-            // idle.
-            // This is the only call that lowers the match index.
+            // The follower has lost its data. Ratis would keep counting the lost entries, and resend none while the log
+            // is idle. This is the only call that lowers the match index.
             follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
         }
         return response;
@@ -277,7 +277,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
             RaftNettyServerReplyProto reply = getProxies().getProxy(target).send(header, message);
             verifyResponder(target, replyHeader.apply(reply));
             if (unreachable.remove(target) != null) {
-                LOG.info("Controller {} answers again", target);
+                LOG.info("Controller {} is reachable again", target);
             }
             return reply;
         } catch (IOException | RuntimeException failed) {
@@ -285,7 +285,7 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
                 RaftServer.Division own = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
                 own.getStateMachine().event().notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
             }
-            // A handshake that failed is the cause of an exception that says what to do.
+            // A failed TLS handshake is wrapped in an exception with a message for the operator.
             boolean refused = failed instanceof ConnectException && failed.getCause() instanceof SSLException;
             logUnreachable(target, refused ? " (" + failed.getMessage() + ")" : "");
             getProxies().handleException(target, failed, false);
@@ -298,18 +298,19 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
         if (before == null || !(reason.isEmpty() || reason.equals(before))) {
             unreachable.put(target, reason);
             LOG.info(
-                    "Controller {} does not answer at {}{}; it is asked again until it does",
+                    "Controller {} is unreachable at {}{}; retrying",
                     target,
                     addresses.of(target.toString()).address(),
                     reason);
         }
     }
 
-    /** Refuses the answer of another controller; the exception makes the transport look the address up again. */
+    /** Rejects a reply from the wrong controller. The exception makes the transport resolve the address again. */
     static void verifyResponder(RaftPeerId target, RaftRpcReplyProto reply) throws ConnectException {
         RaftPeerId responder = RaftPeerId.valueOf(reply.getReplyId());
         if (!responder.equals(target)) {
-            throw new ConnectException("Controller " + responder + " answers where " + target + " was expected");
+            throw new ConnectException(
+                    "Expected a reply from controller " + target + ", but received one from " + responder);
         }
     }
 }

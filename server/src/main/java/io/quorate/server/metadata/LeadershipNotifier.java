@@ -9,11 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the listener who is active.
+ * Notifies the listener when the active controller changes.
  *
- * <p>Events only say that something changed, possibly late and in another order than it happened; what is announced is
- * looked up on the listener's thread. Role and term are not read at once: a term that leadership was lost in may still
- * be shown, but every loss is followed by an event, so what is announced last is right.
+ * <p>Ratis events may arrive late or out of order, so they only trigger a lookup of the current state on the listener
+ * thread. Role and term are not read atomically, so a notification may show a term in which leadership was already
+ * lost. Every loss is followed by another event, so the last notification is correct.
  */
 final class LeadershipNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipNotifier.class);
@@ -31,13 +31,13 @@ final class LeadershipNotifier {
         this.controllerId = controllerId;
     }
 
-    /** Called once the group can be asked who leads it. */
+    /** Called once the Raft server is running. */
     void joined(DivisionInfo info) {
         division = Optional.of(info);
         changed();
     }
 
-    /** The first entry of this controller's own epoch, and with it all before, has been applied. */
+    /** Called when the first entry of this controller's epoch, and so every earlier entry, has been applied. */
     void ready(long epoch) {
         listenerThread.post(() -> {
             readyEpoch = epoch;
@@ -59,21 +59,20 @@ final class LeadershipNotifier {
         }
     }
 
-    /** The line for the controller's log. */
+    /** Returns the log message for a leadership state. */
     static String line(String controllerId, Activity now) {
         if (now.active()) {
-            return "Controller " + controllerId + " is active, epoch " + now.epoch();
+            return "Controller " + controllerId + " is active at epoch " + now.epoch();
         }
         return now.activeControllerId()
                 .map(leader -> leader.equals(controllerId)
-                        ? "Controller " + controllerId + " is elected and takes over"
-                        : "Controller " + controllerId + " stands by; " + leader + " is elected")
-                .orElse("No controller is active: workers serve on, and nobody replaces a lost one, until one is"
-                        + " elected. If this persists, 'quorate status' names the missing controllers and what to"
-                        + " do");
+                        ? "Controller " + controllerId + " won the election and is becoming active"
+                        : "Controller " + controllerId + " is on standby; the elected leader is " + leader)
+                .orElse("No active controller. Workers keep serving, but failover is unavailable until one is"
+                        + " elected. If this persists, run 'quorate status' to find the missing controllers.");
     }
 
-    /** The present state; active only if the listener has been told so. */
+    /** Returns the current state, which is active only after the listener has been notified. */
     Activity current() {
         Activity now = lookUp();
         Activity notified = announced;

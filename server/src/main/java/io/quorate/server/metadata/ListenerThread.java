@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The one thread on which the listener is called and proposals' outcomes are told.
+ * The single thread that runs listener calls and proposal callbacks.
  *
- * <p>Its queue is bounded by what feeds it: one entry being applied, the open proposals and changes of leadership.
+ * <p>Its producers limit the queue: one entry being applied, the pending proposals, and leadership changes.
  */
 final class ListenerThread {
     private final ExecutorService executor;
@@ -24,7 +24,7 @@ final class ListenerThread {
                 Thread.ofPlatform().daemon().name("metadata-" + controllerId).factory());
     }
 
-    /** Runs the task after those handed over before; false when the thread has ended. */
+    /** Enqueues the task; returns false after shutdown. */
     boolean post(Runnable task) {
         try {
             executor.execute(() -> run(task));
@@ -43,23 +43,22 @@ final class ListenerThread {
         }
     }
 
-    /** Runs the task and waits for its result; what it throws comes as the cause of an IllegalStateException. */
+    /** Runs the task and waits for its result. Its exception is wrapped in an IllegalStateException. */
     <T> T call(Callable<T> task) {
         try {
             return executor.submit(task).get();
         } catch (ExecutionException failed) {
             onFailure.accept(failed.getCause());
-            throw new IllegalStateException("The listener of the metadata log failed", failed.getCause());
+            throw new IllegalStateException("The metadata log listener failed", failed.getCause());
         } catch (RejectedExecutionException | CancellationException ended) {
             throw new IllegalStateException("The metadata log is closed", ended);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(
-                    "Interrupted while the listener of the metadata log was at work", interrupted);
+            throw new IllegalStateException("Interrupted while waiting for the metadata log listener", interrupted);
         }
     }
 
-    /** Ends the thread after what was handed over before; false when that takes longer. */
+    /** Finishes the queued tasks and stops; returns false on timeout. */
     boolean close(long timeoutMillis) throws InterruptedException {
         executor.shutdown();
         return executor.awaitTermination(timeoutMillis, TimeUnit.MILLISECONDS);

@@ -12,18 +12,18 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One controller's folder, held against other processes and checked to belong to the group that it is opened for. */
+/** A controller's metadata directory, locked against other processes and checked against the configured group. */
 final class MetadataDirectory implements AutoCloseable {
-    /** Where Ratis keeps its files. */
+    /** The Ratis storage directory. */
     static final String STORAGE = "raft";
 
-    /** What a recovery puts in its place; it is whole once the former is set aside. */
+    /** The replacement storage written by a recovery. It is complete once the old storage has been moved away. */
     static final String NEXT_STORAGE = "raft-next";
 
-    /** A file that is there once the controller has heard that it is no member. */
+    /** Marker file: this controller was removed from the group. */
     static final String REMOVED = "removed";
 
-    /** A file that is there from the start on an empty folder until {@link VoteGuard} lets the controller vote. */
+    /** Marker file: the controller started empty, and {@link VoteGuard} has not allowed it to vote yet. */
     static final String NO_VOTE = "no-vote";
 
     private final Path directory;
@@ -66,11 +66,11 @@ final class MetadataDirectory implements AutoCloseable {
         try {
             lock = lockFile.tryLock();
         } catch (OverlappingFileLockException heldInThisProcess) {
-            // Answered below like a lock that another process holds.
+            // Reported below, like a lock held by another process.
         }
         if (lock == null) {
-            throw new MetadataLogException("Folder " + directory
-                    + " is in use by another controller: stop that one first, or give this one a folder of its own");
+            throw new MetadataLogException("Directory " + directory
+                    + " is in use by another controller. Stop that controller, or use a different directory.");
         }
     }
 
@@ -78,17 +78,18 @@ final class MetadataDirectory implements AutoCloseable {
             throws IOException, MetadataLogException {
         Optional<Membership> found = PeersFile.read(directory);
         if (found.isPresent() && !compatible(found.get(), configured)) {
-            throw new MetadataLogException("Folder " + directory + " was created for " + describe(found.get())
+            throw new MetadataLogException("Directory " + directory + " was created for " + describe(found.get())
                     + ", not for " + describe(configured)
-                    + "; nothing was changed: start with the former, or with another folder; a group is"
-                    + " changed with 'quorate controller add'");
+                    + ". Nothing was changed. Restore the original settings or use a different directory. To"
+                    + " change the membership, run 'quorate controller add'.");
         }
         if (Files.exists(directory.resolve(REMOVED))) {
             throw new MetadataLogException(notAMemberMessage(configured.controllerId()));
         }
         if (found.isEmpty() && Files.exists(directory.resolve(STORAGE))) {
-            throw new MetadataLogException("Folder " + directory + " holds a metadata log but its file '"
-                    + PeersFile.in(directory).getFileName() + "' is missing; nothing was changed: restore the folder");
+            throw new MetadataLogException("Directory " + directory + " contains a metadata log, but its '"
+                    + PeersFile.in(directory).getFileName()
+                    + "' file is missing. Nothing was changed. Restore the directory from a copy.");
         }
         Membership effective =
                 found.map(Membership::isReconfigured).orElse(joins) ? configured.reconfigured() : configured;
@@ -104,11 +105,11 @@ final class MetadataDirectory implements AutoCloseable {
 
     private static String notAMemberMessage(String id) {
         return "Controller " + id
-                + " was removed from the group, or never added to it. To have it take part, start it on an"
-                + " empty folder with JOIN=yes and run 'quorate controller add'.";
+                + " was removed from the group or never added to it. To add it, start it with an empty data"
+                + " directory and JOIN=yes, then run 'quorate controller add'.";
     }
 
-    /** Whether the members are those that the log names, whatever the settings say. */
+    /** Whether the membership has changed, so that the log defines it instead of the settings. */
     synchronized boolean isReconfigured() {
         return membership.isReconfigured();
     }
@@ -130,14 +131,14 @@ final class MetadataDirectory implements AutoCloseable {
         mayVote = true;
     }
 
-    /** Keeps the controller from starting on this folder again; answers the line that it ends with. */
+    /** Prevents further startups from this directory and returns the error to exit with. */
     synchronized MetadataLogException markRemoved() throws IOException {
         Files.write(directory.resolve(REMOVED), new byte[0]);
         SnapshotFiles.syncDirectory(directory);
         return new MetadataLogException(notAMemberMessage(membership.controllerId()));
     }
 
-    /** Controllers may move, but settings do not change who they are. */
+    /** Settings may change the controllers' addresses, but not their IDs. */
     private static boolean compatible(Membership found, Membership configured) {
         return found.groupName().equals(configured.groupName())
                 && found.controllerId().equals(configured.controllerId())
@@ -153,12 +154,11 @@ final class MetadataDirectory implements AutoCloseable {
         return "controller " + membership.controllerId() + group + " in cluster '" + membership.groupName() + "'";
     }
 
-    /** The folder in which Ratis keeps its files. */
     Path storage() {
         return directory.resolve(STORAGE);
     }
 
-    /** Releases the lock on the folder. */
+    /** Releases the directory lock. */
     @Override
     public void close() throws IOException {
         lockFile.close();

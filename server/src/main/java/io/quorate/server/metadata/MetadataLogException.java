@@ -3,7 +3,7 @@ package io.quorate.server.metadata;
 import java.net.BindException;
 import java.util.stream.Stream;
 
-/** The metadata log cannot be opened, or the controller has no part in it; the message is one line that says why and what to do. */
+/** The metadata log cannot be opened, or the controller is not a member. The message is one line for the operator. */
 public final class MetadataLogException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class MetadataLogException extends Exception {
         super(message, cause);
     }
 
-    /** Says what a failure in the middle of opening means to the one who starts the controller. */
+    /** Translates a startup failure into a message for the operator. */
     static MetadataLogException because(Exception failure, MetadataLogSettings settings) {
         return causes(failure)
                 .filter(BindException.class::isInstance)
@@ -28,7 +28,7 @@ public final class MetadataLogException extends Exception {
         String address = settings.bindHost() + ":" + settings.self().port();
         return new MetadataLogException(
                 "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + taken.getMessage()
-                        + "): stop what uses that port, or choose another address",
+                        + "). Stop the process that uses the port, or choose another address.",
                 failure);
     }
 
@@ -36,9 +36,9 @@ public final class MetadataLogException extends Exception {
         Throwable root = causes(failure).reduce((outer, inner) -> inner).orElse(failure);
         String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         return new MetadataLogException(
-                "The metadata log in " + settings.directory() + " cannot be opened: " + reason
-                        + "; nothing was changed:"
-                        + " restore the folder from a copy, or remove it if a majority of the controllers have the log",
+                "Cannot open the metadata log in " + settings.directory() + ": " + reason
+                        + ". Nothing was changed. Restore the directory from a copy, or remove it if a majority of"
+                        + " the controllers still have the log.",
                 failure);
     }
 

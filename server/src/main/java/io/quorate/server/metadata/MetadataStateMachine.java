@@ -30,11 +30,11 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes what the group commits on to the listener, entry by entry, and its state into snapshots and back.
+ * The Ratis state machine: passes committed entries to the listener, and saves and restores its snapshots.
  *
- * <p>Ratis applies entries and takes snapshots on one thread; that thread waits here for the listener's. A snapshot
- * that another controller sent arrives on a third one: {@link #pause} waits until no own snapshot is being written,
- * because the folder that it is written to is then exchanged.
+ * <p>Ratis applies entries and takes snapshots on one thread, which blocks here on the listener thread. A snapshot from
+ * the leader arrives on a third thread and replaces the snapshot directory, so {@link #pause} waits for any local
+ * snapshot to finish.
  */
 final class MetadataStateMachine extends BaseStateMachine {
     private final Listener listener;
@@ -74,7 +74,7 @@ final class MetadataStateMachine extends BaseStateMachine {
                 .startAndTransition(
                         () -> {
                             snapshots.open(storage);
-                            // Ratis creates these folders without syncing their names.
+                            // Ratis creates these directories without syncing their parents.
                             Directories.sync(storage.getStorageDir().getRoot().toPath());
                             Directories.sync(directory.storage());
                             Directories.sync(directory.storage().resolveSibling("."));
@@ -119,8 +119,8 @@ final class MetadataStateMachine extends BaseStateMachine {
             }
             Bytes state = listenerThread.call(listener::snapshot);
             if (state.length() > MetadataLogLimits.MAX_SNAPSHOT_BYTES) {
-                throw new IOException("The controllers' state has " + state.length() + " bytes, a snapshot holds "
-                        + MetadataLogLimits.MAX_SNAPSHOT_BYTES);
+                throw new IOException("The controller state has " + state.length()
+                        + " bytes, above the snapshot limit of " + MetadataLogLimits.MAX_SNAPSHOT_BYTES);
             }
             snapshots.write(new Snapshot(applied.getTerm(), applied.getIndex(), state));
             return applied.getIndex();
@@ -171,7 +171,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         });
     }
 
-    /** Comes just before {@link #notifyLeaderReady}, on the same thread, with the entry that makes the leader ready. */
+    /** Called just before {@link #notifyLeaderReady}, on the same thread, with the new leader's first entry. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         lastConfigurationTerm = term;
@@ -186,7 +186,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         }
     }
 
-    /** A part of the server ends by itself when the others say that it is no member. */
+    /** Ratis shuts down only the division when the other controllers report that this one is not a member. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
         try {

@@ -14,11 +14,16 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * The file that says for which group of controllers a folder was created.
+ * The text file that records which controller group a directory was created for.
+ * <pre>
+ * quorate-controllers VERSION
+ * group NAME
+ * self ID
+ * controller ID HOST PORT     (one line for each controller)
+ * crc32c CHECKSUM             (8 hex digits, over all preceding lines)
+ * </pre>
  *
- * <p>Text, so that a person can look: a line with the format's name and version, one with the group's name, one with
- * this controller's id, one for each controller (id, host, port), and the CRC32C of all before. Version 2 names no
- * controllers: it is for a group that has changed, whose members only the log knows.
+ * <p>Version 1 lists the initial members. Version 2 lists none: the membership has changed, and the log defines it.
  */
 final class PeersFile {
     private static final String NAME = "peers";
@@ -30,7 +35,7 @@ final class PeersFile {
 
     private PeersFile() {}
 
-    /** What a folder was created for. */
+    /** The content of the file. */
     record Membership(String groupName, String controllerId, List<ControllerPeer> peers) {
         Membership {
             peers = peers.stream()
@@ -42,7 +47,7 @@ final class PeersFile {
             return new Membership(settings.groupName(), settings.controllerId(), settings.peers());
         }
 
-        /** The same controller in a group whose members are those that the log names. */
+        /** Returns this membership without its peers, which the log now defines. */
         Membership reconfigured() {
             return new Membership(groupName, controllerId, List.of());
         }
@@ -83,7 +88,7 @@ final class PeersFile {
         SnapshotFiles.syncDirectory(directory);
     }
 
-    /** What the folder was created for; empty when it has no such file. */
+    /** Returns empty if the file does not exist. */
     static Optional<Membership> read(Path directory) throws IOException, MetadataLogException {
         Path file = in(directory);
         if (!Files.exists(file)) {
@@ -101,8 +106,8 @@ final class PeersFile {
             String version = lines.getFirst().substring(FORMAT.length());
             if (!version.equals(VERSION) && !version.equals(VERSION_RECONFIGURED)) {
                 throw new MetadataLogException(
-                        "File " + file + " has format version " + version + ", this program reads up to version "
-                                + VERSION_RECONFIGURED + ": start the version that wrote it");
+                        "File " + file + " has format version " + version + ", but this release reads up to version "
+                                + VERSION_RECONFIGURED + ". Start the release that wrote it.");
             }
         }
         int end = text.lastIndexOf(CHECKSUM);
@@ -129,9 +134,9 @@ final class PeersFile {
     }
 
     private static MetadataLogException damaged(Path file) {
-        return new MetadataLogException(
-                "File " + file + " is damaged, so it is unknown for which controllers this folder"
-                        + " was created; nothing was changed: restore the folder from a copy");
+        return new MetadataLogException("File " + file
+                + " is corrupt, so the controller group of this directory is unknown. Nothing was changed."
+                + " Restore the directory from a copy.");
     }
 
     private static String checksum(String text) {

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import java.util.function.Consumer;
 
-/** A proposed command whose outcome has not been told yet. */
+/** A proposed command whose outcome has not been reported yet. */
 final class PendingProposal {
     private final long callId;
     private final Bytes command;
@@ -25,7 +25,7 @@ final class PendingProposal {
         return command;
     }
 
-    /** Called just before the command is appended: from now on a failure does not mean that it is not there. */
+    /** Called just before the append. From then on, a failure leaves the outcome unknown. */
     void appending() {
         mayBeInLog = true;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The proposals that wait to be decided, bounded in number and bytes; each is taken out, and told, once. */
+/** The pending proposals, limited in count and bytes. Each is removed, and so completed, exactly once. */
 final class PendingProposals {
     private final Map<Long, PendingProposal> byCallId = new LinkedHashMap<>();
     private final int maxCount;
@@ -21,7 +21,7 @@ final class PendingProposals {
         this.maxBytes = maxBytes;
     }
 
-    /** Takes the command in, or answers empty when there is no room. */
+    /** Registers the command; returns empty if a limit is reached. */
     synchronized Optional<PendingProposal> admit(Bytes command, Consumer<ProposalOutcome> callback) {
         if (byCallId.size() >= maxCount || bytes + command.length() > maxBytes) {
             return Optional.empty();
@@ -32,7 +32,7 @@ final class PendingProposals {
         return Optional.of(proposal);
     }
 
-    /** Notes that the command is about to be appended, if it is still open. */
+    /** Marks the proposal, if it is still pending, as possibly appended. */
     synchronized void appending(long callId) {
         PendingProposal proposal = byCallId.get(callId);
         if (proposal != null) {
@@ -40,7 +40,7 @@ final class PendingProposals {
         }
     }
 
-    /** Takes the proposal out; false when that was done before. */
+    /** Returns false if the proposal was already removed. */
     synchronized boolean remove(PendingProposal proposal) {
         if (byCallId.remove(proposal.callId()) == null) {
             return false;
@@ -49,7 +49,7 @@ final class PendingProposals {
         return true;
     }
 
-    /** The proposals that are still open, oldest first. */
+    /** Returns the pending proposals, oldest first. */
     synchronized List<PendingProposal> all() {
         return List.copyOf(byCallId.values());
     }

@@ -24,11 +24,10 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands proposed commands to the group and tells what became of them.
+ * Submits proposals to Ratis and reports their outcomes.
  *
- * <p>The hand-over has a thread of its own, because it waits for the server's lock, which may be held while a disk
- * works. The reason that comes with a failure does not tell whether the command had been appended, so each proposal
- * notes that itself.
+ * <p>Submission has its own thread because it blocks on the server's lock, which may be held during disk I/O. A Ratis
+ * failure does not reveal whether the command was appended, so each proposal tracks that itself.
  */
 final class Proposer {
     private final PendingProposals pending;
@@ -107,9 +106,9 @@ final class Proposer {
 
     private static String text(@Nullable Throwable reason) {
         if (reason instanceof NotLeaderException) {
-            return "This controller ceased to be the active one before the command was committed";
+            return "This controller lost leadership before the command was committed";
         }
-        return reason == null ? "No answer from the metadata log" : "The metadata log failed: " + reason.getMessage();
+        return reason == null ? "No response from the metadata log" : "The metadata log failed: " + reason.getMessage();
     }
 
     private Rejected refused(RejectReason rejection) {
@@ -122,19 +121,19 @@ final class Proposer {
         }
     }
 
-    /** Takes no further proposals; those not handed over yet are refused. */
+    /** Stops submitting. Proposals that were not submitted yet will be rejected. */
     void stop() {
         executor.shutdownNow();
     }
 
-    /** Decides what is still open, once the group answers nothing any more. */
+    /** Completes all pending proposals after the Raft server has closed. */
     void completeRemaining() throws InterruptedException {
         executor.awaitTermination(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         for (PendingProposal proposal : pending.all()) {
             complete(
                     proposal,
                     proposal.mayBeInLog()
-                            ? new Unknown("This controller was stopped before the command was decided")
+                            ? new Unknown("This controller stopped before the command was committed")
                             : refused(RejectReason.CLOSED));
         }
     }

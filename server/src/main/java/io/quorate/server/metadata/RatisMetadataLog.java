@@ -17,10 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metadata log on one Apache Ratis group, of which this is one member.
+ * The metadata log, replicated by one Apache Ratis (Raft) group. An epoch is a Raft term, and the active controller is
+ * the Raft leader.
  *
- * <p>A controller is announced as active when the first entry of its own epoch, which Ratis itself writes, has been
- * applied: everything that was committed before is then applied too.
+ * <p>{@link Proposer} submits commands to the {@link GroupMember}. Ratis passes committed entries to the {@link
+ * MetadataStateMachine}, which applies them on the {@link ListenerThread}. That thread also delivers leadership changes
+ * and the outcomes of submitted proposals, so the listener is single-threaded and a command is applied before it is
+ * reported as committed. A leader becomes active only once the first entry of its epoch, and so every earlier committed
+ * entry, has been applied ({@link LeadershipNotifier}).
+ *
+ * <p>The other classes cover cases that Ratis does not:
+ * <ul>
+ * <li>crashes: {@link TornTail}, {@link UnfinishedPurge} and {@link TermFile};
+ * <li>a lost data directory: {@link VoteGuard};
+ * <li>permanent quorum loss: {@link ControllerRecovery} and {@link Era};
+ * <li>changed addresses and mTLS: {@link GroupTransport}.
+ * </ul>
  */
 public final class RatisMetadataLog implements MetadataLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMetadataLog.class);
@@ -67,14 +79,12 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     /**
-     * Opens the log in its folder, creating it the first time, and takes part in the group.
+     * Opens or creates the log and starts the Raft server. On return the listener has received the latest snapshot, if
+     * any; entries and leadership changes follow.
      *
-     * <p>When this returns, the listener has been given the newest snapshot if there is one; entries and changes of
-     * leadership follow.
-     *
-     * @param onFailure called once, on any thread, if the log cannot go on (the disk failed, the listener threw): the
-     *     process should end. A {@link MetadataLogException} says that the controller was removed from the group
-     * @throws MetadataLogException when the folder belongs to another group, is in use or damaged, or the port is taken
+     * @param onFailure called once, on any thread, after a fatal error (a disk failure or a listener exception); the
+     *     process should exit. A {@link MetadataLogException} means that the controller was removed from the group
+     * @throws MetadataLogException if the directory is in use, corrupt or another group's, or the port is in use
      */
     public static RatisMetadataLog open(
             MetadataLogSettings settings, GroupTls tls, Listener listener, Consumer<Throwable> onFailure)
@@ -108,27 +118,27 @@ public final class RatisMetadataLog implements MetadataLog {
         }
     }
 
-    /** The present addresses of the controller with that id, if they are known. */
+    /** Returns the current addresses of a controller, if known. */
     public Optional<ControllerPeer> peer(String id) {
         return member.peer(id);
     }
 
-    /** When this controller was last made a group of its own as a {@link ControllerRecovery}, on the wall clock. */
+    /** The wall-clock time of the last {@link ControllerRecovery} of this controller. */
     public Optional<Long> recoveredAtMillis() {
         return recoveredAtMillis;
     }
 
-    /** The group as far as this controller knows, by id; it is not among them while it waits to be added. */
+    /** Returns the known members, sorted by ID. A controller that is waiting to join is not among them. */
     public List<ControllerPeer> members() {
         return member.members();
     }
 
     /**
-     * Adds or removes one controller other than this, the active one, and waits until that is committed. A new one is
-     * given the log before it counts.
+     * Adds or removes one controller other than this active one, and waits for the commit. A new controller catches up
+     * before it counts towards the quorum.
      *
-     * @param before the members that the change was decided on
-     * @return false if it was not seen through; it may still take effect
+     * @param before the expected current members
+     * @return false if the change did not complete; it may still take effect
      */
     public boolean change(List<ControllerPeer> before, List<ControllerPeer> after) {
         try {
@@ -140,7 +150,7 @@ public final class RatisMetadataLog implements MetadataLog {
             }
             return true;
         } catch (IOException | CompletionException failed) {
-            LOG.info("A change of the group was not seen through: {}", failed.getMessage());
+            LOG.info("Controller membership change did not complete: {}", failed.getMessage());
             return false;
         }
     }
@@ -170,7 +180,7 @@ public final class RatisMetadataLog implements MetadataLog {
     private void fail(Throwable cause) {
         if (!closed.get() && failed.compareAndSet(false, true)) {
             if (!(cause instanceof MetadataLogException)) {
-                LOG.error("The metadata log of controller {} cannot go on", settings.controllerId(), cause);
+                LOG.error("The metadata log of controller {} has failed", settings.controllerId(), cause);
             }
             onFailure.accept(cause);
         }
@@ -186,11 +196,13 @@ public final class RatisMetadataLog implements MetadataLog {
             member.close();
             proposer.completeRemaining();
             if (!listenerThread.close(MetadataLogLimits.CLOSE_TIMEOUT_MILLIS)) {
-                LOG.warn("The listener of controller {}'s metadata log is still at work", settings.controllerId());
+                LOG.warn(
+                        "Timed out waiting for the metadata log listener of controller {} to stop",
+                        settings.controllerId());
             }
             directory.close();
         } catch (IOException unclean) {
-            LOG.warn("Controller {}'s metadata log was not closed cleanly", settings.controllerId(), unclean);
+            LOG.warn("The metadata log of controller {} was not closed cleanly", settings.controllerId(), unclean);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -14,15 +14,13 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * How Ratis is set for one small group: quick elections, small buffers, few threads, next to nothing to do when idle.
- */
+/** Ratis tuning for one small group: fast elections, small buffers, few threads and minimal idle work. */
 final class RatisSettings {
     private static final TimeDuration NEVER = TimeDuration.valueOf(3_650, TimeUnit.DAYS);
 
     private RatisSettings() {}
 
-    /** @param reconfigured whether the members are others than the settings say */
+    /** @param reconfigured whether the log, not the settings, defines the membership */
     static RaftProperties of(MetadataLogSettings settings, Path storage, boolean reconfigured) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
@@ -35,7 +33,7 @@ final class RatisSettings {
         return properties;
     }
 
-    /** Ratis's Netty transport: half the processor time of its gRPC one, and a port in use is an error it reports. */
+    /** The Netty transport needs half the CPU time of the gRPC one, and reports a port conflict as an error. */
     private static void listen(RaftProperties properties, MetadataLogSettings settings) {
         RaftConfigKeys.Rpc.setType(properties, new GroupTransport.Type());
         NettyConfigKeys.Server.setHost(properties, settings.bindHost());
@@ -45,7 +43,7 @@ final class RatisSettings {
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(MetadataLogLimits.REQUEST_TIMEOUT_MILLIS));
     }
 
-    /** A controller that is alone elects itself at once. */
+    /** A single controller elects itself immediately. */
     private static int firstElectionMillis(MetadataLogSettings settings) {
         return settings.isSingleNode()
                 ? MetadataLogLimits.SINGLE_NODE_ELECTION_TIMEOUT_MILLIS
@@ -53,8 +51,8 @@ final class RatisSettings {
     }
 
     /**
-     * A controller that is alone has the times of a group, since they cannot change when a second one joins. No pause,
-     * however long, ends the server or its leadership.
+     * A single controller uses the same timeouts as a group, because they cannot be changed when a second one joins. No
+     * JVM pause, however long, closes the server or makes it step down.
      */
     private static void elect(RaftProperties properties, int firstMillis, int timeoutMillis) {
         Rpc.setTimeoutMin(properties, millis(timeoutMillis));
@@ -70,8 +68,8 @@ final class RatisSettings {
     }
 
     /**
-     * Called when the server is made and its part in the group is not yet. Ratis reads one setting for two things: first
-     * for the pause after which a leader steps down, then for how long one that lost the others stands back.
+     * Called after the server is built and before its division is. Ratis reads this one setting twice: first as the JVM
+     * pause after which a leader steps down, then as the time for which a deposed leader stays out of elections.
      */
     static void forDivision(RaftProperties properties) {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
@@ -82,13 +80,13 @@ final class RatisSettings {
         Log.setSegmentSizeMax(properties, bytes(MetadataLogLimits.SEGMENT_BYTES));
         Log.setPreallocatedSize(properties, bytes(MetadataLogLimits.PREALLOCATED_BYTES));
         Log.setWriteBufferSize(properties, bytes(MetadataLogLimits.MAX_ENTRY_BYTES + 8));
-        // TornTail relies on it: what stands behind an entry proves that the entry had been synced.
+        // TornTail relies on this: any data after an entry proves that the entry was synced.
         Log.setForceSyncNum(properties, 1);
         Log.Appender.setBufferByteLimit(properties, bytes(MetadataLogLimits.MAX_ENTRY_BYTES));
         Log.Appender.setBufferElementLimit(properties, MetadataLogLimits.ENTRIES_PER_MESSAGE);
         Log.Appender.setSnapshotChunkSizeMax(properties, bytes(MetadataLogLimits.SNAPSHOT_CHUNK_BYTES));
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-        // The commit index would be an entry of its own after each command, with its own sync.
+        // Otherwise Ratis would log the commit index after each command, at the cost of a second sync.
         Log.setLogMetadataEnabled(properties, false);
     }
 

@@ -22,10 +22,10 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * The snapshots in one controller's folder.
+ * A controller's snapshot files.
  *
- * <p>A snapshot is written beside its final name and renamed when it is on disk: a file with a final name may be sent
- * to another controller at any time.
+ * <p>A snapshot is written under a temporary name, synced and then renamed, because a file with its final name may be
+ * sent to another controller at any time.
  */
 final class SnapshotFiles {
     private static final String UNFINISHED = ".unfinished";
@@ -36,7 +36,7 @@ final class SnapshotFiles {
         return storage;
     }
 
-    /** Finds the folder, removes what a stop in the middle of writing left, and finishes what it left nearly done. */
+    /** Deletes partial snapshots left by a crash and creates missing digest files. */
     void open(RaftStorage raftStorage) throws IOException {
         Path directory = raftStorage.getStorageDir().getStateMachineDir().toPath();
         Files.createDirectories(directory);
@@ -58,8 +58,8 @@ final class SnapshotFiles {
     }
 
     /**
-     * The newest snapshot, checked and surely on disk; an exception when it is damaged, since the log that would go on
-     * from an older one is gone.
+     * Returns the latest snapshot, verified and synced. Fails if it is corrupt: the log that follows an older snapshot
+     * has been purged.
      */
     Optional<Snapshot> newest() throws IOException {
         SingleFileSnapshotInfo info = storage.loadLatestSnapshot();
@@ -69,7 +69,7 @@ final class SnapshotFiles {
         Path file = info.getFile().getPath();
         Snapshot snapshot = read(file);
         if (snapshot.index() != info.getIndex() || snapshot.epoch() != info.getTerm()) {
-            throw new IOException("Snapshot " + file + " was taken at another index than its name says");
+            throw new IOException("Snapshot " + file + " has a different term or index than its file name");
         }
         sync(file, StandardOpenOption.WRITE);
         syncDirectory(directoryOf(file));
@@ -78,7 +78,7 @@ final class SnapshotFiles {
 
     static Snapshot read(Path file) throws IOException {
         if (Files.size(file) > MetadataLogLimits.MAX_SNAPSHOT_BYTES + 1_024L) {
-            throw new IOException("Snapshot " + file + " is larger than a snapshot can be");
+            throw new IOException("Snapshot " + file + " exceeds the maximum snapshot size");
         }
         return SnapshotFormatV1.decode(file, Files.readAllBytes(file));
     }
@@ -94,7 +94,7 @@ final class SnapshotFiles {
                 new SingleFileSnapshotInfo(published, TermIndex.valueOf(snapshot.epoch(), snapshot.index())));
     }
 
-    /** The digest beside the file, with which it can be sent to other controllers; made when it is not there yet. */
+    /** Reads or creates the MD5 file that Ratis needs to send the snapshot to other controllers. */
     private static MD5Hash digest(File file) throws IOException {
         MD5Hash stored = MD5FileUtil.readStoredMd5ForFile(file);
         return stored == null ? MD5FileUtil.computeAndSaveMd5ForFile(file) : stored;
@@ -108,7 +108,7 @@ final class SnapshotFiles {
         return directory;
     }
 
-    /** Writes a file in place, and waits for the disk. */
+    /** Writes a file in place and syncs it. */
     static void writeSynced(Path file, Bytes content) throws IOException {
         try (FileChannel out = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
@@ -120,7 +120,6 @@ final class SnapshotFiles {
         }
     }
 
-    /** Makes durable what was renamed in the folder. */
     static void syncDirectory(Path directory) throws IOException {
         sync(directory, StandardOpenOption.READ);
     }

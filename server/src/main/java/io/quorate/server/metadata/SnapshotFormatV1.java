@@ -9,8 +9,17 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The form of a snapshot in a file, version 1, big-endian: magic {@code QRMETA} (6 bytes), version (2), epoch (8),
- * index (8), length of the state (4), the state, CRC32C of all before (4).
+ * Version 1 of the controller snapshot file. Integers are big-endian.
+ * <pre>
+ * offset  size  field
+ *      0     6  magic "QRMETA"
+ *      6     2  version
+ *      8     8  epoch
+ *     16     8  index
+ *     24     4  state length n
+ *     28     n  state
+ *   28+n     4  CRC32C of all preceding bytes
+ * </pre>
  */
 final class SnapshotFormatV1 {
     private static final byte[] MAGIC = "QRMETA".getBytes(StandardCharsets.US_ASCII);
@@ -20,7 +29,7 @@ final class SnapshotFormatV1 {
 
     private SnapshotFormatV1() {}
 
-    /** A state as of an index, which was written in an epoch. */
+    /** The state after the entry with this epoch and index. */
     record Snapshot(long epoch, long index, Bytes state) {}
 
     static byte[] encode(Snapshot snapshot) {
@@ -31,26 +40,26 @@ final class SnapshotFormatV1 {
         return out.putInt(checksum(out.array(), out.position())).array();
     }
 
-    /** Throws an exception that names the file when its content is not a whole snapshot. */
+    /** Fails with a message that names the file if the content is not a valid snapshot. */
     static Snapshot decode(Path name, byte[] file) throws IOException {
         if (file.length < HEADER_BYTES + CHECKSUM_BYTES || !Arrays.equals(file, 0, 6, MAGIC, 0, 6)) {
-            throw new IOException("Snapshot " + name + " is no snapshot of the metadata log or is cut short");
+            throw new IOException("Snapshot " + name + " is truncated or is not a metadata snapshot");
         }
         ByteBuffer in = ByteBuffer.wrap(file, 6, file.length - 6);
         short version = in.getShort();
         if (version != VERSION) {
             throw new IOException("Snapshot " + name + " has format version " + version
-                    + ", this program reads version " + VERSION + ": start the version that wrote it");
+                    + ", but this release reads version " + VERSION + "; start the release that wrote it");
         }
         int checked = file.length - CHECKSUM_BYTES;
         if (checksum(file, checked) != in.getInt(checked)) {
-            throw new IOException("Snapshot " + name + " is damaged (wrong checksum)");
+            throw new IOException("Snapshot " + name + " is corrupt (checksum mismatch)");
         }
         long epoch = in.getLong();
         long index = in.getLong();
         int length = in.getInt();
         if (length != checked - HEADER_BYTES) {
-            throw new IOException("Snapshot " + name + " is damaged (wrong length)");
+            throw new IOException("Snapshot " + name + " is corrupt (length mismatch)");
         }
         return new Snapshot(epoch, index, Bytes.copyOf(file, HEADER_BYTES, length));
     }

@@ -16,30 +16,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts the entry that a power failure or a kill left half-written at the end of the open log segment.
+ * Truncates a torn entry that a crash left at the end of the open Ratis segment.
  *
- * <p>Ratis refuses such a segment like a damaged one, because behind what was written there are the zeros the file was
- * filled with ahead. Each entry is synced before the next is written. So only the last one can be half-written, and was
- * never acknowledged then; any of its sectors may be missing, which reads as zeros. An entry that has all of its
- * sectors, or others behind it, and yet does not read back is damaged: the log is refused, since the entry may have
- * been acknowledged.
+ * <p>Ratis would reject the segment as corrupt, because preallocated zeros follow the partial entry. Each entry is
+ * synced before the next is written, so only the last one can be torn, and it was never acknowledged. Any of its
+ * sectors may be missing and read as zeros. An invalid entry that has all its sectors, or is followed by others, is
+ * corrupt: it may have been acknowledged, so the log is rejected.
  *
- * <p>An entry in Ratis's file: its length as a varint, its bytes, CRC32C of both (4 bytes).
+ * <p>Ratis entry layout: length (varint), protobuf bytes, CRC32C of both (4 bytes).
  */
 final class TornTail {
     private static final Logger LOG = LoggerFactory.getLogger(TornTail.class);
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final String OPEN_SEGMENT = "log_inprogress_";
 
-    /** What a disk writes as a whole. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
 
-    /** The most that comes before an entry's body: two lengths, term and index, with the tags of three fields. */
+    /** The longest prefix before an entry's body: two lengths, term, index and three field tags. */
     private static final int MAX_HEAD_BYTES = 5 + 1 + 10 + 1 + 10 + 1 + 5;
 
     private static final int CHECKSUM_BYTES = 4;
 
-    /** The fields of an entry as protobuf marks them; a body is one of several, all of the same type. */
+    /** Protobuf field tags. The body is a oneof whose alternatives all have the same wire type. */
     private static final int TERM = 1 << 3;
 
     private static final int INDEX = 2 << 3;
@@ -49,9 +48,10 @@ final class TornTail {
     private TornTail() {}
 
     /**
-     * Looks through the open segments of all groups under {@code storage}, which need not exist yet.
+     * Checks the open segments under {@code storage}, which need not exist.
      *
-     * <p>They are synced too: Ratis takes what it reads for synced, and a process that was killed may have written more.
+     * <p>Also syncs them: Ratis assumes that what it reads is durable, but a killed process may have left unsynced
+     * data.
      */
     static void truncate(Path storage) throws IOException {
         if (!Files.isDirectory(storage)) {
@@ -62,7 +62,7 @@ final class TornTail {
             int end = validLength(segment, content);
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 if (end < content.length) {
-                    LOG.warn("Cutting a half-written entry at {} of {}: it was never acknowledged", end, segment);
+                    LOG.warn("Truncating a torn entry at offset {} of {}; it was never acknowledged", end, segment);
                     file.truncate(end);
                 }
                 file.force(true);
@@ -78,7 +78,7 @@ final class TornTail {
         }
     }
 
-    /** The offset of a half-written last entry, or the file's length when there is none. */
+    /** Returns the offset of a torn last entry, or the file length if there is none. */
     static int validLength(Path segment, byte[] file) throws IOException {
         if (file.length < HEADER.length || !Arrays.equals(file, 0, HEADER.length, HEADER, 0, HEADER.length)) {
             return file.length;
@@ -91,12 +91,12 @@ final class TornTail {
             return file.length;
         }
         if (!isTorn(file, offset)) {
-            throw new IOException("the entry at " + offset + " of " + segment + " is damaged");
+            throw new IOException("the entry at offset " + offset + " of " + segment + " is corrupt");
         }
         return offset;
     }
 
-    /** The whole entries of a segment, each with its length in front. */
+    /** Returns the valid entries of a segment, each with its length prefix. */
     static List<byte[]> entries(Path segment) throws IOException {
         byte[] file = Files.readAllBytes(segment);
         int end = validLength(segment, file);
@@ -118,8 +118,8 @@ final class TornTail {
     }
 
     /**
-     * The position after the entry, or -1 when its beginning is not that of an entry: its length and that of its body,
-     * which comes last, must say the same.
+     * Returns the offset after the entry, or -1 if no entry starts here. The entry length and the length of the body,
+     * which is the last field, must agree.
      */
     private static int statedEnd(byte[] file, int offset) {
         ByteBuffer head = ByteBuffer.wrap(file, offset, Math.min(MAX_HEAD_BYTES, file.length - offset));
@@ -134,7 +134,7 @@ final class TornTail {
         return agree && length <= MetadataLogLimits.MAX_ENTRY_BYTES ? (int) end + CHECKSUM_BYTES : -1;
     }
 
-    /** A varint; 0 when it is cut short. */
+    /** Returns 0 if the varint is truncated. */
     private static long varint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; in.hasRemaining() && shift < Long.SIZE; shift += 7) {
@@ -147,7 +147,7 @@ final class TornTail {
         return 0;
     }
 
-    /** Whether the entry, which does not read back, lacks a sector and is the last. */
+    /** Whether the invalid entry is the last one and has a missing sector. */
     private static boolean isTorn(byte[] file, int offset) {
         int end = statedEnd(file, offset);
         return end < 0
@@ -175,7 +175,7 @@ final class TornTail {
         return false;
     }
 
-    /** Whether a range is all zeros; what is behind the file's end counts as zeros. */
+    /** Whether a range is all zeros. Bytes beyond the end of the file count as zeros. */
     private static boolean isZero(byte[] file, int from, int to) {
         for (int i = from; i < Math.min(to, file.length); i++) {
             if (file[i] != 0) {

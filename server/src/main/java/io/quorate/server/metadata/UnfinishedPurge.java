@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
- * Removes leftover log segments that a snapshot has made unnecessary.
+ * Completes an interrupted purge of log segments that a snapshot covers.
  *
- * <p>Ratis removes them from the last to the first, and refuses a log with a gap. So whatever stands before a gap that
- * a snapshot covers is there because a stop interrupted that.
+ * <p>Ratis deletes them from last to first and rejects a log with a gap. Segments before a gap that the snapshot covers
+ * are therefore left over from an interrupted purge.
  */
 final class UnfinishedPurge {
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
@@ -37,7 +37,7 @@ final class UnfinishedPurge {
         }
     }
 
-    /** Looks through the log under {@code storage}, which need not exist yet. */
+    /** {@code storage} need not exist. */
     static void finish(Path storage) throws IOException {
         if (!Files.isDirectory(storage)) {
             return;
@@ -63,7 +63,7 @@ final class UnfinishedPurge {
                 .orElse(-1);
     }
 
-    /** The first segment behind the last gap that the snapshot covers; 0 when there is none. */
+    /** Returns the position of the first segment after the last gap that the snapshot covers, or 0. */
     private static int afterGap(List<Segment> segments, long snapshot) {
         for (int i = segments.size() - 1; i > 0; i--) {
             long first = segments.get(i).first();

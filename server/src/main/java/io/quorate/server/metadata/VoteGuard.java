@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a controller that started on an empty folder out of elections, because it may have lost entries that it had
- * acknowledged. Thread-safe.
+ * Keeps a controller that started with an empty directory out of elections, because it may have lost entries that it
+ * had acknowledged. Thread-safe.
  *
- * <p>It may vote again in two cases. Either the group is being founded: a candidate without a log has passed the
+ * <p>It may vote again in two cases. Either the group is bootstrapping: a candidate without a log has passed the
  * pre-vote, and no controller is known to have a log. Or it has copied the log of a current leader. A leader counts as
- * current once a majority without this controller has reported its terms and none is greater, as in the recovery
+ * current once a majority without this controller has reported its terms and none is higher, as in the recovery
  * protocol of B. Liskov, J. Cowling: "Viewstamped Replication Revisited", 2012, section 4.3. The reports are the
- * answers to the pre-votes that Ratis sends while it hears no leader.
+ * replies to the pre-votes that Ratis sends while it has no leader.
  */
 final class VoteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);
@@ -26,10 +26,10 @@ final class VoteGuard {
     private final String id;
     private final MetadataDirectory directory;
 
-    /** How many others must have reported a log. None for a controller that joins, which knows no others. */
+    /** How many other controllers must have reported a log. Zero for a joining controller, which knows no peers. */
     private final int witnessesNeeded;
 
-    /** The founders that this controller has not asked for a vote yet; any of them may have the only log. */
+    /** The initial members that have not been sent a vote request yet; any of them may have the only log. */
     private final Set<String> notYetPolled = new HashSet<>();
 
     private final Set<String> witnesses = new HashSet<>();
@@ -46,7 +46,7 @@ final class VoteGuard {
         notYetPolled.remove(id);
     }
 
-    /** Throws what is to be answered to a candidate that may not have this controller's vote. */
+    /** Throws if this controller must not vote for the candidate. */
     synchronized void beforeVoting(RequestVoteRequestProto request) throws IOException {
         if (directory.mayVote()) {
             return;
@@ -61,7 +61,7 @@ final class VoteGuard {
         bootstrap(request);
     }
 
-    /** The answer to this controller's own request for a vote, turned into a rejection if it may not be elected. */
+    /** Turns the reply to this controller's own vote request into a rejection if it must not be elected. */
     synchronized RequestVoteReplyProto filterReply(RequestVoteRequestProto request, RequestVoteReplyProto reply)
             throws IOException {
         if (directory.mayVote()) {
@@ -82,12 +82,12 @@ final class VoteGuard {
         return reply;
     }
 
-    /** Notes that a request for a vote failed: founding a group does not wait for controllers that are absent. */
+    /** Records a failed vote request: bootstrapping does not wait for unreachable controllers. */
     synchronized void voteRequestFailed(RequestVoteRequestProto request) {
         notYetPolled.remove(request.getServerRequest().getReplyId().toStringUtf8());
     }
 
-    /** Throws what is to be answered to a leader that may have been deposed with this controller's lost vote. */
+    /** Throws if the leader may have been deposed by a vote that this controller has since lost. */
     synchronized void beforeFollowing(String leader, long term) throws IOException {
         if (!directory.mayVote()) {
             witness(leader, term);
@@ -97,7 +97,7 @@ final class VoteGuard {
         }
     }
 
-    /** An entry of the leader's own term follows everything that was committed before that term. */
+    /** Allows voting once the log has reached the leader's commit index and an entry of the leader's own term. */
     synchronized void appended(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws IOException {
         int count = request.getEntriesCount();
         long lastTerm = count == 0
@@ -111,7 +111,7 @@ final class VoteGuard {
                                 : request.getEntries(count - 1).getIndex())
                         >= request.getLeaderCommit()) {
             directory.allowVoting();
-            LOG.info("Controller {} has copied the group's log and takes part in elections", id);
+            LOG.info("Controller {} has caught up with the metadata log and can now vote", id);
         }
     }
 
@@ -133,15 +133,16 @@ final class VoteGuard {
         if (!warned) {
             warned = true;
             LOG.warn(
-                    "Controller {} started on an empty folder, and the group already has a log. It does not vote until"
-                            + " it has copied that log from an active controller. Start the controllers that are"
-                            + " missing. If most have lost their folders, run 'quorate controller recover' on one that"
-                            + " has not.",
+                    "Controller {} started with an empty data directory, but the group already has a"
+                            + " log. It will not vote until it has copied that log from an active controller."
+                            + " Start the missing controllers. If a majority have lost their data, run 'quorate"
+                            + " controller recover' on one that has not.",
                     id);
         }
     }
 
     private IOException rejection() {
-        return new IOException("Controller " + id + " started on an empty folder and has not copied the log yet");
+        return new IOException(
+                "Controller " + id + " started with an empty data directory and has not copied the log yet");
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.server.peer;
 import java.util.random.RandomGenerator;
 
 /**
- * The pauses between attempts to reach one peer: none before the first, then doubling up to a bound, each shortened by
- * up to half at random so that many diallers do not come at the same moment. Not thread-safe.
+ * Exponential reconnect backoff. The first attempt is immediate; then the delay doubles up to a limit, with jitter of
+ * up to half so that nodes do not reconnect in lockstep. Not thread-safe.
  */
 final class Backoff {
     private final long minMillis;
@@ -13,14 +13,13 @@ final class Backoff {
     private boolean first = true;
     private long longestMillis;
 
-    /** Pauses of {@code minMillis} to {@code maxMillis}, both positive. */
+    /** Both limits must be positive. */
     Backoff(long minMillis, long maxMillis, RandomGenerator random) {
         this.minMillis = minMillis;
         this.maxMillis = maxMillis;
         this.random = random;
     }
 
-    /** How long to wait before the next attempt, in milliseconds. */
     long nextMillis() {
         if (first) {
             first = false;
@@ -31,7 +30,7 @@ final class Backoff {
         return Math.max(minMillis, longestMillis - random.nextLong(longestMillis / 2 + 1));
     }
 
-    /** The peer has been reached and stayed: the next attempt is the first again. */
+    /** Called once a connection is stable. */
     void reset() {
         first = true;
     }

@@ -1,29 +1,26 @@
 package io.quorate.server.peer;
 
-/** What two processes tell each other before the first message. */
+/** The handshake messages that precede all other traffic on a connection. */
 sealed interface Handshake {
     /**
-     * The dialler's.
+     * Sent by the initiator.
      *
-     * @param versions what it speaks
-     * @param self who it is
-     * @param targetId whom it wants to reach
+     * @param versions the protocol versions that it supports
+     * @param targetId the node that it expects to reach
      */
     record Hello(ProtocolVersions versions, PeerIdentity self, String targetId) implements Handshake {}
 
     /**
-     * The acceptor's answer when they will talk.
+     * The acceptor's positive reply.
      *
-     * @param version the protocol version of every frame that follows
-     * @param self who it is
+     * @param version the protocol version of all subsequent frames
      */
     record Welcome(int version, PeerIdentity self) implements Handshake {}
 
     /**
-     * The acceptor's answer when they will not; it closes the connection after it.
+     * The acceptor's negative reply, after which it closes the connection.
      *
-     * @param reason what kept them apart
-     * @param detail one line for the log of the dialler
+     * @param detail one line for the initiator's log
      */
     record Rejection(RejectReason reason, String detail) implements Handshake {}
 }

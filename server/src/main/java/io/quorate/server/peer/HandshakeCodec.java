@@ -10,21 +10,20 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The payloads of handshake frames.
+ * Encodes the payloads of handshake frames. Integers are big-endian; sizes are in bytes.
+ * <pre>
+ * HELLO      magic (4), min version (1), max version (1), identity, target ID (string)
+ * WELCOME    magic (4), negotiated version (1), identity
+ * REJECTION  magic (4), reason (1), detail (string)
+ * identity   has cluster (1), cluster UUID or zeros (16), role (1), disk UUID (16), incarnation (8), ID (string)
+ * string     length (2), UTF-8
+ * </pre>
  *
- * <p>Big-endian. Every payload begins with the magic number; fields are only ever appended, and a reader skips what
- * follows those it knows, so that every version can read every other's greeting and refuse it by name.
- *
- * <ul>
- *   <li>HELLO: magic (4), oldest and newest version (1 + 1), identity, target id
- *   <li>WELCOME: magic (4), agreed version (1), identity
- *   <li>REFUSAL: magic (4), reason (1), detail
- *   <li>identity: 1 and the cluster UUID (16), or 0 and sixteen zeros; role (1), disk UUID (16), incarnation (8), id
- *   <li>texts: length (2), UTF-8
- * </ul>
+ * <p>New fields may only be appended, and readers ignore trailing bytes, so every version can decode the handshake of
+ * every other version and reject it with a reason.
  */
 final class HandshakeCodec {
-    /** The letters QRTM. */
+    /** "QRTM" in ASCII. */
     static final int MAGIC = 0x5152_544D;
 
     private HandshakeCodec() {}
@@ -37,7 +36,7 @@ final class HandshakeCodec {
         };
     }
 
-    /** The greeting in a frame, or empty when the frame is of another kind or malformed. */
+    /** Returns empty if the frame is malformed or not a handshake frame. */
     static Optional<Handshake> decode(Frame frame) {
         ByteBuffer in = frame.payload().asBuffer();
         try {
@@ -143,7 +142,7 @@ final class HandshakeCodec {
         out.put(utf8);
     }
 
-    /** Replaces control characters, so that a peer cannot write lines of its own into the log. */
+    /** Replaces control characters to prevent log injection. */
     private static String printable(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
     }

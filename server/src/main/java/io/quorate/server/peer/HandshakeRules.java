@@ -6,14 +6,14 @@ import io.quorate.server.peer.Handshake.Welcome;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Who talks to whom: the decisions of both sides of a handshake. */
+/** The checks that each side of a handshake performs. */
 final class HandshakeRules {
     private HandshakeRules() {}
 
     /**
-     * The acceptor's answer to a greeting.
+     * Returns the acceptor's reply to a hello.
      *
-     * @param connected who holds a connection of the dialler's id already
+     * @param connected the peer that is already connected under the initiator's ID, if any
      */
     static Handshake respond(
             Hello hello, PeerIdentity self, ProtocolVersions versions, Optional<PeerIdentity> connected) {
@@ -21,8 +21,8 @@ final class HandshakeRules {
         if (version.isEmpty()) {
             return new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(self) + " speaks protocol " + versions + ", " + describe(hello.self()) + " speaks "
-                            + hello.versions() + ": upgrade one release at a time");
+                    describe(self) + " supports protocol " + versions + ", but " + describe(hello.self()) + " supports "
+                            + hello.versions() + "; upgrade one release at a time");
         }
         if (!self.mayShareClusterWith(hello.self())) {
             return otherCluster(self, hello.self());
@@ -30,7 +30,7 @@ final class HandshakeRules {
         if (!hello.targetId().equals(self.id())) {
             return new Rejection(
                     RejectReason.WRONG_TARGET,
-                    "this is " + describe(self) + ", not " + hello.targetId() + ": an address is out of date or wrong");
+                    "this is " + describe(self) + ", not " + hello.targetId() + "; the address is stale or wrong");
         }
         if (connected.isPresent() && !hello.self().replaces(connected.get())) {
             return duplicate(hello.self(), connected.get());
@@ -38,7 +38,7 @@ final class HandshakeRules {
         return new Welcome(version.getAsInt(), self);
     }
 
-    /** What the dialler has against the one who welcomed it, or empty when it has nothing. */
+    /** Returns the initiator's reason to reject a welcome, or empty if it is acceptable. */
     static Optional<Rejection> validate(Welcome welcome, Hello sent) {
         PeerIdentity peer = welcome.self();
         if (!peer.mayShareClusterWith(sent.self())) {
@@ -46,14 +46,13 @@ final class HandshakeRules {
         }
         if (!peer.id().equals(sent.targetId())) {
             return Optional.of(new Rejection(
-                    RejectReason.WRONG_TARGET,
-                    describe(peer) + " answered where " + sent.targetId() + " was expected"));
+                    RejectReason.WRONG_TARGET, describe(peer) + " responded instead of " + sent.targetId()));
         }
         if (welcome.version() < sent.versions().min()
                 || welcome.version() > sent.versions().max()) {
             return Optional.of(new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(peer) + " chose protocol version " + welcome.version() + ", offered were "
+                    describe(peer) + " chose protocol version " + welcome.version() + ", outside the offered "
                             + sent.versions()));
         }
         return Optional.empty();
@@ -62,17 +61,17 @@ final class HandshakeRules {
     private static Rejection otherCluster(PeerIdentity acceptor, PeerIdentity initiator) {
         return new Rejection(
                 RejectReason.OTHER_CLUSTER,
-                describe(acceptor) + " belongs to " + cluster(acceptor) + ", " + describe(initiator) + " to "
-                        + cluster(initiator)
-                        + ": give the process its own cluster's addresses or an empty data folder");
+                describe(acceptor) + " belongs to " + cluster(acceptor) + ", but " + describe(initiator)
+                        + " belongs to " + cluster(initiator)
+                        + "; correct the node's addresses or start it with an empty data directory");
     }
 
     private static Rejection duplicate(PeerIdentity initiator, PeerIdentity connected) {
         return new Rejection(
                 RejectReason.DUPLICATE,
-                "a process with the id " + initiator.id() + " is connected already (disk " + connected.diskUuid()
-                        + ", incarnation " + connected.incarnation() + "; the refused one: disk " + initiator.diskUuid()
-                        + ", incarnation " + initiator.incarnation() + "): stop one or give it another id");
+                "a node with ID " + initiator.id() + " is already connected (disk " + connected.diskUuid()
+                        + ", incarnation " + connected.incarnation() + "; rejected: disk " + initiator.diskUuid()
+                        + ", incarnation " + initiator.incarnation() + "); stop one of them or change its ID");
     }
 
     private static String cluster(PeerIdentity identity) {

@@ -3,24 +3,24 @@ package io.quorate.server.peer;
 import java.util.Optional;
 
 /**
- * A host name or address and a TCP port.
+ * A host and a TCP port.
  *
- * @param host a name, an IPv4 address or an IPv6 address without brackets, not blank
- * @param port 0 to 65,535; 0 asks for any free port and only makes sense where something listens
+ * @param host a host name, an IPv4 address, or an IPv6 address without brackets
+ * @param port 0 to 65,535; for a listener, 0 selects any free port
  */
 public record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
     public HostPort {
         if (host.isBlank()) {
-            throw new IllegalArgumentException("The host of an address is empty");
+            throw new IllegalArgumentException("The host must not be empty");
         }
         if (port < 0 || port > MAX_PORT) {
             throw new IllegalArgumentException("Port " + port + " is not between 0 and " + MAX_PORT);
         }
     }
 
-    /** Reads {@code host:port} or {@code [ipv6]:port}; empty when the text is neither. */
+    /** Parses {@code host:port} or {@code [ipv6]:port}; returns empty if the text is malformed. */
     public static Optional<HostPort> parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0 || !text.substring(colon + 1).matches("\\d{1,5}")) {

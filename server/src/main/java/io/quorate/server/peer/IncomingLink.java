@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection that a peer dialled to this process. */
+/** An accepted connection from a peer. */
 final class IncomingLink implements PeerConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingLink.class);
 
@@ -28,7 +28,7 @@ final class IncomingLink implements PeerConnection.Listener {
         this.connection = new PeerConnection(environment, transport, queue, this);
     }
 
-    /** Who dialled, once the handshake has said so. */
+    /** The peer's identity, once the handshake has succeeded. */
     Optional<PeerIdentity> peer() {
         return peer;
     }
@@ -68,13 +68,13 @@ final class IncomingLink implements PeerConnection.Listener {
         } else if (frame.kind() == Frame.Kind.REQUEST) {
             environment.events().received(peer.get(), false, frame.payload());
         } else {
-            connection.close("it sent a " + frame.kind() + " where only requests belong");
+            connection.close("received a " + frame.kind() + " frame instead of a request");
         }
     }
 
     private void handleHello(Frame frame) {
         if (!(HandshakeCodec.decode(frame).orElse(null) instanceof Hello hello)) {
-            connection.close("it did not begin with a greeting of this protocol");
+            connection.close("the first frame is not a valid handshake");
             return;
         }
         Optional<String> objection = connection.verifyIdentity(hello.self());
@@ -85,7 +85,7 @@ final class IncomingLink implements PeerConnection.Listener {
         switch (all.respond(hello)) {
             case Welcome welcome -> accept(hello.self(), welcome);
             case Rejection rejection -> connection.reject(rejection);
-            case Hello _ -> throw new IllegalStateException("A greeting is never the answer to one");
+            case Hello _ -> throw new IllegalStateException("HELLO is not a valid handshake reply");
         }
     }
 
@@ -95,13 +95,16 @@ final class IncomingLink implements PeerConnection.Listener {
         Future<Void> _ = connection.sendHandshake(welcome);
         connection.establish(welcome.version(), environment.counters().of(initiator.id()));
         LOG.debug(
-                "Peer {} linked from {}, incarnation {}", initiator.id(), connection.remote(), initiator.incarnation());
+                "Peer {} connected from {}, incarnation {}",
+                initiator.id(),
+                connection.remote(),
+                initiator.incarnation());
     }
 
     @Override
     public void lost(String reason) {
         all.lost(this);
-        String who = peer.map(identity -> "peer " + identity.id()).orElse("a process");
+        String who = peer.map(identity -> "peer " + identity.id()).orElse("an unidentified peer");
         boolean closedByPeer = peer.isPresent() && reason.equals(PeerConnection.CLOSED_BY_PEER);
         if (closing || closedByPeer) {
             return;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The connections that peers dialled to this process, at most one established for each peer. */
+/** The accepted connections. At most one is established for each peer. */
 final class IncomingLinks {
     private final LinkEnvironment environment;
     private final Consumer<PeerIdentity> onPeerConnected;
@@ -20,7 +20,6 @@ final class IncomingLinks {
     private final Map<String, IncomingLink> byPeer = new HashMap<>();
     private boolean closing;
 
-    /** The links of a process; {@code heardFrom} is told of every peer that has dialled. */
     IncomingLinks(LinkEnvironment environment, Consumer<PeerIdentity> onPeerConnected) {
         this.environment = environment;
         this.onPeerConnected = onPeerConnected;
@@ -34,7 +33,6 @@ final class IncomingLinks {
         links.add(new IncomingLink(environment, this, transport));
     }
 
-    /** What a peer that greets is told. */
     Handshake respond(Hello hello) {
         Optional<PeerIdentity> present =
                 Optional.ofNullable(byPeer.get(hello.self().id())).flatMap(IncomingLink::peer);
@@ -42,11 +40,11 @@ final class IncomingLinks {
                 hello, environment.self().get(), environment.settings().versions(), present);
     }
 
-    /** The link is the one to this peer from now on; one before it is closed. */
+    /** Makes this the peer's current link and closes any previous one. */
     void established(IncomingLink link, PeerIdentity peer) {
         IncomingLink before = byPeer.put(peer.id(), link);
         if (before != null) {
-            before.close("the peer has dialled a newer connection");
+            before.close("the peer opened a newer connection");
         }
         onPeerConnected.accept(peer);
     }
@@ -72,7 +70,7 @@ final class IncomingLinks {
     }
 
     void tick() {
-        // A copy: a link that is silent removes itself.
+        // Iterate over a copy: a link that times out removes itself.
         List.copyOf(links).forEach(IncomingLink::tick);
     }
 

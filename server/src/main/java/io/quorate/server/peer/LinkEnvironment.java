@@ -10,15 +10,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What all links of one process share.
+ * The state shared by all links of one node.
  *
- * @param vertx gives timers
- * @param context the one context on which everything happens
- * @param settings times and versions
- * @param self who this process is now
- * @param events told what arrives and how the links stand
- * @param counters the counts by peer
- * @param logThrottle keeps the log from repeating itself
+ * @param context the event loop on which all link code runs
+ * @param self supplies this node's current identity
  */
 record LinkEnvironment(
         Vertx vertx,
@@ -28,22 +23,21 @@ record LinkEnvironment(
         PeerEvents events,
         PeerCounters counters,
         LogThrottle logThrottle) {
-    /** Moves an outcome to the context: servers and clients report theirs on other threads. */
+    /** Completes the result on the links' event loop; Vert.x servers and clients may use other threads. */
     <T> Future<T> onContext(Future<T> outcome) {
         PromiseInternal<T> promise = ((ContextInternal) context).promise();
         outcome.onComplete(promise);
         return promise.future();
     }
 
-    /** Remembers which log lines were said lately, so that a peer that tries for ever does not fill the log. */
+    /** Suppresses repeated log lines, so that endless reconnect attempts do not flood the log. */
     static final class LogThrottle {
-        /** Ticks after which a line may be said again. */
         private static final int RESET_AFTER_TICKS = 60;
 
         private final Set<String> logged = new HashSet<>();
         private int ticks;
 
-        /** Whether the line is new; it counts as said from then on. */
+        /** Records the line and returns whether it should be logged. */
         boolean isNew(String line) {
             if (logged.size() >= PeerLimits.MAX_THROTTLED_LINES) {
                 logged.clear();

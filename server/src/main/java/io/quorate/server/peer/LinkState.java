@@ -1,30 +1,23 @@
 package io.quorate.server.peer;
 
-/** The state of the connection that this process dials to a peer. */
+/** The state of the outgoing connection to a peer. */
 public sealed interface LinkState {
-    /**
-     * Both have greeted each other; messages flow from now on.
-     *
-     * @param identity who answered
-     * @param protocolVersion the version that both speak on this connection
-     */
+    /** The handshake succeeded and messages can flow. */
     record Connected(PeerIdentity identity, int protocolVersion) implements LinkState {}
 
     /**
-     * The connection was lost, or an attempt failed in another way than those below. What was queued on a lost
-     * connection is gone.
+     * The connection was lost, discarding its queue, or an attempt failed for a reason not listed below.
      *
      * @param reason one line for the log
      */
     record Disconnected(String reason) implements LinkState {}
 
-    /** Nothing listens at the peer's address: its host answers, its process does not. A strong sign of failure. */
+    /** Connection refused: the host is up but nothing listens on the port. A strong sign that the peer has failed. */
     record Refused() implements LinkState {}
 
     /**
-     * A process answered, but it and this one do not talk.
+     * One side rejected the handshake.
      *
-     * @param reason what kept them apart
      * @param detail one line for the log
      */
     record Rejected(RejectReason reason, String detail) implements LinkState {}

@@ -1,17 +1,17 @@
 package io.quorate.server.peer;
 
 /**
- * What has passed between this process and one peer since the start, over both directions and all connections.
+ * Traffic statistics for one peer since startup, over all incoming and outgoing connections.
  *
- * @param framesSent messages and pings handed to the network
- * @param bytesSent their bytes, headers included
- * @param writes writes to a socket; many frames share one
+ * @param framesSent messages and pings written
+ * @param bytesSent their size, including headers
+ * @param writes socket writes, each of which may carry many frames
  * @param framesReceived messages and pings received
- * @param bytesReceived their bytes, headers included
- * @param framesDropped messages given up: refused because a queue was full, or queued when a connection was lost
- * @param connections handshakes that succeeded
- * @param losses connections lost after that
- * @param queuedBytes what waits now
+ * @param bytesReceived their size, including headers
+ * @param framesDropped messages dropped because a queue was full or a connection was lost
+ * @param connections successful handshakes
+ * @param losses established connections that were lost
+ * @param queuedBytes bytes currently queued
  */
 public record LinkStats(
         long framesSent,

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Hands frames to another event loop of this process, as they are and those of a write in one turn. */
+/** Passes frames to another event loop in this process without encoding them, one task for each write. */
 final class MemoryTransport implements Transport {
     private final Context context;
     private final MemoryTransport other;
 
-    /** What has been written to this end and not been taken in. */
+    /** Bytes written to this end but not yet delivered. */
     private final AtomicLong waitingBytes = new AtomicLong();
 
     private @Nullable Receiver receiver;
 
-    /** One end on the first context; the other, on the second, is {@link #other()}. */
+    /** Creates a pair of ends: this one on {@code here}, and {@link #other()} on {@code there}. */
     MemoryTransport(Context here, Context there) {
         this.context = here;
         this.other = new MemoryTransport(there, this);
@@ -65,7 +65,7 @@ final class MemoryTransport implements Transport {
             receiver.bytesReceived();
         }
         for (Frame frame : frames) {
-            // Looked up for each, since a receiver may close.
+            // Checked for each frame, because the receiver may close the transport.
             if (receiver != null) {
                 receiver.arrived(frame);
             }

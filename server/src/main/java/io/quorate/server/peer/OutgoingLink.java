@@ -15,14 +15,14 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection that this process dials to one peer, again and again until it is closed. */
+/** The outgoing connection to one peer. Reconnects with backoff until it is closed. */
 final class OutgoingLink {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingLink.class);
 
-    /** A connection that lasts for so many ticks counts as a success, which resets the back-off. */
+    /** A connection that lasts this many ticks resets the backoff. */
     private static final int STABLE_AFTER_TICKS = 2;
 
-    /** Waiting → Dialling → Greeting → Up → Waiting …; Closed from any, for good. */
+    /** Waiting → Connecting → Handshaking → Up, and back to Waiting on failure. Closed is final. */
     private sealed interface State {
         record Waiting(long attempt) implements State {}
 
@@ -112,7 +112,7 @@ final class OutgoingLink {
         }
     }
 
-    /** Closes at once and for good; a peer that was connected is reported as disconnected. */
+    /** Closes permanently and drops the queue. A connected peer is reported as disconnected. */
     void drop(String reason) {
         State before = state;
         state = new State.Closed();
@@ -127,7 +127,7 @@ final class OutgoingLink {
         counters.framesDropped += queue.clear();
     }
 
-    /** Closes for good after what is queued has left. */
+    /** Closes permanently after flushing the queue. */
     Future<Void> finish() {
         State before = state;
         state = new State.Closed();
@@ -138,7 +138,7 @@ final class OutgoingLink {
         };
     }
 
-    /** The peer has dialled this process, so it is there: no more waiting, and no link to what it was before. */
+    /** The peer has connected to this node, so skip the backoff, or drop a link to its previous incarnation. */
     void peerConnected(PeerIdentity now) {
         switch (state) {
             case State.Waiting _ -> dialAfter(0);
@@ -195,7 +195,7 @@ final class OutgoingLink {
             return;
         }
         if (isConnectionRefused(failure)) {
-            logOnce("nothing listens there");
+            logOnce("connection refused");
             retry(new LinkState.Refused());
         } else if (failure instanceof SSLException) {
             logOnce(PeerConnection.reason(failure));
@@ -207,18 +207,18 @@ final class OutgoingLink {
         }
     }
 
-    /** The JDK and Netty use this class for refused connections, Netty a subclass of it for attempts that timed out. */
+    /** The JDK and Netty throw ConnectException when refused; Netty throws a subclass of it on a timeout. */
     private static boolean isConnectionRefused(Throwable failure) {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
     private void logOnce(String reason) {
         if (environment.logThrottle().isNew(peerId + " " + address + " " + reason)) {
-            LOG.info("{} has no link to {} at {}: {}; trying on", self(), peerId, address, reason);
+            LOG.info("{} cannot connect to {} at {}: {}; retrying", self(), peerId, address, reason);
         }
     }
 
-    /** Several processes of a cluster may write into one log. */
+    /** Identifies this node in log lines, because several nodes may share one log. */
     private String self() {
         return environment.self().get().id();
     }
@@ -239,8 +239,8 @@ final class OutgoingLink {
                 HandshakeRules.validate(welcome, handshake.sent())
                         .ifPresentOrElse(rejection -> rejected(handshake, rejection), () -> up(handshake, welcome));
             case Rejection rejection -> rejected(handshake, rejection);
-            case Hello _ -> handshake.connection().close("it answered the greeting with another greeting");
-            case null -> handshake.connection().close("its answer to the greeting was not readable");
+            case Hello _ -> handshake.connection().close("received HELLO instead of a handshake reply");
+            case null -> handshake.connection().close("received a malformed handshake reply");
         }
     }
 
@@ -248,7 +248,7 @@ final class OutgoingLink {
         ticksUp = 0;
         state = new State.Up(handshake.connection(), welcome.self());
         handshake.connection().establish(welcome.version(), counters);
-        LOG.info("{} is linked to {} at {}", self(), peerId, address);
+        LOG.info("{} connected to {} at {}", self(), peerId, address);
         report(new LinkState.Connected(welcome.self(), welcome.version()));
     }
 
@@ -268,7 +268,7 @@ final class OutgoingLink {
                     if (frame.kind() == Frame.Kind.REPLY) {
                         environment.events().received(up.peer(), true, frame.payload());
                     } else {
-                        up.connection().close("it sent a " + frame.kind() + " where only replies belong");
+                        up.connection().close("received a " + frame.kind() + " frame instead of a reply");
                     }
                 }
                 case State.Waiting _, State.Connecting _, State.Closed _ -> {}
@@ -283,7 +283,7 @@ final class OutgoingLink {
                     retry(new LinkState.Disconnected(reason));
                 }
                 case State.Up _ -> {
-                    LOG.info("{} lost its link to {} at {}: {}", self(), peerId, address, reason);
+                    LOG.info("{} lost its connection to {} at {}: {}", self(), peerId, address, reason);
                     retry(new LinkState.Disconnected(reason));
                 }
                 case State.Waiting _, State.Connecting _, State.Closed _ -> {}

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** The links that this process dials, one for each peer that has an address. */
+/** This node's outgoing links, one for each peer with a known address. */
 final class OutgoingLinks {
     private final LinkEnvironment environment;
     private final Transports transports;
@@ -24,7 +24,7 @@ final class OutgoingLinks {
     void addresses(Map<String, HostPort> addresses) {
         for (String peerId : List.copyOf(links.keySet())) {
             if (!addresses.containsKey(peerId)) {
-                drop(peerId, "the peer has no address any more");
+                drop(peerId, "the peer no longer has an address");
             }
         }
         String self = environment.self().get().id();
@@ -51,7 +51,7 @@ final class OutgoingLinks {
         }
     }
 
-    /** A peer has dialled this process. */
+    /** Called when a peer has connected to this node. */
     void peerConnected(PeerIdentity peer) {
         OutgoingLink link = links.get(peer.id());
         if (link != null) {
@@ -75,7 +75,7 @@ final class OutgoingLinks {
     }
 
     void tick() {
-        // A copy: what a link reports may change the addresses.
+        // Iterate over a copy: a link event may change the addresses.
         List.copyOf(links.values()).forEach(OutgoingLink::tick);
     }
 

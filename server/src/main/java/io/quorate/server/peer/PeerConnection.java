@@ -13,31 +13,29 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One open connection: its frames, its queue, its signs of life.
+ * One open connection, with its send queue and keepalive.
  *
- * <p>Before the handshake is over only {@link #sendHandshake} sends; from {@link #establish} on the queue is written, all that
- * was queued in a turn of the event loop in one write, and one write at a time, so that what a slow peer does not take
- * stays in the bounded queue.
+ * <p>Until {@link #establish}, only handshake frames are sent. Afterwards the frames queued in one event loop iteration
+ * are written together. At most one write is in flight, so the backlog of a slow peer stays in the size-limited queue.
  */
 final class PeerConnection implements Transport.Receiver {
-    /** The link to which a connection belongs. */
+    /** The link that owns the connection. */
     interface Listener {
         /** A frame other than a ping arrived. */
         void arrived(Frame frame);
 
-        /** The connection has ended. Called once, as the last call. */
+        /** The connection was closed. Called exactly once, and last. */
         void lost(String reason);
     }
 
-    /** The usual reason for an end; the peer's own log says why. */
     static final String CLOSED_BY_PEER = "the peer closed the connection";
 
-    private static final String CLOSED_LOCALLY = "this process closed it";
+    private static final String CLOSED_LOCALLY = "closed by this node";
 
-    /** What Netty writes before the system's own words. */
+    /** The prefix that Netty adds to an operating system error. */
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: ");
 
-    /** How systems say that a peer has closed without reading everything. */
+    /** Operating system errors for a peer that closed the connection with unread data. */
     private static final Set<String> CONNECTION_RESETS =
             Set.of("Connection reset by peer", "Connection reset", "Broken pipe");
 
@@ -62,7 +60,6 @@ final class PeerConnection implements Transport.Receiver {
     private int idleTicks;
     private int handshakeTicks;
 
-    /** Takes over a transport that has just opened. */
     PeerConnection(LinkEnvironment environment, Transport transport, FrameQueue queue, Listener listener) {
         this.environment = environment;
         this.transport = transport;
@@ -71,7 +68,7 @@ final class PeerConnection implements Transport.Receiver {
         transport.start(this);
     }
 
-    /** Why a connection failed, in words for the log. */
+    /** Describes a connection failure for the log. */
     static String reason(Throwable failure) {
         String message =
                 SYSTEM_CALL.matcher(String.valueOf(failure.getMessage())).replaceFirst("");
@@ -86,18 +83,18 @@ final class PeerConnection implements Transport.Receiver {
         return transport.verifyIdentity(claimed);
     }
 
-    /** Sends a frame of the handshake at once; completed when it has left. */
+    /** Sends a handshake frame immediately, bypassing the queue. */
     Future<Void> sendHandshake(Handshake handshake) {
         return transport.write(List.of(HandshakeCodec.encode(handshake)));
     }
 
-    /** Sends a refusal, the last that the peer hears. */
+    /** Sends a rejection and closes the connection. */
     void reject(Rejection rejection) {
         sendHandshake(rejection).onComplete(_ -> transport.close());
         lost(rejection.reason() + ", " + rejection.detail());
     }
 
-    /** The handshake is over: the queue is written from now on, in the agreed version. */
+    /** Completes the handshake and starts sending the queue in the negotiated version. */
     void establish(int agreedVersion, PeerCounters.Counts peerCounters) {
         counters = peerCounters;
         counters.connections++;
@@ -110,7 +107,7 @@ final class PeerConnection implements Transport.Receiver {
         return open;
     }
 
-    /** Something was queued: it leaves at the end of this turn of the event loop. */
+    /** Schedules a flush of the queue after the current event loop iteration. */
     void wake() {
         if (open && established && !writing && !flushScheduled && !queue.isEmpty()) {
             flushScheduled = true;
@@ -157,13 +154,13 @@ final class PeerConnection implements Transport.Receiver {
         try {
             listener.arrived(frame);
         } catch (RuntimeException bug) {
-            // What follows must not look as if this frame had been taken in.
-            close("a message could not be processed here: " + bug);
+            // Close, so that later frames are not delivered after a gap.
+            close("failed to process a message: " + bug);
             throw bug;
         }
     }
 
-    /** Counts the time without traffic: pings a quiet connection, ends a silent one. */
+    /** Sends a ping if the connection is idle, and closes it if the peer has timed out. */
     void tick() {
         if (!established) {
             tickHandshake();
@@ -175,7 +172,7 @@ final class PeerConnection implements Transport.Receiver {
         sentSinceTick = false;
         PeerSettings settings = environment.settings();
         if (silentTicks >= settings.silentAfterTicks()) {
-            close("nothing was heard for " + silentTicks * settings.tickMillis() + " ms");
+            close("no data received for " + silentTicks * settings.tickMillis() + " ms");
         } else if (idleTicks >= settings.pingAfterTicks() && queue.isEmpty() && !writing) {
             queue.offer(PING, PeerLimits.MAX_QUEUED_BYTES);
             wake();
@@ -190,13 +187,13 @@ final class PeerConnection implements Transport.Receiver {
         }
     }
 
-    /** Closes at once; what was not sent is lost. The owner hears the reason. */
+    /** Closes immediately, dropping unsent frames, and notifies the listener. */
     void close(String reason) {
         transport.close();
         lost(reason);
     }
 
-    /** Sends what is queued, for a while at most, then closes; completed when closed. */
+    /** Flushes the queue within a grace period, then closes. */
     Future<Void> finish() {
         finishing = true;
         finishWhenSent();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** The counts of every peer met so far; bounded, since any process can come with a new id. */
+/** Traffic counters by peer. The map is limited, because any connection can claim a new ID. */
 final class PeerCounters {
     private final Map<String, Counts> byPeer = new HashMap<>();
     private final Counts others = new Counts();
@@ -29,7 +29,7 @@ final class PeerCounters {
         return stats;
     }
 
-    /** The running counts for one peer. Belongs to one event loop. */
+    /** Confined to the event loop. */
     static final class Counts {
         long framesSent;
         long bytesSent;

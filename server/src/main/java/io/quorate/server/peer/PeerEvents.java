@@ -3,24 +3,21 @@ package io.quorate.server.peer;
 import io.quorate.api.Bytes;
 
 /**
- * What a process hears from its peers. Called on the event loop that opened the links, never at the same time twice,
- * and never after {@link PeerLinks#close()}.
+ * Receives messages and link state changes. Called on the event loop that opened the links, and never after {@link
+ * PeerLinks#close()}.
  */
 public interface PeerEvents {
     /**
-     * A payload arrived. Payloads of one connection arrive in the order in which they were sent, without gaps and
-     * without repetition.
+     * Delivers a payload. Within one connection, payloads arrive in order, without gaps or duplicates.
      *
-     * @param from who sent it, as the handshake of that connection said
-     * @param isReply true when it came on the connection that this process dialled, false when the peer did
-     * @param payload what was sent
+     * @param from the sender's identity from the handshake
+     * @param isReply true on this node's outgoing connection, false on an incoming one
      */
     void received(PeerIdentity from, boolean isReply, Bytes payload);
 
     /**
-     * The connection that this process dials to a peer changed, or another attempt to open it failed: failures are
-     * reported at every attempt, at most once per back-off. {@code Connected} comes before the first payload of a
-     * connection, {@code Disconnected} after its last.
+     * Reports a state change of the outgoing connection to a peer, and every failed connection attempt. {@code
+     * Connected} precedes the first payload of a connection, and {@code Disconnected} follows the last.
      */
     void linkChanged(String peerId, LinkState state);
 }

@@ -6,54 +6,53 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The links of one process to its peers.
+ * A node's connections to its peers.
  *
- * <p>Bound to the event loop that opened it: every call comes from that loop, or fails with an
- * {@link IllegalStateException}. Nothing here blocks. Messages sent in one turn of the loop leave together. A message
- * may be lost when its connection is; within a connection none is lost, changed or overtaken.
+ * <p>Confined to the event loop that opened it; calls from other threads throw {@link IllegalStateException}. No method
+ * blocks. Messages sent in one event loop iteration are written together. Messages may be lost with their connection,
+ * but within a connection they are never lost, altered or reordered.
  */
 public interface PeerLinks {
     /**
-     * The peers to dial, by process id, from now on: new ones are dialled, changed ones dialled again, missing ones
-     * closed. An entry of this process's own id is passed over.
+     * Sets the peers to connect to, by node ID: connects to new peers, reconnects to changed addresses and closes links
+     * to omitted peers. This node's own ID is ignored.
      */
     void addresses(Map<String, HostPort> addresses);
 
     /**
-     * Sends a payload on the connection that this process dials to the peer, or queues it while that is not open.
+     * Sends a payload on the outgoing connection to the peer, or queues it while that is down.
      *
-     * @param payload at most {@link PeerLimits#MAX_FRAME_BYTES}, shared and not copied, also between peers
-     * @return false when it was dropped: the peer has no address or its queue is full
-     * @throws IllegalArgumentException when the payload is too large
+     * @param payload at most {@link PeerLimits#MAX_FRAME_BYTES}; not copied, and may be shared between peers
+     * @return false if it was dropped because the peer has no address or its queue is full
+     * @throws IllegalArgumentException if the payload is too large
      */
     boolean request(String peerId, Bytes payload);
 
     /**
-     * Sends a payload back on the connection that the peer dialled last.
+     * Sends a payload on the latest incoming connection from the peer.
      *
-     * @param payload at most {@link PeerLimits#MAX_FRAME_BYTES}, shared and not copied
-     * @return false when it was dropped: there is no such connection or its queue is full
-     * @throws IllegalArgumentException when the payload is too large
+     * @param payload at most {@link PeerLimits#MAX_FRAME_BYTES}; not copied
+     * @return false if it was dropped because there is no such connection or its queue is full
+     * @throws IllegalArgumentException if the payload is too large
      */
     boolean reply(String peerId, Bytes payload);
 
-    /** Whether {@link #request} would leave soon: connected, and little is queued. */
+    /** Whether the connection for {@link #request} is up and has a short queue. */
     boolean writable(String peerId);
 
-    /** Whether {@link #reply} would leave soon: connected, and little is queued. */
+    /** Whether the connection for {@link #reply} is up and has a short queue. */
     boolean replyWritable(String peerId);
 
-    /** The counts of every peer met so far, by process id. */
+    /** Returns traffic statistics by node ID. */
     Map<String, LinkStats> stats();
 
-    /** Where this process listens for its peers, with the real port; empty when it only dials. */
+    /** The bound listen address, or empty if this node does not listen. */
     Optional<HostPort> listeningAt();
 
     /**
-     * Stops listening and dialling, gives what is queued a moment to leave, closes all connections. No event follows
-     * the call. Calling it again gives the same future.
+     * Stops listening, briefly drains the queues and closes all connections. No events follow. Idempotent.
      *
-     * @return completed on the event loop when everything is closed and the port is free; it does not fail
+     * @return a future that completes on the event loop once the port is free; it never fails
      */
     Future<Void> close();
 }

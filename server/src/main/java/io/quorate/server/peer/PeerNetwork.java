@@ -4,16 +4,15 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The port through which a process gets its links to its peers. */
+/** Opens a node's links to its peers. */
 public interface PeerNetwork {
     /**
-     * Opens the links of a process and binds them to the event loop that calls.
+     * Opens the links and confines them to the calling event loop.
      *
-     * @param listen where to accept peers; empty for a process that only dials
-     * @param self who this process is, asked at every handshake, since its cluster can be learnt later
-     * @param events told what arrives and how the links stand
-     * @return completed on that event loop; fails when it cannot listen there, with a message for the operator
-     * @throws IllegalStateException when called off an event loop
+     * @param listen the listen address; empty for a node with only outgoing connections
+     * @param self queried at every handshake, because a node may learn its cluster UUID later
+     * @return completes on that event loop; fails with a message for the operator if the address cannot be bound
+     * @throws IllegalStateException if not called on an event loop
      */
     Future<PeerLinks> open(Optional<HostPort> listen, Supplier<PeerIdentity> self, PeerEvents events);
 }

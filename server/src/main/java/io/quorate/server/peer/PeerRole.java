@@ -2,7 +2,7 @@ package io.quorate.server.peer;
 
 import java.util.Optional;
 
-/** What a process is in its cluster; the codes are part of the wire format. */
+/** The role of a node. The codes are part of the wire format. */
 public enum PeerRole {
     WORKER(1),
     CONTROLLER(2);

@@ -1,20 +1,20 @@
 package io.quorate.server.peer;
 
 /**
- * The times, versions and queues of peer links, apart from the components that use them.
+ * Settings of peer links.
  *
- * <p>Times without traffic are counted in ticks of the process's own loop, not by a clock: a process that was itself
- * held up must not take its peers for silent.
+ * <p>Idle time is counted in ticks of the event loop rather than by a clock, so that a node that was itself paused does
+ * not time out its peers.
  *
- * @param versions the protocol versions spoken
- * @param connectTimeoutMillis how long a TCP connection may take to open
- * @param minBackoffMillis the pause after the first failed attempt to reach a peer; attempts after it wait longer
- * @param maxBackoffMillis the longest pause between two attempts
- * @param tickMillis the time between two looks at all connections
- * @param pingAfterTicks ticks without anything sent before a ping is sent
- * @param silentAfterTicks ticks without anything received before a connection counts as broken
- * @param handshakeTicks ticks that a handshake may take
- * @param maxQueuedBytes what one connection may hold back before further messages are dropped
+ * @param versions the supported protocol versions
+ * @param connectTimeoutMillis the TCP connect timeout
+ * @param minBackoffMillis the minimum reconnect delay
+ * @param maxBackoffMillis the maximum reconnect delay
+ * @param tickMillis the interval between keepalive checks
+ * @param pingAfterTicks ticks without sending after which a ping is sent
+ * @param silentAfterTicks ticks without receiving after which the connection is closed
+ * @param handshakeTicks the handshake timeout
+ * @param maxQueuedBytes the send queue limit of a connection, above which messages are dropped
  */
 public record PeerSettings(
         ProtocolVersions versions,
@@ -36,18 +36,17 @@ public record PeerSettings(
 
     public PeerSettings {
         if (connectTimeoutMillis <= 0 || tickMillis <= 0 || pingAfterTicks <= 0 || handshakeTicks <= 0) {
-            throw new IllegalArgumentException("Every time of a peer link is positive");
+            throw new IllegalArgumentException("Peer link timeouts must be positive");
         }
         if (minBackoffMillis <= 0 || maxBackoffMillis < minBackoffMillis) {
-            throw new IllegalArgumentException("Pauses between attempts are positive, the longest not the shortest");
+            throw new IllegalArgumentException("The backoff limits must satisfy 0 < min <= max");
         }
-        // A ping leaves up to one tick late and its receiver looks once a tick.
+        // A ping may be sent one tick late, and the receiver checks only once per tick.
         if (silentAfterTicks < pingAfterTicks + 2) {
-            throw new IllegalArgumentException("Silence must be longer than two pings are apart");
+            throw new IllegalArgumentException("silentAfterTicks must be at least pingAfterTicks + 2");
         }
     }
 
-    /** These settings with another bound on the queues. */
     public PeerSettings withMaxQueuedBytes(long bytes) {
         return new PeerSettings(
                 versions,
@@ -61,7 +60,7 @@ public record PeerSettings(
                 bytes);
     }
 
-    /** What a process uses: a ping after 2 s to 4 s, broken after 6 s to 8 s of silence. */
+    /** The defaults: ping after 2 to 4 s without sending, disconnect after 6 to 8 s without receiving. */
     public static PeerSettings standard() {
         return new PeerSettings(
                 ProtocolVersions.CURRENT,

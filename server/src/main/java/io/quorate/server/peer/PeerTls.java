@@ -7,9 +7,9 @@ import io.vertx.core.net.NetSocket;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How links show who is at their ends. */
+/** Mutual TLS for peer links. */
 public interface PeerTls {
-    /** For a process without certificates, which believes what others say. */
+    /** For a node without a certificate: plaintext only, and peers are not authenticated. */
     PeerTls NONE = new PeerTls() {
         @Override
         public Future<NetSocket> dial(
@@ -27,16 +27,16 @@ public interface PeerTls {
     };
 
     /**
-     * Opens a connection to a worker, which fails if another process answers.
+     * Opens a connection to a worker; over TLS it fails if a different node responds.
      *
-     * @param attempt opens it with these options for TLS, or in plain without any
+     * @param attempt connects with the given TLS options, or in plaintext if they are empty
      */
     Future<NetSocket> dial(
             String peerId, HostPort address, Function<Optional<ClientSSLOptions>, Future<NetSocket>> attempt);
 
-    /** Lets who has dialled begin with TLS; called before anything is read. */
+    /** Enables TLS on an accepted connection. Called before the first read. */
     void accept(ChannelPipeline pipeline);
 
-    /** What is wrong with what the dialler of a connection says of itself; empty if nothing. */
+    /** Checks the claimed identity against the client certificate; returns the reason for rejection, if any. */
     Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed);
 }

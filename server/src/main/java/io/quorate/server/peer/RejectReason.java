@@ -1,16 +1,16 @@
 package io.quorate.server.peer;
 
-/** Why one process does not talk to another; the codes are part of the wire format. */
+/** Why a handshake was rejected. The codes are part of the wire format. */
 public enum RejectReason {
-    /** A reason that this version does not know: the detail tells it. */
+    /** Any other reason, including codes from newer releases; see the detail text. */
     OTHER(0),
     /** The peers belong to different clusters. */
     OTHER_CLUSTER(1),
     /** The peers have no protocol version in common. */
     INCOMPATIBLE_VERSION(2),
-    /** Another process than the wanted one answers at that address, or it does not prove to be that one. */
+    /** A different node listens at the address, or the node failed to authenticate. */
     WRONG_TARGET(3),
-    /** A process of the same id, with another disk or a newer incarnation, is connected. */
+    /** A node with the same ID and a different disk or a newer incarnation is already connected. */
     DUPLICATE(4);
 
     private final int code;

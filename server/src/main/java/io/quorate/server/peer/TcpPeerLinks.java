@@ -15,7 +15,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** The links of one process: in memory to peers within the same {@code Vertx}, over TCP to others. */
+/** A node's incoming and outgoing links; see {@link TcpPeerNetwork}. */
 final class TcpPeerLinks implements PeerLinks {
     private final LinkEnvironment environment;
     private final Transports transports;
@@ -40,7 +40,7 @@ final class TcpPeerLinks implements PeerLinks {
         incoming.accept(transport);
     }
 
-    /** Something to do once nothing is listened to any more. */
+    /** Sets an action to run after the listener has closed. */
     void onClosed(Runnable last) {
         onClosed = last;
     }
@@ -113,10 +113,10 @@ final class TcpPeerLinks implements PeerLinks {
         return closed.get();
     }
 
-    /** Closes the server; completed when its port can be listened on again. */
+    /** Completes when the port can be bound again. */
     private Future<Void> closeServer(NetServer listening) {
-        // The JDK frees the port when the accepting loop looks for events the next time, which is after the server
-        // says that it is closed and before the loop turns to a task of a later time.
+        // The JDK frees the port at the acceptor loop's next select, which happens after the server reports that it is
+        // closed and before the loop runs a delayed task.
         EventLoopGroup accepting = ((VertxInternal) environment.vertx()).acceptorEventLoopGroup();
         Promise<Void> freed = Promise.promise();
         listening.close().onComplete(_ -> {
@@ -133,7 +133,7 @@ final class TcpPeerLinks implements PeerLinks {
 
     private void tick() {
         if (closed.isEmpty()) {
-            // One timer after the other: a process that was stopped must not count the time it missed in one go.
+            // Not a periodic timer: a process that was paused must not run all its missed ticks at once.
             nextTick();
             environment.logThrottle().tick();
             outgoing.tick();
@@ -143,21 +143,21 @@ final class TcpPeerLinks implements PeerLinks {
 
     private void requireLoop() {
         if (!Thread.currentThread().equals(loop)) {
-            throw new IllegalStateException("Peer links belong to the event loop that opened them, " + loop.getName()
-                    + "; this call came from " + Thread.currentThread().getName());
+            throw new IllegalStateException("Peer links are confined to event loop " + loop.getName()
+                    + " but were called from " + Thread.currentThread().getName());
         }
     }
 
     private static void requireSize(Bytes payload) {
         if (payload.length() > PeerLimits.MAX_FRAME_BYTES) {
-            throw new IllegalArgumentException("A payload of " + payload.length() + " bytes is above the limit of "
-                    + PeerLimits.MAX_FRAME_BYTES + " bytes for one message between peers");
+            throw new IllegalArgumentException("A payload of " + payload.length()
+                    + " bytes exceeds the peer message limit of " + PeerLimits.MAX_FRAME_BYTES + " bytes");
         }
     }
 
     private static void requireId(String peerId) {
         if (!PeerIdentity.isValidId(peerId)) {
-            throw new IllegalArgumentException("This address belongs to no valid process id");
+            throw new IllegalArgumentException("Invalid node ID in the peer addresses");
         }
     }
 }

@@ -13,11 +13,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Links between processes over TCP, and in memory between those that share a {@code Vertx}. */
+/**
+ * Peer links over TCP, or in memory between nodes that share a {@code Vertx} instance.
+ *
+ * <p>Each direction has its own connection: a node sends requests on the one that it opened ({@link OutgoingLink}) and
+ * replies on the one that the peer opened ({@link IncomingLink}), so simultaneous connects need no tie-break. A {@link
+ * Handshake} checks the cluster, node ID and incarnation and negotiates the protocol version. {@link PeerConnection}
+ * then batches frames and sends pings over a {@link Transport}.
+ *
+ * <p>All of a node's links run on one event loop, without locks. Delivery is at most once, and ordered without gaps
+ * within a connection. Nothing is retransmitted: a lost connection discards its queue, a full queue drops the new
+ * message and tells the caller, and the replication protocol recovers from both.
+ */
 public final class TcpPeerNetwork implements PeerNetwork {
-    /**
-     * The addresses that processes within this {@code Vertx} listen on: it would share a port instead of refusing it.
-     */
+    /** The addresses bound in this {@code Vertx}, which would otherwise share a port instead of failing. */
     private static final String LISTENING = "quorate.peer.listening";
 
     private final Vertx vertx;
@@ -26,12 +35,12 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private final PeerTls tls;
     private final boolean inMemory;
 
-    /** A network on the given event loops; {@code random} spreads attempts to reconnect and needs no secrecy. */
+    /** {@code random} adds jitter to reconnects and need not be secure. */
     public TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls) {
         this(vertx, settings, random, tls, true);
     }
 
-    /** A network that talks over TCP even within this {@code Vertx} unless {@code inMemory}. */
+    /** With {@code inMemory} false, uses TCP even between nodes in this {@code Vertx}. */
     TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls, boolean inMemory) {
         this.vertx = vertx;
         this.settings = settings;
@@ -44,7 +53,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
     public Future<PeerLinks> open(Optional<HostPort> listen, Supplier<PeerIdentity> self, PeerEvents events) {
         ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
         if (!context.isEventLoopContext() || !context.nettyEventLoop().inEventLoop()) {
-            throw new IllegalStateException("Peer links are opened on the event loop to which they shall belong");
+            throw new IllegalStateException("Peer links must be opened on the event loop that will own them");
         }
         LinkEnvironment environment =
                 new LinkEnvironment(vertx, context, settings, self, events, new PeerCounters(), new LogThrottle());
@@ -75,7 +84,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private static Future<PeerLinks> listenFailed(TcpPeerLinks links, HostPort address, Throwable failure) {
         IOException error = new IOException(
                 "Cannot listen for peers on " + address + ": " + PeerConnection.reason(failure)
-                        + ". Stop the process that has this port, or choose another one",
+                        + ". Stop the process that uses the port, or choose another one.",
                 failure);
         return links.close().transform(_ -> Future.failedFuture(error));
     }

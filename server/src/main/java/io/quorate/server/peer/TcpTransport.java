@@ -15,7 +15,7 @@ import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes frames for a socket. */
+/** Sends and receives encoded frames on a socket. */
 final class TcpTransport implements Transport {
     private final NetSocketInternal socket;
     private final PeerTls tls;
@@ -24,13 +24,12 @@ final class TcpTransport implements Transport {
     private boolean open = true;
     private String closeReason = PeerConnection.CLOSED_BY_PEER;
 
-    /** Takes over a socket that has just opened. */
     TcpTransport(NetSocket socket, PeerTls tls) {
         this.socket = (NetSocketInternal) socket;
         this.tls = tls;
     }
 
-    /** Takes over a socket that a peer has opened. */
+    /** Wraps an incoming socket and enables TLS on it. */
     static TcpTransport accepted(NetSocket socket, PeerTls tls) {
         TcpTransport transport = new TcpTransport(socket, tls);
         tls.accept(transport.pipeline());
@@ -62,7 +61,7 @@ final class TcpTransport implements Transport {
                 }
                 case Decoded.Bad bad -> {
                     close();
-                    receiver.lost("a frame was not readable: " + bad.reason());
+                    receiver.lost("invalid frame: " + bad.reason());
                 }
             }
         }
@@ -95,7 +94,7 @@ final class TcpTransport implements Transport {
     @Override
     public void close() {
         open = false;
-        // Not the socket's own close: that waits for what a peer may never read.
+        // NetSocket.close would wait for pending writes, which the peer may never read.
         ChannelFuture _ = socket.channelHandlerContext().close();
     }
 

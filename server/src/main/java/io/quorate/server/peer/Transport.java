@@ -5,42 +5,34 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What carries the frames of one connection to its other end, in order and without gaps while it is open. Belongs to
- * one event loop.
- */
+/** Carries the frames of one connection, in order and without gaps while it is open. Confined to one event loop. */
 interface Transport {
-    /** The side that uses a transport, told on the event loop. */
+    /** Receives transport events on the event loop. */
     interface Receiver {
-        /** Something arrived, if only a part of a frame. */
+        /** Called for any incoming data, even a partial frame. */
         void bytesReceived();
 
-        /** A frame arrived. */
         void arrived(Frame frame);
 
-        /** The other end closed, or a fault ended it. */
+        /** The peer closed the connection, or it failed. */
         void lost(String reason);
     }
 
-    /** Begins to receive; called once, in the turn of the event loop in which the transport opened. */
+    /** Starts receiving. Called once, in the event loop iteration in which the transport opened. */
     void start(Receiver receiver);
 
-    /** The handshake is over: frames are of this protocol version from now on. */
+    /** Sets the protocol version of all frames after the handshake. */
     void versionNegotiated(int version);
 
-    /**
-     * Sends frames together.
-     *
-     * @return completed when there is room for the next ones
-     */
+    /** Writes the frames together; the future completes when the transport can accept more. */
     Future<Void> write(List<Frame> frames);
 
-    /** Closes at once; what has not left is lost. */
+    /** Closes immediately, dropping unsent data. */
     void close();
 
-    /** What is wrong with what the other end, which has dialled, says of itself; empty if nothing. */
+    /** Authenticates the identity that the initiator claims; returns the reason for rejection, if any. */
     Optional<String> verifyIdentity(PeerIdentity claimed);
 
-    /** The other end, for the log. */
+    /** Describes the remote end for log lines. */
     String remote();
 }

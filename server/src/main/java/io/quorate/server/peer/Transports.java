@@ -13,9 +13,9 @@ import io.vertx.core.shareddata.Shareable;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The ways from one process to its peers: in memory to those within the same {@code Vertx}, over TCP to others. */
+/** Opens transports: in memory to peers in the same {@code Vertx}, over TCP to all others. */
 final class Transports {
-    /** The peers within this {@code Vertx}, by the address at which they are dialled. */
+    /** The peers in this {@code Vertx}, by address. */
     private static final String LOCAL_PEERS = "quorate.peer.neighbours";
 
     private record LocalPeer(Context context, Consumer<Transport> accept) implements Shareable {}
@@ -56,14 +56,13 @@ final class Transports {
                 .setSslOptions(options.orElse(null)));
     }
 
-    /** This process listens there, also for neighbours. */
+    /** Registers the address for in-memory connections. */
     void listen(HostPort address, Consumer<Transport> accept) {
         if (inMemory) {
             localPeers.put(dialAddress(address), new LocalPeer(context, accept));
         }
     }
 
-    /** This process listens there no longer. */
     void unlisten(HostPort address) {
         localPeers.remove(dialAddress(address));
     }

@@ -6,23 +6,23 @@ import io.quorate.core.wire.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** The CRC32C that ends a record of a store's own bookkeeping. */
+/** The trailing CRC32C of the stores' metadata records. */
 public final class Checksum {
     private static final int SIZE_BYTES = Integer.BYTES;
 
     private Checksum() {}
 
-    /** What was written, followed by its checksum. */
+    /** Returns the written bytes followed by their checksum. */
     static Bytes append(ByteWriter writer) {
         writer.fixed32(of(writer.asBuffer()));
         return writer.toBytes();
     }
 
-    /** Checks that the last four bytes are the checksum of those before; throws {@link MalformedException}. */
+    /** Verifies the trailing four-byte checksum; throws {@link MalformedException}. */
     static void check(Bytes encoded) {
         int end = encoded.length() - SIZE_BYTES;
         if (end < 0 || of(encoded.asBuffer().limit(end)) != encoded.asBuffer().getInt(end)) {
-            throw new MalformedException("the checksum does not match");
+            throw new MalformedException("checksum mismatch");
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Packs a partition's keys, which come in ascending order, into the pieces of a snapshot. */
+/** Packs a partition's records, given in ascending key order, into snapshot chunks. */
 public final class ChunkedSnapshotSource implements SnapshotSource {
     private final Iterator<KeyRecord> pairs;
     private final long estimatedBytes;
@@ -23,7 +23,7 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
         this.onClose = onClose;
     }
 
-    /** The snapshot of a replica that is not there. */
+    /** The snapshot of an absent replica. */
     public static ChunkedSnapshotSource empty() {
         return new ChunkedSnapshotSource(Collections.emptyIterator(), 0, () -> {});
     }

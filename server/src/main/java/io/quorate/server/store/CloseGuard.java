@@ -3,11 +3,11 @@ package io.quorate.server.store;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Lets calls into a store until it is closed, so that nothing is used after its release. Thread-safe. A call that is
- * let in must not close the gate.
+ * Prevents use after close: closing waits for calls in progress and rejects later ones. Thread-safe. A thread that
+ * holds a permit must not close the guard.
  */
 public final class CloseGuard {
-    /** A call inside; closing it is leaving, on the thread that entered. */
+    /** Held during a call; must be closed by the thread that entered. */
     public interface Permit extends AutoCloseable {
         @Override
         void close();
@@ -18,14 +18,12 @@ public final class CloseGuard {
     private final String name;
     private String closedSuffix = "";
 
-    /**
-     * @param name of what is behind it, for messages
-     */
+    /** @param name the guarded resource, for error messages */
     public CloseGuard(String name) {
         this.name = name;
     }
 
-    /** Enters; throws {@link IllegalStateException} once it is shut. */
+    /** Acquires a permit; throws {@link IllegalStateException} once closed. */
     public Permit enter() {
         lock.readLock().lock();
         if (!closedSuffix.isEmpty()) {
@@ -36,7 +34,7 @@ public final class CloseGuard {
         return permit;
     }
 
-    /** Runs it inside; does nothing once it is closed. */
+    /** Runs the call under a permit, or does nothing once closed. */
     public void ifOpen(Runnable call) {
         lock.readLock().lock();
         try {
@@ -48,15 +46,12 @@ public final class CloseGuard {
         }
     }
 
-    /**
-     * Waits until everybody has left, then runs {@code release} and lets nobody in any more. Does nothing when it was
-     * closed before.
-     */
+    /** Waits for all permits to be returned, then runs {@code release}. Idempotent. */
     public void close(Runnable release) {
         close("", release);
     }
 
-    /** As {@link #close(Runnable)}, with what is to be said to those who come later. */
+    /** Like {@link #close(Runnable)}, with a reason for the exception that later callers get. */
     public void close(String reason, Runnable release) {
         lock.writeLock().lock();
         try {

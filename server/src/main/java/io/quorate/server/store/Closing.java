@@ -3,7 +3,7 @@ package io.quorate.server.store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes what nobody needs any more, so that one failure does not keep the rest open. */
+/** Closes a resource and only logs a failure, so that the remaining resources are still closed. */
 public final class Closing {
     private static final Logger LOG = LoggerFactory.getLogger(Closing.class);
 
@@ -13,7 +13,7 @@ public final class Closing {
         try {
             closeable.close();
         } catch (Exception e) {
-            LOG.warn("{} could not be closed", closeable, e);
+            LOG.warn("Failed to close {}", closeable, e);
         }
     }
 }

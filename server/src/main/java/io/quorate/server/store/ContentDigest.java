@@ -7,12 +7,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * A digest of keys with their records: the first 64 bits of SHA-256 over each pair in order, key and record each after
- * its length in four bytes.
+ * The digest of a replica's content: the first 64 bits of SHA-256 over all key-record pairs in order, with a four-byte
+ * length before each key and each record. Not thread-safe.
  *
- * <p>The first pair of a space other than that of clients' keys comes after a pair of an empty key and the space's
- * code, one byte. A record is in the form of {@link io.quorate.core.wire.RecordCodecV1}, whatever the store; workers of
- * different releases compare digests, so this never changes. Not thread-safe.
+ * <p>Each space after the client keys is preceded by a pair of an empty key and the one-byte space code. Records are
+ * encoded by {@link io.quorate.core.wire.RecordCodecV1} in every store. Workers of different releases compare digests,
+ * so this definition must never change.
  */
 public final class ContentDigest {
     private final MessageDigest sha256;
@@ -27,12 +27,11 @@ public final class ContentDigest {
         }
     }
 
-    /** Adds a pair; spaces, and keys in each of them, come in ascending order. */
+    /** Pairs must be added in ascending order of space and key. */
     public void add(Space space, Bytes key, Bytes encodedRecord) {
         add(space, key.asBuffer(), encodedRecord.asBuffer());
     }
 
-    /** Adds a pair. */
     public void add(Space space, ByteBuffer key, ByteBuffer encodedRecord) {
         if (space != current) {
             current = space;
@@ -43,7 +42,7 @@ public final class ContentDigest {
         add(encodedRecord);
     }
 
-    /** The digest of what was added; afterwards nothing is. */
+    /** Returns the digest and resets it. */
     public long value() {
         current = Space.KEYS;
         return ByteBuffer.wrap(sha256.digest()).getLong();

@@ -16,21 +16,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes files so that a crash leaves the old content or the new. */
+/** File operations with explicit durability. */
 public final class DurableFiles {
-    /** Ends the name of a file that is not finished. */
+    /** The suffix of a temporary file. */
     public static final String UNFINISHED = ".new";
 
-    /** Whether the group can read a file is decided by the permissions of its folder. */
+    /** Group access is controlled by the permissions of the directory. */
     private static final FileAttribute<?> NOT_FOR_OTHERS = Directories.permissions("rw-r-----");
 
     private DurableFiles() {}
 
-    /** Writes new files, at most a few hundred, and returns when their content is on disk; their names need a sync. */
+    /** Writes and syncs up to a few hundred files. The caller must sync the directory. */
     public static void writeAll(Map<Path, Bytes> contents) throws IOException {
         List<FileChannel> files = new ArrayList<>();
         try {
-            // All are written before the first is synced: one commit of the file system then serves many.
+            // Write all files before syncing any, so that one file system journal commit covers many.
             for (Map.Entry<Path, Bytes> each : contents.entrySet()) {
                 FileChannel file = FileChannel.open(
                         each.getKey(),
@@ -50,14 +50,14 @@ public final class DurableFiles {
         }
     }
 
-    /** Replaces the content of a file in one step; the name needs a sync. */
+    /** Replaces a file atomically. The caller must sync the directory. */
     public static void replace(Path file, Bytes content) throws IOException {
         Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
         writeAll(Map.of(unfinished, content));
         move(unfinished, file);
     }
 
-    /** Appends to a file and returns when that is on disk. */
+    /** Appends to a file and syncs it. */
     public static void append(Path file, Bytes content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
@@ -66,24 +66,23 @@ public final class DurableFiles {
         }
     }
 
-    /** Moves a file within a file system in one step, and replaces one that is there. */
+    /** Renames a file atomically, replacing the target. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Makes names that came, went or changed in the folder durable. */
     public static void syncDirectory(Path directory) throws IOException {
         Directories.sync(directory);
     }
 
-    /** The files and folders in a folder, sorted. */
+    /** Returns the sorted entries of a directory. */
     public static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }
 
-    /** Deletes a folder with the files in it, if it is there. */
+    /** Deletes a directory and its files, if it exists. Not recursive. */
     public static void deleteDirectory(Path directory) throws IOException {
         if (Files.exists(directory)) {
             for (Path file : list(directory)) {

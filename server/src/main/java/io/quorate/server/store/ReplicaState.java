@@ -3,8 +3,8 @@ package io.quorate.server.store;
 import io.quorate.core.port.ReplicaMeta;
 
 /**
- * What a store keeps of a replica.
+ * The stored metadata of a replica.
  *
- * @param keyGeneration under which its keys are stored; 0 in a store that needs none
+ * @param keyGeneration the prefix under which its keys are stored; 0 in a store that needs none
  */
 public record ReplicaState(ReplicaMeta meta, int keyGeneration) {}

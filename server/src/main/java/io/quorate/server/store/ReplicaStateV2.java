@@ -8,11 +8,20 @@ import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;
 
 /**
- * Version 2 of the form in which a store keeps what it knows of a replica.
- *
- * <p>Version (1 byte), partition (4), key generation (4), generation (4), present (1), term (8), term and index of the
- * applied entry (8, 8), log time (8), number of idempotency keys (4), CRC32C of all that (4); numbers are big-endian.
- * Version 1, which is still read, is without the number of idempotency keys; there were none.
+ * Version 2 of a replica's meta record. Integers are big-endian.
+ * <pre>
+ * offset  size  field
+ *      0     1  version
+ *      1     4  partition
+ *      5     4  key generation
+ *      9     4  generation
+ *     13     1  present
+ *     14     8  term
+ *     22    16  term and index of the last applied entry
+ *     38     8  log time in milliseconds
+ *     46     4  number of idempotency records (absent in version 1, read as 0)
+ *     50     4  CRC32C of all preceding bytes
+ * </pre>
  */
 public final class ReplicaStateV2 {
     static final int VERSION = 2;
@@ -38,11 +47,11 @@ public final class ReplicaStateV2 {
         return Checksum.append(writer);
     }
 
-    /** Reads this version and the one before; throws {@link MalformedException}. */
+    /** Reads versions 1 and 2; throws {@link MalformedException}. */
     public static ReplicaState decode(Bytes encoded) {
         boolean isPrevious = !encoded.isEmpty() && encoded.at(0) == PREVIOUS_VERSION;
         ByteReader reader = new ByteReader(encoded);
-        reader.version("the record of a replica", isPrevious ? PREVIOUS_VERSION : VERSION);
+        reader.version("the replica meta record", isPrevious ? PREVIOUS_VERSION : VERSION);
         Checksum.check(encoded);
         int partition = reader.fixed32();
         int keyGeneration = reader.fixed32();

@@ -8,10 +8,16 @@ import io.quorate.core.wire.MalformedException;
 
 /**
  * Version 3 of a replica's meta record, which adds the clock offset.
+ * <pre>
+ * offset  size  field
+ *      0     1  version
+ *      1     8  clock offset in milliseconds
+ *      9     1  length of the next field (54)
+ *     10    54  the {@link ReplicaStateV2} record
+ *     64     4  CRC32C of all preceding bytes
+ * </pre>
  *
- * <p>Version (1 byte), clock offset in milliseconds (8), the record in version 2 with its length (1, 54), CRC32C of all
- * that (4). A replica without an offset is written in version 2, which older releases read; there are no offsets below
- * feature level 4.
+ * <p>A replica without an offset is written in version 2, which older releases read. Offsets need feature level 4.
  */
 public final class ReplicaStateV3 {
     private static final int VERSION = 3;
@@ -31,13 +37,13 @@ public final class ReplicaStateV3 {
         return Checksum.append(writer);
     }
 
-    /** Reads this version and the earlier ones; throws {@link MalformedException}. */
+    /** Reads versions 1 to 3; throws {@link MalformedException}. */
     public static ReplicaState decode(Bytes encoded) {
         if (encoded.isEmpty() || Byte.toUnsignedInt(encoded.at(0)) < VERSION) {
             return ReplicaStateV2.decode(encoded);
         }
         ByteReader reader = new ByteReader(encoded);
-        reader.version("the record of a replica", VERSION);
+        reader.version("the replica meta record", VERSION);
         Checksum.check(encoded);
         ClockOffset offset = new ClockOffset(reader.fixed64());
         ReplicaState state = ReplicaStateV2.decode(reader.bytes(SIZE_BYTES));

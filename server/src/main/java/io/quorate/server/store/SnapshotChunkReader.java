@@ -7,11 +7,11 @@ import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes the pieces of a snapshot apart again and sees that no key comes twice or out of order. */
+/** Decodes snapshot chunks and verifies that their keys are strictly ascending. */
 public final class SnapshotChunkReader {
     private SpaceKey last = new SpaceKey(Space.KEYS, Bytes.EMPTY);
 
-    /** The pairs of the next piece; throws {@link io.quorate.core.wire.MalformedException} when it is damaged. */
+    /** Throws {@link io.quorate.core.wire.MalformedException} if the chunk is corrupt. */
     public List<KeyRecord> pairs(Bytes chunk) {
         List<KeyRecord> pairs = new ArrayList<>();
         KeyRecordsV1.read(chunk).forEachRemaining(pair -> {

@@ -6,7 +6,7 @@ import io.quorate.core.port.DamagedException;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** The place of a record in its partition. Snapshots and batches have their records in this order. */
+/** A key qualified by its space. Snapshots and batches are sorted in this order. */
 public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
     private static final Comparator<SpaceKey> ORDER =
             Comparator.comparing(SpaceKey::space).thenComparing(SpaceKey::key);
@@ -24,11 +24,9 @@ public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
         };
     }
 
-    /** Says that the record here does not read back. */
+    /** Returns the exception for an unreadable record at this key. */
     public DamagedException damaged(Path directory, int partition, Exception why) {
         return new DamagedException(
-                partition,
-                "the record of " + this + " in " + directory + " does not read back: " + why.getMessage(),
-                why);
+                partition, "cannot read the record of " + this + " in " + directory + ": " + why.getMessage(), why);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.server.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** Nobody can say which replicas the store has, or what terms they were fenced with: it is of no use as a whole. */
+/** The store's replicas or their fenced terms cannot be determined, so the whole store is unusable. */
 public final class StoreDamagedException extends StoreOpenException {
     private static final long serialVersionUID = 1L;
 

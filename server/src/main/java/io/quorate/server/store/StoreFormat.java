@@ -6,12 +6,12 @@ import io.quorate.core.wire.MalformedException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The record that tells the format of a whole store: version (1 byte) and CRC32C (4). */
+/** A store's format record: version (1 byte), CRC32C (4 bytes). */
 public final class StoreFormat {
     /** The format that this release writes. */
     public static final int CURRENT = 1;
 
-    /** The current format, with some of the replicas in another store beside it; the newest that this release reads. */
+    /** The current format while replicas migrate to a second database. The newest version that this release reads. */
     public static final int MIGRATING = 2;
 
     private static final int SIZE_BYTES = 5;
@@ -24,7 +24,7 @@ public final class StoreFormat {
         return Checksum.append(writer);
     }
 
-    /** Lets formats up to {@link #MIGRATING} pass; refuses newer ones first, whose record may look different. */
+    /** Accepts versions up to {@link #MIGRATING}. The version is checked first: newer records may differ in layout. */
     public static void check(Bytes encoded, Path directory) throws StoreOpenException {
         if (!encoded.isEmpty() && Byte.toUnsignedInt(encoded.at(0)) > MIGRATING) {
             throw newer(directory, "format " + Byte.toUnsignedInt(encoded.at(0)));
@@ -32,23 +32,23 @@ public final class StoreFormat {
         try {
             Checksum.check(encoded);
         } catch (MalformedException e) {
-            throw damaged(directory, "its format record", e);
+            throw damaged(directory, "invalid format record", e);
         }
         if (encoded.length() != SIZE_BYTES || encoded.at(0) == 0) {
-            throw damaged(directory, "its format record", null);
+            throw damaged(directory, "invalid format record", null);
         }
     }
 
     public static StoreOpenException newer(Path directory, String what) {
         return new StoreOpenException(
-                "the store in " + directory + " has " + what + ", this release reads up to format " + MIGRATING
-                        + "; nothing was changed: start a release that knows it, or choose another DATA_DIR");
+                "The store in " + directory + " has " + what + ", but this release reads up to format " + MIGRATING
+                        + ". Nothing was changed. Start a newer release, or use a different DATA_DIR.");
     }
 
     public static StoreDamagedException damaged(Path directory, String what, @Nullable Exception cause) {
         return new StoreDamagedException(
-                "the store in " + directory + " is damaged: " + what
-                        + (cause == null ? "" : " (" + cause.getMessage() + ")"),
+                "The store in " + directory + " is corrupt: " + what
+                        + (cause == null ? "" : " (" + cause.getMessage() + ")") + ".",
                 cause);
     }
 }

@@ -32,21 +32,17 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * An authority that signs certificates.
- *
- * @param certificate its own
- */
+/** A certificate authority (CA), with its own certificate and signing key. */
 public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
     private static final int SERIAL_BITS = 120;
 
-    /** Clocks of other machines may be that much behind. */
+    /** Tolerates clock skew between machines. */
     private static final Duration BACKDATING = Duration.ofHours(1);
 
     /** A certificate with its key. */
     public record Issued(X509Certificate certificate, PrivateKey key) {}
 
-    /** What a certificate says, and who signs it. */
+    /** An unsigned certificate and its signer. */
     private record Draft(X500Name issuer, PrivateKey signer, X500Name subject, PublicKey key, Duration validity) {
         X509v3CertificateBuilder builder() {
             Instant now = Instant.now();
@@ -65,12 +61,12 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                 return new JcaX509CertificateConverter()
                         .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(signer)));
             } catch (OperatorCreationException e) {
-                throw new GeneralSecurityException("the authority's key does not sign", e);
+                throw new GeneralSecurityException("cannot sign with the CA key", e);
             }
         }
     }
 
-    /** A new authority, which signed itself. */
+    /** Creates a self-signed CA. */
     public static CertificateAuthority create(String name, Duration validity) throws GeneralSecurityException {
         KeyPair keys = keys();
         X500Name subject = new X500NameBuilder().addRDN(BCStyle.CN, name).build();
@@ -84,15 +80,15 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
         } catch (CertIOException e) {
-            throw new GeneralSecurityException("an extension cannot be written", e);
+            throw new GeneralSecurityException("cannot encode a certificate extension", e);
         }
         return new CertificateAuthority(draft.signed(builder), keys.getPrivate());
     }
 
     /**
-     * A certificate for a process or a user.
+     * Issues a certificate for a node or a user.
      *
-     * @param hosts the names and IP addresses under which it is reached
+     * @param hosts the subject alternative names: host names and IP addresses
      */
     public Issued issue(Subject owner, List<String> hosts, Duration validity) throws GeneralSecurityException {
         KeyPair keys = keys();
@@ -115,7 +111,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                     false,
                     new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
         } catch (CertIOException e) {
-            throw new GeneralSecurityException("an extension cannot be written", e);
+            throw new GeneralSecurityException("cannot encode a certificate extension", e);
         }
         return new Issued(draft.signed(builder), keys.getPrivate());
     }

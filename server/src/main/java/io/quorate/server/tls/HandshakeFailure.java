@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What one side of a connection has against the certificate of the other, in words that say what to do. */
+/** Translates certificate errors of a TLS handshake into actionable messages. */
 final class HandshakeFailure {
     private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
 
     private HandshakeFailure() {}
 
-    /** Empty when the handshake failed for another reason, such as a process that does not speak TLS. */
+    /** Returns empty if no certificate caused the failure, for example if the peer does not support TLS. */
     static Optional<String> of(Throwable failure) {
         Deque<Throwable> causes = new ArrayDeque<>();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -30,15 +30,15 @@ final class HandshakeFailure {
     private static Optional<String> describe(Throwable cause) {
         return switch (cause) {
             case CertificateExpiredException expired ->
-                Optional.of("its certificate has ended (" + expired.getMessage()
-                        + "): give it a new one, or look at the clock of this machine");
+                Optional.of("the peer's certificate has expired (" + expired.getMessage()
+                        + "); renew it, or check this machine's clock");
             case CertificateNotYetValidException early ->
-                Optional.of("its certificate is not valid yet (" + early.getMessage()
-                        + "): look at the clocks of both machines");
+                Optional.of("the peer's certificate is not valid yet (" + early.getMessage()
+                        + "); check the clocks of both machines");
             case UnexpectedIdentityException another -> Optional.ofNullable(another.getMessage());
             case GeneralSecurityException _ ->
-                Optional.of("its certificate is of no authority in " + NodeCertificate.CA_FILE
-                        + ": let one authority sign both, or add the other one to that file");
+                Optional.of("the peer's certificate is not signed by a CA in " + NodeCertificate.CA_FILE
+                        + "; use one CA for both sides, or add the peer's CA to that file");
             case SSLPeerUnverifiedException another -> Optional.ofNullable(another.getMessage());
             case SSLException refused -> alert(String.valueOf(refused.getMessage()));
             default -> Optional.empty();
@@ -48,7 +48,7 @@ final class HandshakeFailure {
     private static Optional<String> alert(String message) {
         Matcher alert = ALERT.matcher(message);
         return alert.find()
-                ? Optional.of("it refuses the certificate of this process (" + alert.group(1) + "); its log has more")
+                ? Optional.of("the peer rejected this node's certificate (" + alert.group(1) + "); see the peer's log")
                 : Optional.empty();
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts whom an authority has certified, if it is also the one who was called: an address may be another's by now. */
+/** Verifies the server's identity as well as its chain, because an address may now belong to another node. */
 final class IdentityTrustManager extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager trust;
     private final Predicate<Subject> expected;
@@ -25,12 +25,12 @@ final class IdentityTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    /** The certificate is good, but another's. */
+    /** The certificate is trusted, but identifies an unexpected peer. */
     static final class UnexpectedIdentityException extends CertificateException {
         private static final long serialVersionUID = 1L;
 
         UnexpectedIdentityException(Optional<Subject> who) {
-            super("its certificate is for " + who.map(Subject::toString).orElse("no part of a cluster"));
+            super("the peer's certificate is for " + who.map(Subject::toString).orElse("an unrecognized subject"));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.server.tls;
 
-/** The files of a certificate cannot be used; the message is one line that says what to change. */
+/** A certificate or key file is unusable. The message is one line that tells the operator what to change. */
 public final class InvalidCertificateException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -17,16 +17,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
 /**
- * What a process shows to others: a certificate, those that lead to its authority, and the private key.
+ * A node's certificate chain, private key and trusted CAs.
  *
- * @param chain its own certificate first
- * @param key shows them
- * @param trust whom it trusts; empty if it knows no authority
- * @param context makes TLS of it for those who come
+ * @param chain the leaf certificate first
+ * @param trust empty if there is no CA file
+ * @param context the server-side TLS context
  */
 record NodeCertificate(
         List<X509Certificate> chain, X509KeyManager key, Optional<X509ExtendedTrustManager> trust, SslContext context) {
-    /** The names of the files in a folder, as Kubernetes has them in a secret for TLS. */
+    /** The file names match those of a Kubernetes TLS secret. */
     static final String CHAIN_FILE = "tls.crt";
 
     static final String KEY_FILE = "tls.key";
@@ -40,7 +39,7 @@ record NodeCertificate(
         chain = List.copyOf(chain);
     }
 
-    /** Reads both files, and checks that they belong together. */
+    /** Loads the files and checks that the key matches the certificate. */
     static NodeCertificate in(Path directory) throws InvalidCertificateException {
         List<X509Certificate> chain = PemFiles.certificates(directory.resolve(CHAIN_FILE));
         X509KeyManager keyManager =
@@ -52,7 +51,7 @@ record NodeCertificate(
             SslContextBuilder builder = SslContextBuilder.forServer(keyManager)
                     .sslProvider(SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
-            // Who shows no certificate is served; who shows one of another authority is not.
+            // A client certificate is optional, but one from an untrusted CA is rejected.
             trust.ifPresent(manager -> builder.trustManager(manager).clientAuth(ClientAuth.OPTIONAL));
             return new NodeCertificate(chain, keyManager, trust, builder.build());
         } catch (IOException | IllegalArgumentException unusable) {
@@ -65,30 +64,28 @@ record NodeCertificate(
         return chain.getFirst().getNotAfter().toInstant();
     }
 
-    /** Why it does not show other processes that this one is that part of the cluster; empty if it does. */
+    /** Returns why the certificate cannot authenticate this node to others, or empty if it can. */
     Optional<String> identityMismatch(Subject self) {
         if (trust.isEmpty()) {
-            return Optional.of("there is no " + CA_FILE + " beside it");
+            return Optional.of("there is no " + CA_FILE);
         }
         Optional<Subject> named = Subject.of(chain.getFirst());
         return named.equals(Optional.of(self))
                 ? Optional.empty()
-                : Optional.of("it is for " + named.map(Subject::toString).orElse("no part of a cluster") + ", not for "
-                        + self);
+                : Optional.of("it is for " + named.map(Subject::toString).orElse("an unrecognized subject")
+                        + ", not for " + self);
     }
 
-    /** What clients will say against it at that time, if anything. */
+    /** Describes the problem if the certificate has expired or is not valid yet. */
     Optional<String> validityProblem(Instant now) {
         Instant notBefore = chain.getFirst().getNotBefore().toInstant();
         if (now.isBefore(notBefore)) {
-            return Optional.of("is valid from " + notBefore + " on: look at the clock of this machine");
+            return Optional.of("is not valid before " + notBefore + "; check this machine's clock");
         }
-        return now.isAfter(expiresAt())
-                ? Optional.of("ended at " + expiresAt() + ": put a new one there")
-                : Optional.empty();
+        return now.isAfter(expiresAt()) ? Optional.of("expired at " + expiresAt() + "; renew it") : Optional.empty();
     }
 
-    /** Whether it was made for that name or IP address. */
+    /** Whether a subject alternative name matches the host name or IP address. */
     boolean isFor(String host) {
         try {
             Collection<List<?>> names = chain.getFirst().getSubjectAlternativeNames();

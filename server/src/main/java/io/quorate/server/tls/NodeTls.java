@@ -25,10 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of one process: on its ports for those who begin with it, and on connections to other processes.
+ * A node's TLS state, for its listeners and its connections to other nodes. Thread-safe.
  *
- * <p>Others are served as they come until TLS is required. New files are taken up by themselves: a connection that is
- * opened has somebody look for them, and those after it get the new certificate. Open connections go on. Thread-safe.
+ * <p>Each port accepts both TLS and plaintext until TLS is required. Certificates are reloaded without a restart: a new
+ * connection triggers a background check of the files, and later connections use the new certificate. Open connections
+ * are unaffected.
  */
 public final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
@@ -47,7 +48,7 @@ public final class NodeTls {
     private volatile Optional<Node> node = Optional.empty();
     private volatile boolean required;
 
-    /** The part of a cluster that this process is, and a file that is there while TLS is required. */
+    /** This node's identity, and the marker file that exists while TLS is required. */
     private record Node(Subject self, Path required) {}
 
     private NodeTls(Path directory) throws InvalidCertificateException {
@@ -57,49 +58,48 @@ public final class NodeTls {
     }
 
     /**
-     * Reads the certificate and its key from the folder.
+     * Loads the certificate and its key from the directory.
      *
-     * @param host the name or IP address that clients are told; empty if it is not known
+     * @param host the host name or IP address advertised to clients, if known
      */
     public static NodeTls with(Path directory, Optional<String> host) throws InvalidCertificateException {
         NodeTls tls = new NodeTls(directory);
         tls.certificate.validityProblem(Instant.now()).ifPresent(tls::warn);
         host.filter(name -> !tls.certificate.isFor(name))
-                .ifPresent(name -> tls.warn("is not for " + name
-                        + ", which this node announces to clients. Add it with 'quorate cert ..."
-                        + " --name', or set ADDRESS to a name that the certificate has"));
+                .ifPresent(name -> tls.warn("is not valid for " + name
+                        + ", which this node advertises to clients. Add the name with 'quorate cert ... --name',"
+                        + " or set ADDRESS to a name in the certificate"));
         tls.warnIfExpiring();
         return tls;
     }
 
     private void warn(String problem) {
-        LOG.warn("Clients will refuse the certificate in {}: it {}.", directory, problem);
+        LOG.warn("Clients will reject the certificate in {}: it {}.", directory, problem);
     }
 
     /**
-     * Talks to other processes as this part of the cluster from now on, if the certificate is for it. Call it before ports
-     * are opened.
+     * Enables mTLS with other nodes if the certificate identifies this node. Call before opening ports.
      *
-     * @param file is there while TLS is required, so that a restarted process is as strict as it was
-     * @param strict whether TLS is required until {@link #require} says otherwise
-     * @throws InvalidCertificateException when TLS is required and the certificate is for somebody else
+     * @param file a marker that exists while TLS is required, so that the requirement survives a restart
+     * @param strict whether TLS is required until {@link #require} changes that
+     * @throws InvalidCertificateException if TLS is required and the certificate does not identify this node
      */
     public void join(Subject self, Path file, boolean strict) throws InvalidCertificateException {
         node = Optional.of(new Node(self, file));
         required = strict || Files.exists(file);
         Optional<String> mismatch = certificate.identityMismatch(self);
         if (mismatch.isPresent()) {
-            String line = "The certificate in " + directory + " is for clients alone, as " + mismatch.get()
-                    + "; 'quorate cert " + self + "' makes one that is also for other processes";
+            String line = "The certificate in " + directory + " cannot be used for mTLS between nodes: "
+                    + mismatch.get() + ". Create a node certificate with 'quorate cert " + self + "'";
             if (required) {
                 throw new InvalidCertificateException(
-                        line + ". They require it; should that be over, remove " + file + ".");
+                        line + ". The cluster requires TLS; if it no longer does, remove " + file + ".");
             }
             LOG.warn("{}.", line);
         }
     }
 
-    /** The certificate to show to other processes; empty if it is not for this one. */
+    /** The certificate to present to other nodes; empty if it does not identify this node. */
     Optional<NodeCertificate> nodeCertificate() {
         scheduleReload();
         NodeCertificate now = certificate;
@@ -107,17 +107,17 @@ public final class NodeTls {
                 .map(_ -> now);
     }
 
-    /** Whether this process can do without plain connections to others. */
+    /** Whether this node can use mTLS with other nodes. */
     public boolean ready() {
         return nodeCertificate().isPresent();
     }
 
-    /** Whether nobody is talked to in plain. */
+    /** Whether plaintext connections are rejected. */
     public boolean required() {
         return required;
     }
 
-    /** Ends all plain connections and refuses further ones, also after a restart; or allows them again. */
+    /** Requires TLS, closing all plaintext connections, or allows plaintext again. Persists across restarts. */
     public synchronized void require(boolean now) {
         if (now == required) {
             return;
@@ -125,10 +125,10 @@ public final class NodeTls {
         required = now;
         node.map(Node::required).ifPresent(file -> persist(file, now));
         if (now) {
-            LOG.info("TLS is required from now on; {} plain connections are closed", plaintextChannels.size());
+            LOG.info("TLS is now required; closing {} plaintext connections", plaintextChannels.size());
             var _ = plaintextChannels.close();
         } else {
-            LOG.info("TLS is not required any more");
+            LOG.info("TLS is no longer required");
         }
     }
 
@@ -141,11 +141,11 @@ public final class NodeTls {
             }
             Directories.sync(file.resolveSibling("."));
         } catch (IOException e) {
-            LOG.warn("Cannot keep for the next start whether TLS is required: {}", e.toString());
+            LOG.warn("Cannot persist whether TLS is required: {}", e.toString());
         }
     }
 
-    /** Lets a connection be plain as long as TLS is not required. */
+    /** Returns whether plaintext is allowed, and if so tracks the channel for closing when TLS becomes required. */
     public boolean allowPlaintext(Channel channel) {
         plaintextChannels.add(channel);
         boolean allowed = !required;
@@ -156,16 +156,16 @@ public final class NodeTls {
     }
 
     /**
-     * Lets the client of a new connection begin with TLS.
+     * Enables TLS detection on a new connection.
      *
-     * @param rejection what others are told, in the protocol of the port, when TLS is required
+     * @param rejection sent to plaintext clients, in the port's protocol, when TLS is required
      */
     public void offer(ChannelPipeline pipeline, Bytes rejection) {
         scheduleReload();
         pipeline.addFirst("tls", new TlsDetector(this, certificate.context(), rejection));
     }
 
-    /** The same for a server with a network stack of its own, which lets in who shows a certificate. */
+    /** Returns a server engine that requires a client certificate, for use outside Vert.x. */
     public SSLEngine engine() {
         scheduleReload();
         SSLEngine engine = certificate.context().newEngine(ByteBufAllocator.DEFAULT);
@@ -173,19 +173,19 @@ public final class NodeTls {
         return engine;
     }
 
-    /** Connections to those that are wanted. */
+    /** Returns a connector that accepts only the expected server identities. */
     public TlsConnector connector(Predicate<Subject> expected) {
         return new TlsConnector(this, expected);
     }
 
-    /** Somebody was turned away; anybody can cause that, so few of them are in the log. */
+    /** Logs a rejected connection. Rate-limited, because any client can trigger it. */
     public void rejected(SocketAddress from, String why) {
         if (isDue(rejectedAtNanos, REJECTION_LOG_INTERVAL_NANOS)) {
-            LOG.info("Refused a connection from {}: {}", from, why);
+            LOG.info("Rejected a connection from {}: {}", from, why);
         }
     }
 
-    /** The same after a failed handshake, if that was about a certificate. */
+    /** Logs a failed handshake if a certificate caused it. */
     public void rejected(SocketAddress from, Throwable failure) {
         HandshakeFailure.of(failure).ifPresent(why -> rejected(from, why));
     }
@@ -196,12 +196,11 @@ public final class NodeTls {
         return now - before >= everyNanos && lastNanos.compareAndSet(before, now);
     }
 
-    /** When the certificate ends. */
     public Instant expiresAt() {
         return certificate.expiresAt();
     }
 
-    /** When the certificate ends, if that is within 30 days. */
+    /** Returns the expiry time if it is within 30 days. */
     public Optional<Instant> expiresSoon() {
         return Optional.of(expiresAt()).filter(Instant.now().plus(EXPIRY_WARNING_PERIOD)::isAfter);
     }
@@ -212,17 +211,17 @@ public final class NodeTls {
         }
     }
 
-    /** Files that somebody is still writing are looked at again when they have changed. */
+    /** Reloads the files if they have changed. A partially written file is retried on its next change. */
     synchronized void reload() {
         List<FileTime> times = times();
         if (!times.equals(modifiedTimes)) {
             modifiedTimes = times;
             try {
                 certificate = NodeCertificate.in(directory);
-                LOG.info("Took up the new certificate in {}, which ends at {}", directory, certificate.expiresAt());
+                LOG.info("Reloaded the certificate in {}; it expires at {}", directory, certificate.expiresAt());
                 certificate.validityProblem(Instant.now()).ifPresent(this::warn);
             } catch (InvalidCertificateException unusable) {
-                LOG.warn("Goes on with the certificate before: {}", unusable.getMessage());
+                LOG.warn("Certificate reload failed; keeping the previous certificate. {}", unusable.getMessage());
             }
         }
         warnIfExpiring();
@@ -230,7 +229,7 @@ public final class NodeTls {
 
     private void warnIfExpiring() {
         if (expiresSoon().isPresent() && isDue(warnedAtNanos, EXPIRY_WARNING_INTERVAL_NANOS)) {
-            LOG.warn("The certificate in {} ends at {}: put a new one there before", directory, expiresAt());
+            LOG.warn("The certificate in {} expires at {}. Renew it before then.", directory, expiresAt());
         }
     }
 

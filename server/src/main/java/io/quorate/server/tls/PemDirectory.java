@@ -13,51 +13,48 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 
-/** A folder for certificates and their keys in PEM; only its owner can read the keys. */
+/** A directory of PEM certificates and keys. Only the owner can read the keys. */
 public record PemDirectory(Path path) {
     private static final String CA = "ca";
     private static final String OWN = "tls";
     private static final int LINE_CHARS = 64;
 
-    /** Writes a new authority: {@code ca.crt}, which others trust, and {@code ca.key}, which signs. */
+    /** Writes a new CA as {@code ca.crt} and {@code ca.key}. */
     public void write(CertificateAuthority authority) throws InvalidCertificateException {
         write(CA, authority.certificate(), authority.key());
     }
 
-    /** Reads the authority. */
+    /** Reads the CA. */
     public CertificateAuthority authority() throws InvalidCertificateException {
         return new CertificateAuthority(
                 PemFiles.certificates(path.resolve(CA + ".crt")).getFirst(),
                 PemFiles.privateKey(path.resolve(CA + ".key")));
     }
 
-    /**
-     * Writes what a process or a user needs, replacing what is there: {@code ca.crt}, {@code tls.key} and
-     * {@code tls.crt}.
-     */
+    /** Writes {@code ca.crt}, {@code tls.key} and {@code tls.crt} for a node or a user, replacing existing files. */
     public void write(CertificateAuthority authority, CertificateAuthority.Issued issued)
             throws InvalidCertificateException {
         write(CA + ".crt", authority.certificate());
         write(OWN, issued.certificate(), issued.key());
     }
 
-    /** Refuses if there is an authority already. */
     public void requireNoCa() throws InvalidCertificateException {
-        requireAbsent(CA + ".key", "whoever trusts it would trust nobody any more. Name another folder.");
+        requireAbsent(
+                CA + ".key",
+                "replacing the CA would invalidate every certificate that it issued. Choose another directory.");
     }
 
-    /** Refuses if there is a certificate already. */
     public void requireNoCertificate(String advice) throws InvalidCertificateException {
         requireAbsent(OWN + ".key", advice);
     }
 
     private void requireAbsent(String name, String advice) throws InvalidCertificateException {
         if (Files.exists(path.resolve(name))) {
-            throw new InvalidCertificateException(path.resolve(name) + " exists already: " + advice);
+            throw new InvalidCertificateException(path.resolve(name) + " already exists: " + advice);
         }
     }
 
-    /** Writes both files, the key first: who looks for a new certificate finds its key. */
+    /** Writes the key first, so that a node that sees the new certificate also finds its key. */
     private void write(String name, X509Certificate certificate, PrivateKey key) throws InvalidCertificateException {
         write(name + ".key", pem("PRIVATE KEY", key.getEncoded()), "rw-------");
         write(name + ".crt", certificate);
@@ -67,7 +64,7 @@ public record PemDirectory(Path path) {
         try {
             write(file, pem("CERTIFICATE", certificate.getEncoded()), "rw-r--r--");
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was just made has no encoding", e);
+            throw new IllegalStateException("cannot encode a newly created certificate", e);
         }
     }
 
@@ -83,7 +80,7 @@ public record PemDirectory(Path path) {
             Directories.sync(path);
         } catch (IOException e) {
             throw new InvalidCertificateException(
-                    "Cannot write " + path.resolve(file) + " (" + e.getMessage() + "): name a folder that is yours.");
+                    "Cannot write " + path.resolve(file) + " (" + e.getMessage() + "). Choose a writable directory.");
         }
     }
 

@@ -25,7 +25,7 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** Reads certificates and private keys in PEM; refuses others with a line that says what to do. */
+/** Reads PEM certificates and private keys, with actionable error messages. */
 public final class PemFiles {
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "Ed25519", "Ed448");
     private static final char[] NO_PASSWORD = {};
@@ -39,11 +39,11 @@ public final class PemFiles {
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> new InvalidCertificateException(
-                        file + " holds no private key: it has to have a BEGIN PRIVATE KEY, BEGIN RSA PRIVATE KEY or"
-                                + " BEGIN EC PRIVATE KEY line."));
+                        file + " contains no private key. It must have a BEGIN PRIVATE KEY, BEGIN RSA PRIVATE"
+                                + " KEY or BEGIN EC PRIVATE KEY line."));
         if (block.label().startsWith("ENCRYPTED") || block.body().contains("Proc-Type:")) {
             throw new InvalidCertificateException(file
-                    + " holds an encrypted private key. Decrypt it with 'openssl pkey -in " + file + " -out NEW'.");
+                    + " contains an encrypted private key. Decrypt it with 'openssl pkey -in " + file + " -out NEW'.");
         }
         byte[] encoded = pkcs8(block);
         for (String algorithm : ALGORITHMS) {
@@ -53,8 +53,8 @@ public final class PemFiles {
                 // The encoding names its algorithm, and only that factory accepts it.
             }
         }
-        throw new InvalidCertificateException(file + " holds a damaged or unsupported key (BEGIN " + block.label()
-                + "): it has to be RSA, EC with a named curve, Ed25519 or Ed448.");
+        throw new InvalidCertificateException(file + " contains a corrupt or unsupported key (BEGIN " + block.label()
+                + "). It must be RSA, EC with a named curve, Ed25519 or Ed448.");
     }
 
     /** The key as PKCS #8, the only form that the JDK reads; empty if it is malformed. */
@@ -106,7 +106,6 @@ public final class PemFiles {
         return keyManager(certificates(chainFile), chainFile, keyFile);
     }
 
-    /** The same with a chain that was already read from its file. */
     static X509KeyManager keyManager(List<X509Certificate> chain, Path chainFile, Path keyFile)
             throws InvalidCertificateException {
         PrivateKey key = privateKey(keyFile);
@@ -126,11 +125,10 @@ public final class PemFiles {
             return (X509KeyManager) factory.getKeyManagers()[0];
         } catch (GeneralSecurityException | IOException unusable) {
             throw new InvalidCertificateException("The certificates in " + chainFile + " cannot be used ("
-                    + unusable.getMessage() + "): each has to be followed by that of its issuer.");
+                    + unusable.getMessage() + "). Each certificate must be followed by its issuer's.");
         }
     }
 
-    /** The name of the signature algorithm for a key. */
     static String signatureAlgorithm(PrivateKey key) {
         return switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
@@ -157,10 +155,10 @@ public final class PemFiles {
         try {
             return PemFile.read(file);
         } catch (NoSuchFileException absent) {
-            throw new InvalidCertificateException(file + " does not exist: 'quorate cert' makes such files.");
+            throw new InvalidCertificateException(file + " does not exist. Create it with 'quorate cert'.");
         } catch (IOException unreadable) {
             throw new InvalidCertificateException(
-                    file + " cannot be read (" + unreadable.getMessage() + "): let this process read it.");
+                    file + " cannot be read (" + unreadable.getMessage() + "). Check its permissions.");
         }
     }
 }

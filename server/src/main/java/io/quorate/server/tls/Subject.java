@@ -12,12 +12,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Whom a certificate is for: {@code OU=worker, CN=w1}. Other parts of a name do not matter.
+ * The identity in a certificate, such as {@code OU=worker, CN=w1}. Other name attributes are ignored.
  *
- * @param name the id of a process, or the name of a user
+ * @param name a node ID or a user name
  */
 public record Subject(Kind kind, String name) {
-    /** What somebody is to a cluster. */
     public enum Kind {
         WORKER,
         CONTROLLER,
@@ -32,13 +31,13 @@ public record Subject(Kind kind, String name) {
             return Optional.empty();
         }
 
-        /** As a certificate and people say it. */
+        /** The value of the {@code OU} attribute. */
         public String unit() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Whom the certificate names; empty if nobody, or if it leaves a choice. */
+    /** Returns the certificate's identity, or empty if it is missing or ambiguous. */
     public static Optional<Subject> of(X509Certificate certificate) {
         return named(certificate.getSubjectX500Principal().getName());
     }
@@ -54,7 +53,7 @@ public record Subject(Kind kind, String name) {
         }
     }
 
-    /** The value of the only part of that type. */
+    /** Returns the attribute's value if it occurs exactly once. */
     private static Optional<String> one(LdapName name, String type) {
         return name.getRdns().stream()
                 .filter(part -> part.getType().equals(type))
@@ -64,7 +63,7 @@ public record Subject(Kind kind, String name) {
                 .filter(value -> !value.isEmpty());
     }
 
-    /** Who is at the other end of a session, by a certificate that this process trusts. */
+    /** Returns the verified identity of the session's peer. */
     public static Optional<Subject> of(SSLSession session) {
         try {
             return of((X509Certificate) session.getPeerCertificates()[0]);
@@ -73,7 +72,7 @@ public record Subject(Kind kind, String name) {
         }
     }
 
-    /** Who is at the other end of a connection; empty if it is plain, or has shown no certificate. */
+    /** Returns the peer's identity, or empty for plaintext or if it presented no certificate. */
     public static Optional<Subject> at(ChannelPipeline pipeline) {
         return Optional.ofNullable(pipeline.get(SslHandler.class))
                 .flatMap(tls -> of(tls.engine().getSession()));

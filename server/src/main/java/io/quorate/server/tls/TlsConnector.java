@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connections that this process opens to certain others: by TLS if both sides can, else in plain, unless TLS is
- * required. Thread-safe.
+ * Opens connections to other nodes: over mTLS if both sides support it, otherwise in plaintext unless TLS is required.
+ * Thread-safe.
  */
 public final class TlsConnector {
     private static final Logger LOG = LoggerFactory.getLogger(TlsConnector.class);
@@ -34,7 +34,7 @@ public final class TlsConnector {
     private volatile @Nullable CachedOptions cached;
     private volatile String said = "";
 
-    /** The same options again and again, so that a client may keep its connections. */
+    /** Reusing the same options object lets an HTTP client keep its pooled connections. */
     private record CachedOptions(NodeCertificate certificate, ClientSSLOptions options) {}
 
     TlsConnector(NodeTls encryption, Predicate<Subject> expected) {
@@ -45,15 +45,15 @@ public final class TlsConnector {
     /**
      * Opens a connection.
      *
-     * @param address one that begins with https is not talked to in plain, whatever the cluster requires
-     * @param attempt opens it with these options, in plain without any
+     * @param address an https address never falls back to plaintext
+     * @param attempt connects with the given TLS options, or in plaintext if they are empty
      */
     public <T> Future<T> open(String address, Function<Optional<ClientSSLOptions>, Future<T>> attempt) {
         boolean tlsOnly = address.startsWith("https:");
         Optional<ClientSSLOptions> options = encryption.nodeCertificate().map(this::options);
         if (options.isEmpty()) {
             return tlsOnly || encryption.required()
-                    ? Future.failedFuture(new SSLException("this process has no certificate for other processes"))
+                    ? Future.failedFuture(new SSLException("this node has no node certificate"))
                     : attempt.apply(options);
         }
         return attempt.apply(options)
@@ -81,7 +81,7 @@ public final class TlsConnector {
         return new IdentityTrustManager(certificate.trust().orElseThrow(), expected);
     }
 
-    /** The same for a client with a network stack of its own; empty if it has to begin in plain. */
+    /** Returns a client engine for use outside Vert.x; empty if this node has no node certificate. */
     public Optional<SSLEngine> engine() {
         return encryption.nodeCertificate().map(certificate -> {
             try {
@@ -91,19 +91,20 @@ public final class TlsConnector {
                 engine.setUseClientMode(true);
                 return engine;
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("This JVM has no TLS", e);
+                throw new IllegalStateException("This JVM does not support TLS", e);
             }
         });
     }
 
     /**
-     * Whether a connection that failed so may be plain instead, as somebody is there. Until TLS is required, certificates
-     * may be wrong or missing on the way there.
+     * Whether to retry in plaintext after this failure. Until TLS is required, a failed handshake is tolerated, because
+     * certificates may be missing or wrong while TLS is being rolled out.
      */
     public boolean mayFallBackToPlaintext(String address, Throwable failure) {
         boolean fallBack = !encryption.required() && isHandshakeFailure(failure);
         if (fallBack) {
-            HandshakeFailure.of(failure).ifPresent(fault -> warnOnce("Talks in plain to " + address + ": " + fault));
+            HandshakeFailure.of(failure)
+                    .ifPresent(fault -> warnOnce("Falling back to plaintext for " + address + ": " + fault));
         }
         return fallBack;
     }
@@ -121,11 +122,11 @@ public final class TlsConnector {
 
     private static String describeNoHandshake(Throwable failure) {
         return failure instanceof SslHandshakeTimeoutException
-                ? "it did not answer by TLS in time"
-                : "it does not speak TLS, which is required: start it with TLS_DIR";
+                ? "the TLS handshake timed out"
+                : "TLS is required, but the peer does not support it; start the peer with TLS_DIR";
     }
 
-    /** The failure in words that say what to do. */
+    /** Translates a handshake failure into an actionable message. */
     public static Throwable said(Throwable failure) {
         return isHandshakeFailure(failure)
                 ? new SSLException(HandshakeFailure.of(failure).orElseGet(() -> describeNoHandshake(failure)), failure)

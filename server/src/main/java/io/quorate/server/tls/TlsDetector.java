@@ -16,12 +16,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Looks how a new connection begins. */
+/** Detects from its first bytes whether a new connection uses TLS or plaintext. */
 final class TlsDetector extends OptionalSslHandler {
-    /** A handshake takes up to milliseconds of arithmetic, for which nobody else on the event loop shall wait. */
+    /** Handshake cryptography takes milliseconds, so it runs off the event loop. */
     private static final Executor HANDSHAKES = Thread::startVirtualThread;
 
-    /** How long somebody who was refused has to read why. */
+    /** How long a rejected client has to read the error before the connection is closed. */
     private static final long LINGER_MILLIS = 1_000;
 
     private final NodeTls nodeTls;
@@ -45,7 +45,7 @@ final class TlsDetector extends OptionalSslHandler {
         return handler;
     }
 
-    /** Keeps from the protocol of the port, which would report it as an error, that a handshake has failed. */
+    /** Hides handshake failures from the protocol handler, which would log them as errors. */
     private static final class HandshakeErrorFilter extends ChannelInboundHandlerAdapter {
         private final SslHandler tls;
 
@@ -68,7 +68,7 @@ final class TlsDetector extends OptionalSslHandler {
         return nodeTls.allowPlaintext(context.channel()) ? null : new PlaintextRejector();
     }
 
-    /** Tells the other side why, and takes nothing from it. */
+    /** Sends the rejection and discards all input. */
     private final class PlaintextRejector extends ChannelInboundHandlerAdapter {
         private static final String HEALTH_CHECK = "GET /livez ";
 
@@ -92,13 +92,15 @@ final class TlsDetector extends OptionalSslHandler {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (!logged && !isHealthCheck(message)) {
-                nodeTls.rejected(context.channel().remoteAddress(), "it did not begin with TLS, which is required");
+                nodeTls.rejected(context.channel().remoteAddress(), "TLS is required, but the client sent plaintext");
             }
             logged = true;
             ReferenceCountUtil.release(message);
         }
 
-        /** The image's health check cannot use TLS. It takes the refusal as a sign of life, and must not fill the log. */
+        /**
+         * The container health check cannot use TLS. It treats the rejection as success, and must not flood the log.
+         */
         private static boolean isHealthCheck(Object message) {
             return message instanceof ByteBuf bytes
                     && bytes.toString(

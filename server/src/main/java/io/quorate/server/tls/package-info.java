@@ -1,9 +1,7 @@
 /**
- * TLS with clients and between processes.
- *
- * <p>{@link io.quorate.server.tls.NodeTls} puts it before the protocol of a port, and refuses what is plain once TLS is
- * required. {@link io.quorate.server.tls.TlsConnector} opens connections to other processes. A
- * {@link io.quorate.server.tls.Subject} is who shows a certificate, and {@link io.quorate.server.tls.CertificateAuthority} makes them.
+ * TLS for clients and mTLS between nodes. {@link io.quorate.server.tls.NodeTls} secures a node's listeners, {@link
+ * io.quorate.server.tls.TlsConnector} its outgoing connections, and {@link io.quorate.server.tls.CertificateAuthority}
+ * issues certificates, each of which identifies a {@link io.quorate.server.tls.Subject}.
  */
 @NullMarked
 package io.quorate.server.tls;

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits, off the event loop and for a bounded time, until a process has started or has closed its ports. */
+/** Waits with a timeout, off the event loop, for a node to start or to close its ports. */
 public final class BoundedWait {
     private static final Logger LOG = LoggerFactory.getLogger(BoundedWait.class);
     private static final long START_SECONDS = 30;
@@ -16,8 +16,10 @@ public final class BoundedWait {
     private BoundedWait() {}
 
     /**
-     * @param node what is started, for the message
-     * @param undo run when it does not start
+     * Waits for startup.
+     *
+     * @param node the kind of node, for the error message
+     * @param undo runs if startup fails
      */
     public static void untilStarted(Future<?> start, String node, Runnable undo) throws StartupException {
         try {
@@ -32,16 +34,16 @@ public final class BoundedWait {
         } catch (InterruptedException e) {
             undo.run();
             Thread.currentThread().interrupt();
-            throw new StartupException("The start was interrupted.", e);
+            throw new StartupException("Startup was interrupted.", e);
         }
     }
 
-    /** Ports that are not closed in time are closed when the process ends. */
+    /** A timeout is only logged: the ports are closed at process exit in any case. */
     public static void untilClosed(Future<?> closing) {
         try {
             closing.toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("The ports were not closed in order", e);
+            LOG.warn("The ports were not closed cleanly", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -9,18 +9,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A process's data folder, held by one process at a time.
+ * A node's data directory, locked by one process at a time.
  *
- * <p>Everything but the keys' own files is under {@code .quorate}, so that a person who lists the folder sees only keys.
+ * <p>Everything except the JSON store's key files is under {@code .quorate}, so a listing shows only keys.
  */
 public final class DataDirectory implements AutoCloseable {
-    /** The file that is there while the cluster requires TLS. It outlives the disk that the folder is to a worker. */
+    /** A marker file that exists while the cluster requires TLS. It is not quarantined with a worker's data. */
     public static final String TLS_REQUIRED = "tls-required";
 
-    /** Who did what; older files have a number behind it. */
+    /** The audit log; rotated files have a numeric suffix. */
     public static final String AUDIT = "audit.log";
 
-    /** A controller's part of the metadata log. */
+    /** A controller's metadata log. */
     public static final String METADATA = "metadata";
 
     private final Path root;
@@ -33,7 +33,7 @@ public final class DataDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Makes the folder if need be and takes it; refused when another process, or this one, holds it already. */
+    /** Creates the directory if necessary and locks it. Fails if this or another process holds the lock. */
     public static DataDirectory open(Path root) throws StartupException {
         Path internal = root.resolve(".quorate");
         try {
@@ -49,7 +49,8 @@ public final class DataDirectory implements AutoCloseable {
             return new DataDirectory(root, channel, lock);
         } catch (IOException e) {
             throw new StartupException(
-                    "Cannot use the data folder " + root + " (" + e + "): choose another with --data-dir or DATA_DIR.",
+                    "Cannot use the data directory " + root + " (" + e
+                            + "). Choose another with --data-dir or DATA_DIR.",
                     e);
         }
     }
@@ -63,17 +64,17 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static StartupException inUse(Path root) {
-        return new StartupException("The data folder " + root
-                + " is in use by another process: stop that one, or choose another folder with --data-dir or"
-                + " DATA_DIR.");
+        return new StartupException("The data directory " + root
+                + " is in use by another process. Stop that process, or choose another directory with --data-dir"
+                + " or DATA_DIR.");
     }
 
-    /** The folder in which keys have files of their own, if they have any. */
+    /** The top-level directory, where the JSON store writes its key files. */
     public Path root() {
         return root;
     }
 
-    /** A file or folder that belongs to the process itself. */
+    /** Resolves a name under {@code .quorate}. */
     public Path internal(String name) {
         return root.resolve(".quorate").resolve(name);
     }

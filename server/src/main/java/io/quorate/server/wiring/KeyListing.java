@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** A page of the keys that a worker holds: what memory knows of them laid over what the store has. */
+/** Lists a page of a worker's keys by merging the memory tables over the store. */
 public final class KeyListing {
     private final KeyValueStore store;
     private final KeyQuery query;
@@ -26,14 +26,14 @@ public final class KeyListing {
         this.query = query;
     }
 
-    /** @param ranges by partition, what memory knows of keys with the prefix; taken before the store is read */
+    /** @param ranges the in-memory entries with the prefix, by partition, captured before the store is read */
     public static KeyPage page(KeyValueStore store, Map<Integer, MemoryRange> ranges, KeyQuery query) {
         KeyListing listing = new KeyListing(store, query);
         ranges.forEach((partition, range) -> {
             try {
                 listing.add(partition, range);
             } catch (DamagedException damage) {
-                // It serves nobody until its leader's state has taken its place.
+                // A damaged replica serves nothing until it is repaired from its leader.
                 return;
             }
         });

@@ -4,9 +4,9 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import java.util.Optional;
 
-/** Which release this process runs, as its jar says it. */
+/** The running release, from the jar manifest. */
 public final class Release {
-    /** This release; the version is {@code development} when the classes are not in a jar. */
+    /** The version is {@code development} when the classes are not in a jar. */
     public static final Software SOFTWARE = new Software(
             Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
                     .orElse("development"),

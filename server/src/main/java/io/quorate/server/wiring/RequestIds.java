@@ -3,8 +3,8 @@ package io.quorate.server.wiring;
 import java.util.UUID;
 
 /**
- * Numbers a worker's requests. No two starts of a worker use the same numbers, so that an answer to a request of an
- * earlier process is never taken for one of this process.
+ * Generates a worker's request IDs. Each incarnation has its own prefix, so that a response to a request from before a
+ * restart is not matched to a new request.
  */
 public final class RequestIds {
     private static final int COUNTER_BITS = 40;
@@ -12,13 +12,13 @@ public final class RequestIds {
 
     private long last;
 
-    /** A worker counts its starts anew on another disk. */
+    /** The prefix includes the disk, because incarnations restart on a new disk. */
     public RequestIds(UUID disk, long incarnation) {
         long prefix = (disk.getLeastSignificantBits() + incarnation) & PREFIX_MASK;
         this.last = prefix << COUNTER_BITS;
     }
 
-    /** A number that is not negative. */
+    /** Returns a positive ID. */
     public long next() {
         return ++last;
     }

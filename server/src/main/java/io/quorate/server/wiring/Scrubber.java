@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all keys of a store, slowly, and again after a while, so that damage is found before somebody needs what it
- * took: the fewer copies are damaged at a time, the surer another one is whole.
+ * Periodically reads the whole store at a limited rate, to detect corruption early, while other replicas are most
+ * likely still intact.
  */
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -55,17 +55,17 @@ public final class Scrubber {
         }
     }
 
-    /** What fails for another reason, as a process that may open no more files, fails those who need it as well. */
+    /** Errors other than corruption, such as too many open files, will also surface in regular reads. */
     private long tryStep() {
         try {
             return step();
         } catch (RuntimeException e) {
-            LOG.debug("the store is not read through now", e);
+            LOG.debug("Scrub failed; retrying later", e);
             return PAUSE_MILLIS;
         }
     }
 
-    /** Reads a little; answers the pause until the next step, in milliseconds. */
+    /** Reads one batch and returns the delay before the next step, in milliseconds. */
     long step() {
         if (remaining.isEmpty()) {
             store.replicas().values().stream()
@@ -101,12 +101,12 @@ public final class Scrubber {
                 .sum();
     }
 
-    /** Bytes read since the start. */
+    /** Bytes scrubbed since startup. */
     public long bytes() {
         return bytes.get();
     }
 
-    /** When everything had been read last, on the wall clock; 0 when that was not yet. */
+    /** The wall-clock time at which the last scrub completed, or 0. */
     public long completedMillis() {
         return completedMillis;
     }

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 
-/** How a process and the others of its cluster show each other who they are, as each adapter needs it. */
+/** Adapts a node's optional {@link NodeTls} to the interfaces of the HTTP, Redis, peer and Raft adapters. */
 public final class SecureLinks implements Certificates {
     private final Optional<NodeTls> nodeTls;
 
@@ -43,25 +43,26 @@ public final class SecureLinks implements Certificates {
         this.nodeTls = nodeTls;
     }
 
-    private static final String HTTP_REJECTION = "This port takes TLS alone: ask it with https instead of http.";
+    private static final String HTTP_REJECTION = "This port requires TLS. Use https instead of http.";
 
     private static final Bytes REDIS_REJECTION =
             Bytes.utf8("-ERR this port takes TLS alone: use rediss:// or redis-cli --tls\r\n");
 
     /**
-     * Begins to talk to others as this part of the cluster, before ports are opened.
+     * Sets up TLS for this node. Call before opening ports.
      *
-     * @param required a file in the data folder that is there while TLS is required
-     * @param strict whether it is until the cluster says otherwise
+     * @param required a marker file that exists while TLS is required
+     * @param strict whether TLS is required until the cluster's access rules arrive
      */
     public static SecureLinks of(Optional<NodeTls> nodeTls, Subject self, Path required, boolean strict)
             throws StartupException {
         if (nodeTls.isEmpty() && (strict || Files.exists(required))) {
-            throw new StartupException("Other processes are to be reached by TLS alone: set TLS_DIR to a folder"
-                    + " with the certificate of " + self + ", which 'quorate cert' makes"
-                    + (strict
-                            ? ", or CONTROLLER to an address with http."
-                            : "; should that be over, remove " + required + "."));
+            throw new StartupException(
+                    "TLS is required between nodes. Set TLS_DIR to a directory with the certificate of " + self
+                            + " (create it with 'quorate cert')"
+                            + (strict
+                                    ? ", or set CONTROLLER to an http address."
+                                    : ". If TLS is no longer required, remove " + required + "."));
         }
         try {
             if (nodeTls.isPresent()) {
@@ -73,13 +74,13 @@ public final class SecureLinks implements Certificates {
         }
     }
 
-    /** Lets who opens a connection for HTTP begin with TLS. */
+    /** Enables TLS on a new HTTP connection. */
     public void offerHttp(ChannelPipeline pipeline) {
         nodeTls.ifPresent(
                 tls -> tls.offer(pipeline, Problems.rawResponse(ProblemException.badRequest(HTTP_REJECTION))));
     }
 
-    /** Lets a Redis client begin with TLS. */
+    /** Enables TLS on a new Redis connection. */
     public void offerRedis(ChannelPipeline pipeline) {
         nodeTls.ifPresent(tls -> tls.offer(pipeline, REDIS_REJECTION));
     }
@@ -98,12 +99,12 @@ public final class SecureLinks implements Certificates {
         return nodeTls.<Dialer>map(tls -> tls.connector(expected)::open).orElse(Dialer.PLAINTEXT);
     }
 
-    /** For links to workers, and those that others open to this one. */
+    /** For incoming and outgoing peer links. */
     public PeerTls peers() {
         return nodeTls.<PeerTls>map(Peers::new).orElse(PeerTls.NONE);
     }
 
-    /** For the group of controllers. */
+    /** For Raft traffic between controllers. */
     public GroupTls group() {
         return nodeTls.<GroupTls>map(Group::new).orElse(GroupTls.NONE);
     }
@@ -127,17 +128,17 @@ public final class SecureLinks implements Certificates {
         return Subject.at(pipeline).map(subject -> subject.kind() != Kind.USER).orElse(!isRequired());
     }
 
-    /** Whether nobody is talked to in plain. */
+    /** Whether plaintext connections are rejected. */
     public boolean isRequired() {
         return nodeTls.filter(NodeTls::required).isPresent();
     }
 
-    /** Requires TLS as long as the cluster requires a sign-in. */
+    /** Requires TLS whenever the cluster requires authentication. */
     public void follow(AccessRules rules) {
         nodeTls.ifPresent(tls -> tls.require(rules.security() == Security.REQUIRED));
     }
 
-    /** What this process runs, as it tells others. */
+    /** The version, feature level and TLS readiness that this node reports. */
     public Software software() {
         return new Software(
                 Release.SOFTWARE.version(),
@@ -145,7 +146,7 @@ public final class SecureLinks implements Certificates {
                 nodeTls.filter(NodeTls::ready).isPresent());
     }
 
-    /** Whether the one at the other end may report for that worker. */
+    /** Whether the connection's peer may send heartbeats for that worker. */
     public boolean mayReport(ChannelPipeline pipeline, String worker) {
         return Subject.at(pipeline)
                 .filter(subject -> subject.kind() == Kind.WORKER)
@@ -170,7 +171,7 @@ public final class SecureLinks implements Certificates {
             if (socket.isSsl() || tls.allowPlaintext(pipeline(socket).channel())) {
                 return Future.succeededFuture(socket);
             }
-            return socket.close().transform(_ -> Future.failedFuture("TLS is required since a moment ago"));
+            return socket.close().transform(_ -> Future.failedFuture("TLS became required while connecting"));
         }
 
         private static ChannelPipeline pipeline(NetSocket socket) {
@@ -187,13 +188,15 @@ public final class SecureLinks implements Certificates {
         @Override
         public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity said) {
             if (pipeline.get(SslHandler.class) == null) {
-                return tls.required() ? Optional.of("TLS is required: start it with TLS_DIR") : Optional.empty();
+                return tls.required()
+                        ? Optional.of("TLS is required; start the connecting node with TLS_DIR")
+                        : Optional.empty();
             }
             Subject self = new Subject(said.role() == PeerRole.WORKER ? Kind.WORKER : Kind.CONTROLLER, said.id());
             Optional<Subject> presented = Subject.at(pipeline);
             return presented.equals(Optional.of(self))
                     ? Optional.empty()
-                    : Optional.of("it says to be " + self + " and shows "
+                    : Optional.of("the peer claims to be " + self + " but presented "
                             + presented
                                     .map(subject -> "the certificate of " + subject)
                                     .orElse("no certificate"));

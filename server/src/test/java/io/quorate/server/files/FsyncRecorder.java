@@ -7,11 +7,11 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.function.Executable;
 
-/** Observes {@code FileChannel.force}, the only call of the JDK that flushes the drive's cache on macOS. */
+/** Records calls of {@code FileChannel.force}, the only JDK call that flushes the drive cache on macOS. */
 public final class FsyncRecorder {
     private FsyncRecorder() {}
 
-    /** The files and folders that are forced while the action runs, in order. */
+    /** Returns the files and directories that the action syncs, in order. */
     public static List<Path> during(Executable action) throws Throwable {
         Path events = Files.createTempFile("forces", ".jfr");
         try (Recording recording = new Recording()) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Interrupts a piece of work at each change that it makes on disk, and the recovery after that as well. */
+/** Injects a crash at every disk operation of a workload, and another during the subsequent recovery. */
 class CrashPointsTest {
     @Test
     void noDurableRecordIsLostAtAnyCrashPoint() throws IOException {
@@ -49,7 +49,7 @@ class CrashPointsTest {
         model.files().losePowerAfter(Long.MAX_VALUE);
     }
 
-    /** Fills segments, releases and reuses them, restarts, and ends in an orderly way. */
+    /** Fills, releases and recycles segments, restarts, and closes the log cleanly. */
     private static void work(LogModel model) throws IOException {
         model.open();
         for (int i = 1; i <= 12; i++) {

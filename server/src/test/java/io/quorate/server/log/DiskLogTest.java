@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The log on the disk that the build runs on: a temporary folder of the system may be one in memory. */
+/** Runs the log on the build's disk, because the system's temporary directory may be in memory. */
 class DiskLogTest {
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final TreeMap<Long, Bytes> read = new TreeMap<>();

@@ -28,9 +28,9 @@ class FormatVersionTest {
                     .isEqualTo(new RecoveredLog.UnsupportedVersion(
                             SegmentNames.segment(5),
                             version,
-                            "segment-0000000000000005.log is of log format version " + version
-                                    + ", this version of Quorate reads 1: start the version that wrote it."
-                                    + " Nothing was changed"));
+                            "segment-0000000000000005.log has log format version " + version
+                                    + ", but this release reads version 1. Start the release that wrote it."
+                                    + " Nothing was changed."));
             assertThat(files.operations()).isEqualTo(before);
         }
     }

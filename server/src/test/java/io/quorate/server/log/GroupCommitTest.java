@@ -73,7 +73,7 @@ class GroupCommitTest {
 
         assertThat(log.stats().recordsWritten()).isEqualTo(20);
         assertThat(log.stats().syncs())
-                .as("of that block and of the one that ends the log")
+                .as("the data block and the closing block")
                 .isEqualTo(2);
     }
 
@@ -97,7 +97,7 @@ class GroupCommitTest {
         harness.read().forEach((sequence, record) -> assertThat(record).isEqualTo(LogHarness.record(sequence, 1_000)));
     }
 
-    /** Files whose syncs wait until they may go on. */
+    /** Files whose syncs block until the test releases them. */
     private static final class GatedFiles implements LogFiles {
         final Semaphore guard = new Semaphore(1 << 20);
         final Semaphore waiting = new Semaphore(0);

@@ -80,7 +80,7 @@ class LogDamageTest {
 
         assertThat(corrupt.lastSequence()).isEqualTo(middle.firstSequence() - 1);
         assertThat(corrupt.knownSequence()).isGreaterThan(middle.lastSequence());
-        assertThat(corrupt.reason()).contains("is missing").contains("Nothing was changed");
+        assertThat(corrupt.reason()).contains("is missing").contains("Nothing was deleted");
     }
 
     @Test
@@ -115,7 +115,7 @@ class LogDamageTest {
         byte[] content = files.content(name);
         files.replace(name, Arrays.copyOf(content, content.length - 100));
 
-        assertThat(corrupt().reason()).contains("lost its end");
+        assertThat(corrupt().reason()).contains("is truncated");
     }
 
     @Test

@@ -28,7 +28,7 @@ class LogFailureTest {
         assertThat(listener.failed.await(10, TimeUnit.SECONDS)).isTrue();
         assertThatThrownBy(() -> log.append(Bytes.utf8("b")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("no sync today");
+                .hasMessageContaining("injected sync failure");
         log.close();
         assertThat(listener.failures).hasValue(1);
         assertThat(listener.durable).hasValue(0);

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A log whose threads are the test itself, with what was read from it and what it reported. */
+/** Drives a log from the test thread and captures its replayed records and notifications. */
 public final class LogHarness implements LogListener {
     static final long IDENTITY = 0x1234_5678_9ABC_DEF0L;
     static final LogSettings SMALL = new LogSettings(32 << 10, 8 << 10, 12_000, 1 << 20, 1, DirectWrites.WHEN_POSSIBLE);
@@ -40,7 +40,7 @@ public final class LogHarness implements LogListener {
         this.identity = identity;
     }
 
-    /** Opens the log; what is read replaces what was read before. */
+    /** Opens the log and replaces the captured records. */
     RecoveredLog open() throws IOException {
         read.clear();
         log = null;
@@ -59,7 +59,7 @@ public final class LogHarness implements LogListener {
         return Objects.requireNonNull(log);
     }
 
-    /** What the visitor was told at the last opening. */
+    /** The records replayed by the last {@link #open}. */
     NavigableMap<Long, Bytes> read() {
         return read;
     }
@@ -68,7 +68,7 @@ public final class LogHarness implements LogListener {
         return failures;
     }
 
-    /** The greatest sequence number reported durable. */
+    /** The highest sequence number reported durable. */
     long durable() {
         return durable;
     }
@@ -80,7 +80,7 @@ public final class LogHarness implements LogListener {
         return sequence;
     }
 
-    /** Writes all that is pending, with housekeeping whenever the writer needs it. */
+    /** Writes all pending records, running maintenance whenever the writer needs a segment. */
     void flush() throws IOException {
         LogWriter.Step step = log().writeOnce();
         while (step != LogWriter.Step.IDLE) {
@@ -109,7 +109,7 @@ public final class LogHarness implements LogListener {
         failures.add(cause);
     }
 
-    /** A record whose bytes tell its place: the same for the same seed and length. */
+    /** Returns pseudo-random bytes determined by the seed and length. */
     public static Bytes record(long seed, int length) {
         byte[] bytes = new byte[length];
         long state = seed * 0x9E37_79B9_7F4A_7C15L + 1;

@@ -7,7 +7,7 @@ import io.quorate.server.log.disk.FaultyLogFiles;
 import java.io.IOException;
 import java.util.TreeMap;
 
-/** A log on a disk that forgets, beside what it must not forget. */
+/** A log on a faulty disk, with a model of the records that must survive. */
 final class LogModel {
     private final FaultyLogFiles files = new FaultyLogFiles();
     private final LogHarness harness = new LogHarness(files);
@@ -28,16 +28,16 @@ final class LogModel {
         return opened;
     }
 
-    /** Opens the log, which must be whole, and compares what was read with what was promised. */
+    /** Opens the log, which must be intact, and compares the recovered records with the acknowledged ones. */
     void open() throws IOException {
         RecoveredLog recovered = harness.open();
         assertThat(recovered).isInstanceOf(RecoveredLog.Clean.class);
         RecoveredLog.Clean clean = (RecoveredLog.Clean) recovered;
         opened++;
         long last = clean.lastSequence();
-        assertThat(last).as("durable records are there").isGreaterThanOrEqualTo(acknowledged());
+        assertThat(last).as("durable records survive").isGreaterThanOrEqualTo(acknowledged());
         assertThat(clean.firstSequence())
-                .as("no record is gone that was not released")
+                .as("only released records are discarded")
                 .isLessThanOrEqualTo(Math.max(1, released));
         long next = clean.firstSequence();
         for (var read : harness.read().entrySet()) {
@@ -56,7 +56,7 @@ final class LogModel {
         assertThat(sequence).isEqualTo(appended.size() == 1 ? sequence : appended.lowerKey(sequence) + 1);
     }
 
-    /** Writes as much as can be written. */
+    /** Writes until nothing is pending or the disk is full. */
     void flush() throws IOException {
         LogWriter.Step step = harness.log().writeOnce();
         while (step == LogWriter.Step.WROTE

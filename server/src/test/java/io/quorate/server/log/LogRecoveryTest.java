@@ -137,7 +137,7 @@ class LogRecoveryTest {
 
         assertThatThrownBy(() -> harness.log().append(Bytes.utf8("a")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("the log is closed");
+                .hasMessage("The log is closed");
     }
 
     @Test

@@ -71,7 +71,7 @@ class RandomLogTest {
         }
     }
 
-    /** On a full disk there may be no room to go on; then the log must be what it was as soon as there is. */
+    /** Opening may fail on a full disk; the log must then be intact once there is space. */
     private static void reopen(LogModel model) throws IOException {
         try {
             model.open();

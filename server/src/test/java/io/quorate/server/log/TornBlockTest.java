@@ -73,7 +73,7 @@ class TornBlockTest {
         assertThat(after.read().get(expectedLast + 1)).isEqualTo(LogHarness.record(99, RECORD_BYTES));
     }
 
-    /** Cuts a block, goes on with another one in its place which is torn too, and puts the first one's bytes back. */
+    /** Tears a block, tears its replacement too, and then restores the bytes of the first. */
     private static void cutTwice(Tear firstTear, Tear secondTear) throws IOException {
         FaultyLogFiles files = tornLog(firstTear);
         LogHarness harness = new LogHarness(files);

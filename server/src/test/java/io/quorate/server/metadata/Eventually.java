@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, with a bound. */
+/** Waits for a condition, with a timeout. */
 final class Eventually {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(2);
@@ -17,7 +17,7 @@ final class Eventually {
         long deadline = System.nanoTime() + BOUND.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                fail("Within " + BOUND.toSeconds() + " s it did not become true that " + what);
+                fail("Timed out after " + BOUND.toSeconds() + " s waiting until " + what);
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }

@@ -23,7 +23,7 @@ final class GroupUnderTest implements AutoCloseable {
     private final Map<String, MetadataLog> logs = new LinkedHashMap<>();
     private final Map<String, RecordingListener> listeners = new LinkedHashMap<>();
 
-    /** Opens one controller's log: anew the first time, with what it kept later. */
+    /** Opens one controller's log, with its persisted state after a restart. */
     interface Opener {
         MetadataLog open(String id, RecordingListener listener);
     }
@@ -67,7 +67,7 @@ final class GroupUnderTest implements AutoCloseable {
         return List.copyOf(logs.keySet());
     }
 
-    /** Waits until one controller is active and every running one knows it. */
+    /** Waits until all running controllers agree on the active one, and returns it. */
     String active() {
         Eventually.holds("all running controllers agree on an active one", () -> agreed().isPresent());
         return agreed().orElseThrow();
@@ -101,7 +101,7 @@ final class GroupUnderTest implements AutoCloseable {
         return outcome.orTimeout(DECISION_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /** Has a command committed by whoever is active. */
+    /** Commits a command through the active controller. */
     void commit(String command) {
         assertThat(await(propose(active(), command)))
                 .as("outcome of %s", command)

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A group of controllers in one process whose log is a list: the first one running leads while a majority runs.
+ * An in-process controller group whose log is a list. The first running member leads while a majority is running.
  *
- * <p>What the members keep outlives them, so that one can be closed and opened again.
+ * <p>The log outlives the members, so they can be closed and reopened.
  */
 final class InMemoryMetadataGroup {
     private final int size;
@@ -49,7 +49,7 @@ final class InMemoryMetadataGroup {
         elect(Optional.empty());
     }
 
-    /** Has another member lead, if there is one. */
+    /** Transfers leadership to another member, if there is one. */
     synchronized void stepDown(String id) {
         if (leader.equals(Optional.of(id))) {
             elect(leader);

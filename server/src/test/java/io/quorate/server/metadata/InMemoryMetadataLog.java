@@ -31,12 +31,11 @@ final class InMemoryMetadataLog implements MetadataLog {
         return listener;
     }
 
-    /** What was committed before is handed over to the listener's thread. */
+    /** Marks the log as caught up once the entries queued so far have been applied. */
     void handedOver() {
         later(() -> caughtUp = true);
     }
 
-    /** Runs the task on the listener's thread, after those before. */
     void later(Runnable task) {
         listenerThread.execute(task);
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.metadata;
 
-/** The in-memory log keeps the contract. */
 class InMemoryMetadataLogTest extends MetadataLogContract {
     @Override
     GroupUnderTest group(int controllers, long snapshotEveryEntries) {

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** A process that commits commands and writes down which, until it is killed. */
+/** A process that commits commands and records their numbers until it is killed. */
 final class KilledController {
     static final long SNAPSHOT_EVERY_ENTRIES = 50;
     private static final int IN_FLIGHT = 8;
@@ -28,7 +28,7 @@ final class KilledController {
         return RatisGroups.settings(directory, "c1", peers, SNAPSHOT_EVERY_ENTRIES);
     }
 
-    /** Arguments: the log's folder, its port, and the file to note the numbers of committed commands in. */
+    /** Arguments: the log directory, the port, and the file for the numbers of committed commands. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path noted = Path.of(arguments[2]);
         RecordingListener listener = new RecordingListener();

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Controllers join and leave a group that runs, and one goes on after the others are lost. */
+/** Adding and removing controllers in a running group, and recovery from quorum loss. */
 class MembershipChangeTest {
     private static final long SNAPSHOT_EVERY_ENTRIES = 4;
     private static final int ELECTION_TIMEOUT_MILLIS = 1_000;
@@ -24,7 +24,7 @@ class MembershipChangeTest {
     private final List<ControllerPeer> peers = RatisGroups.peers(5);
     private final Map<String, Throwable> ended = new ConcurrentHashMap<>();
 
-    /** Each controller is always started with the settings of its first start. */
+    /** Each controller always restarts with its original settings. */
     private GroupUnderTest group(int founders) {
         return new GroupUnderTest(founders, (id, listener) -> {
             boolean joins = peers.indexOf(peer(id)) >= founders;
@@ -58,7 +58,7 @@ class MembershipChangeTest {
     }
 
     private void awaitEnd(GroupUnderTest group, String id) {
-        Eventually.holds(id + " ends", () -> ended.containsKey(id));
+        Eventually.holds(id + " stops", () -> ended.containsKey(id));
         group.stop(id);
         assertThatThrownBy(() -> group.start(id)).hasMessageContaining(id + " was removed from the group");
     }
@@ -76,7 +76,7 @@ class MembershipChangeTest {
             String last = group.active();
             RatisMetadataLog active = (RatisMetadataLog) group.log(last);
             assertThat(active.change(peers.subList(0, 4), peers.subList(0, 3)))
-                    .as("decided on another group")
+                    .as("the expected membership is stale")
                     .isFalse();
             List<String> leaving =
                     group.running().stream().filter(id -> !id.equals(last)).toList();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link MetadataLog} keeps to. */
+/** The contract of every {@link MetadataLog}. */
 abstract class MetadataLogContract {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
@@ -227,7 +227,9 @@ abstract class MetadataLogContract {
             group.running().stream().filter(id -> !id.equals(active)).forEach(group::stop);
             ProposalOutcome outcome = await(group.propose(active, "lost"));
             assertThat(outcome).isNotInstanceOf(Committed.class);
-            Eventually.holds("it gave up", () -> !group.log(active).activity().active());
+            Eventually.holds(
+                    "the leader has stepped down",
+                    () -> !group.log(active).activity().active());
         }
     }
 
@@ -242,7 +244,7 @@ abstract class MetadataLogContract {
                             .filter(id -> !id.equals(first))
                             .anyMatch(id -> group.log(id).activity().active()));
             Eventually.holds(
-                    "the first has been told that it was active, and is not any more",
+                    "the former leader was notified of its leadership and has lost it",
                     () -> group.listener(first).activities().stream().anyMatch(Activity::active)
                             && !group.log(first).activity().active());
         }

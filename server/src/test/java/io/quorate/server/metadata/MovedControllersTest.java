@@ -13,7 +13,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Controllers that come back under other addresses than those that the group's log names. */
+/** Controllers that restart with addresses that differ from those in the log. */
 class MovedControllersTest {
     private static final long RARELY = 1_000_000;
 

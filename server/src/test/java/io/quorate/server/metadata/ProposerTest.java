@@ -23,7 +23,7 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a failure means for the command, before and after it may have been appended. */
+/** The outcome of a proposal that fails before or after it may have been appended. */
 class ProposerTest {
     private static final RaftGroupMemberId SELF =
             RaftGroupMemberId.valueOf(RaftPeerId.valueOf("c1"), RaftGroupId.randomId());

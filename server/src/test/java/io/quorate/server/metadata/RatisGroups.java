@@ -13,7 +13,7 @@ import java.util.List;
 final class RatisGroups {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** On a machine that is busy with other tests a leader may be silent for a second and yet be there. */
+    /** On a machine that is busy with other tests, a healthy leader may stall for a second. */
     private static final int PATIENT_ELECTION_TIMEOUT_MILLIS = 1_500;
 
     private RatisGroups() {}

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a controller keeps in its folder, what it refuses, and what it leaves behind when it is closed. */
+/** The files in a controller's directory, the startup checks on them, and cleanup on close. */
 class RatisMetadataDirectoryTest {
     private static final long RARELY = 1_000_000;
 
@@ -52,7 +52,7 @@ class RatisMetadataDirectoryTest {
     void aDirectoryOfAnotherGroupIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(3);
         keepSomething(peers.subList(0, 1), 1, 10, RARELY);
-        isRefused(alone(peers), "controller c1 of 1", "controller c1 of 3", "nothing was changed");
+        isRefused(alone(peers), "controller c1 of 1", "controller c1 of 3", "Nothing was changed");
         MetadataLogSettings renamed = new MetadataLogSettings(
                 "c1", peers.subList(0, 1), "other", directory.resolve("c1"), "127.0.0.1", false);
         isRefused(renamed, "cluster 'test'", "cluster 'other'");
@@ -88,7 +88,7 @@ class RatisMetadataDirectoryTest {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         int port = peers.getFirst().port();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            isRefused(alone(peers), "127.0.0.1:" + port, "stop what uses that port");
+            isRefused(alone(peers), "127.0.0.1:" + port, "Stop the process that uses the port");
         }
         RatisGroups.open(alone(peers), listener).close();
     }
@@ -128,7 +128,7 @@ class RatisMetadataDirectoryTest {
             content[content.length / 2] ^= 1;
             Files.write(snapshot, content);
         }
-        isRefused(alone(peers), "snapshot.", "damaged (wrong checksum)", "restore the folder");
+        isRefused(alone(peers), "snapshot.", "corrupt (checksum mismatch)", "Restore the directory");
     }
 
     @Test
@@ -164,7 +164,7 @@ class RatisMetadataDirectoryTest {
         byte[] content = Files.readAllBytes(segment);
         content[content.length / 2] ^= 1;
         Files.write(segment, content);
-        isRefused(alone(peers), "is damaged", "nothing was changed");
+        isRefused(alone(peers), "is corrupt", "Nothing was changed");
     }
 
     @Test
@@ -185,7 +185,7 @@ class RatisMetadataDirectoryTest {
         return files(prefix).stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet());
     }
 
-    /** The controller's files whose names begin so, without the digests beside snapshots. */
+    /** Returns the controller's files with this prefix, excluding snapshot digests. */
     private List<Path> files(String prefix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.getFileName().toString().startsWith(prefix))

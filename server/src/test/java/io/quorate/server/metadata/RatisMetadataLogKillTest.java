@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is killed in the middle of its work. */
+/** Kills a controller process while it commits commands. */
 class RatisMetadataLogKillTest {
     private static final int KILLS = 2;
     private static final int COMMITTED_BEFORE_EACH = 70;
@@ -61,7 +61,7 @@ class RatisMetadataLogKillTest {
                 .start();
     }
 
-    /** How many are noted; the numbers that the process noted are 0, 1, 2 and so on, in order. */
+    /** Counts the recorded commands, whose numbers are consecutive from 0. */
     private static int count(Path noted) {
         try {
             return Files.exists(noted)

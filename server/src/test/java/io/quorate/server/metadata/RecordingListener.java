@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A listener whose state is the list of all commands, and that notes everything it is told. */
+/** A listener whose state is the list of all commands, and which records every call. */
 final class RecordingListener implements MetadataLog.Listener {
     private final List<String> commands = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
@@ -77,7 +77,7 @@ final class RecordingListener implements MetadataLog.Listener {
         return List.copyOf(commands);
     }
 
-    /** What it was told that breaks the contract. */
+    /** The contract violations observed. */
     synchronized List<String> faults() {
         return List.copyOf(faults);
     }
@@ -87,12 +87,13 @@ final class RecordingListener implements MetadataLog.Listener {
     }
 
     /**
-     * What it had been given when it was last told that its controller is active. Waits until it is told, which happens a
-     * moment after the log is active.
+     * Returns the commands applied at the last activation. Waits for that notification, which follows shortly after the
+     * log becomes active.
      */
     List<String> commandsWhenActivated() {
         Eventually.holds(
-                "the listener is told that the log is active", () -> activated().isPresent());
+                "the listener is notified that the log is active",
+                () -> activated().isPresent());
         return activated().orElseThrow();
     }
 

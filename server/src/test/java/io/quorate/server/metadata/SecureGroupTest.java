@@ -88,7 +88,7 @@ class SecureGroupTest {
         }
     }
 
-    /** Whether the first controller answers who comes like that and says to be that controller. */
+    /** Whether c1 responds to a peer with this TLS configuration that claims the given ID. */
     private boolean asks(GroupTls as, String said) throws IOException {
         MetadataLogSettings settings = RatisGroups.settings(directory, "c3", peers, RARELY);
         GroupConnector calls = new GroupConnector(new RaftProperties(), new ControllerAddresses(settings), as);
@@ -109,7 +109,7 @@ class SecureGroupTest {
         } catch (AlreadyClosedException | ClosedChannelException refused) {
             return false;
         } catch (IOException answer) {
-            // The group of the request is none that it knows.
+            // An error reply, because the request names an unknown group.
             return true;
         } finally {
             calls.close();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a power failure leaves of a segment that Ratis wrote, and what Ratis reads of it when its tail is cut. */
+/** Simulates power failures on segments that Ratis wrote, and checks what Ratis reads after truncation. */
 class TornTailTest {
     private static final int SECTOR = 512;
     private static final int HEADER = 8;
@@ -42,7 +42,7 @@ class TornTailTest {
         segment = directory.resolve("log_inprogress_0");
     }
 
-    /** Writes entries whose commands have these lengths, with zeros behind them. */
+    /** Writes entries with these command lengths, followed by preallocated zeros. */
     private byte[] written(int... commandBytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
         Files.deleteIfExists(segment);
@@ -72,7 +72,7 @@ class TornTailTest {
                 .build();
     }
 
-    /** How many entries Ratis reads of it. */
+    /** Returns the number of entries that Ratis reads. */
     private int entriesIn(byte[] content) throws IOException {
         Files.write(segment, content);
         return LogSegment.readSegmentFile(
@@ -87,10 +87,10 @@ class TornTailTest {
     private void isRefused(byte[] content) {
         assertThatIOException()
                 .isThrownBy(() -> TornTail.validLength(segment, content))
-                .withMessageContaining("is damaged");
+                .withMessageContaining("is corrupt");
     }
 
-    /** The file with only those sectors between the positions that have a bit in the mask. */
+    /** Zeroes the sectors in the range whose bit in the mask is clear. */
     private static byte[] withSectors(byte[] file, int from, int to, int mask) {
         byte[] left = file.clone();
         for (int sector = from / SECTOR; sector * SECTOR < to; sector++) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** A controller on an empty folder does not help to undo what it once acknowledged. */
+/** A controller that lost its data must not help to undo entries that it had acknowledged. */
 class VoteGuardTest {
     private static final long RARELY = 1_000_000;
 
@@ -50,7 +50,7 @@ class VoteGuardTest {
             logger.addAppender(logged);
             List.of(behind, emptied).forEach(group::start);
             Eventually.holds(
-                    "a vote is given or refused",
+                    "a vote is granted or rejected",
                     () -> group.log(behind).activity().active() || !logged.list.isEmpty());
             assertThat(group.log(behind).activity().active()).isFalse();
 
@@ -66,7 +66,7 @@ class VoteGuardTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1000000", "true, 2"})
-    void anIdleLeaderRefillsAFollowerThatLostItsDirectory(boolean joins, long snapshotEveryEntries) throws IOException {
+    void anIdleLeaderCatchesUpAFollowerThatLostItsData(boolean joins, long snapshotEveryEntries) throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(3);
         Path lost = directory.resolve("lost");
         GroupUnderTest.Opener opener = (id, listener) -> {
@@ -140,7 +140,7 @@ class VoteGuardTest {
         try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
-            assertThat(counts(guard, "c2", 0)).as("before c3 was asked").isFalse();
+            assertThat(counts(guard, "c2", 0)).as("before c3 was polled").isFalse();
             counts(guard, "c3", 4);
             assertThat(counts(guard, "c2", 0)).isFalse();
             assertThatIOException().isThrownBy(() -> guard.beforeVoting(vote("c2", "c1", 0, false)));
@@ -168,7 +168,7 @@ class VoteGuardTest {
         try (MetadataDirectory own = MetadataDirectory.open(settings())) {
             VoteGuard guard = new VoteGuard(settings(), own);
 
-            assertThatIOException().as("c3 was not heard").isThrownBy(() -> guard.beforeFollowing("c2", 4));
+            assertThatIOException().as("c3 has not reported its term").isThrownBy(() -> guard.beforeFollowing("c2", 4));
             counts(guard, "c3", 5);
             assertThatIOException().as("c2 was deposed").isThrownBy(() -> guard.beforeFollowing("c2", 4));
             guard.beforeFollowing("c3", 5);

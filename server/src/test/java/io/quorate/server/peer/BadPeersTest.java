@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Peers over TCP that break the rules harm nothing but their own connection. */
+/** A peer that violates the protocol affects only its own connection. */
 class BadPeersTest {
     private final Loop loop = new Loop();
     private final PeerNetwork network =
@@ -58,14 +58,18 @@ class BadPeersTest {
                 }
             }
             assertTheGoodOnesAreStillLinked();
-            assertThat(log.with("not readable")).hasSize(1).first().asString().contains("a process from 127.0.0.1");
+            assertThat(log.with("invalid frame"))
+                    .hasSize(1)
+                    .first()
+                    .asString()
+                    .contains("an unidentified peer from 127.0.0.1");
         }
     }
 
     @Test
     void aMessageBeforeTheHandshakeIsNotDelivered() {
         try (RawPeer rude = RawPeer.dial(w2.address())) {
-            rude.send(request("no greeting"));
+            rude.send(request("no handshake"));
             rude.awaitClosed();
         }
         assertThat(w2.heard()).isEmpty();
@@ -129,7 +133,7 @@ class BadPeersTest {
             assertThat(((Handshake.Rejection) answer).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
             w9.awaitClosed();
             Loop.eventually(
-                    "the refusal is logged", () -> !log.with("OTHER_CLUSTER").isEmpty());
+                    "the rejection is logged", () -> !log.with("OTHER_CLUSTER").isEmpty());
             assertThat(log.with("OTHER_CLUSTER")).hasSize(1).first().asString().contains("worker w9");
         }
     }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Another network with faults: everything is heard late, and what is on its way when a link breaks is lost, as are the
- * first messages after it came back. The order within a connection stays.
+ * Wraps a network with faults: events are delayed, replies in flight are lost when a link breaks, and so are the first
+ * requests after a reconnect. Order within a connection is preserved.
  */
 final class FaultyPeerNetwork implements PeerNetwork {
     private static final int MAX_DELAY_MILLIS = 5;
@@ -38,7 +38,7 @@ final class FaultyPeerNetwork implements PeerNetwork {
         return real.open(listen, self, late).map(links -> new FaultyPeerLinks(links, late));
     }
 
-    /** Something heard and not told yet. */
+    /** An event that has not been delivered yet. */
     private sealed interface Pending {
         record Received(PeerIdentity from, boolean isReply, Bytes payload) implements Pending {}
 

@@ -45,8 +45,8 @@ class HandshakeRulesTest {
         assertThat(HandshakeRules.respond(new Hello(NEWEST, worker("w1"), "w2"), W2, OLD, Optional.empty()))
                 .isEqualTo(new Rejection(
                         RejectReason.INCOMPATIBLE_VERSION,
-                        "worker w2 speaks protocol versions 3 to 4, worker w1 speaks versions 5 to 6: "
-                                + "upgrade one release at a time"));
+                        "worker w2 supports protocol versions 3 to 4, but worker w1 supports versions 5"
+                                + " to 6; upgrade one release at a time"));
     }
 
     @Test
@@ -68,7 +68,7 @@ class HandshakeRulesTest {
         Handshake answer = HandshakeRules.respond(new Hello(OLD, worker("w1"), "w3"), W2, OLD, Optional.empty());
         assertThat(answer)
                 .isEqualTo(new Rejection(
-                        RejectReason.WRONG_TARGET, "this is worker w2, not w3: an address is out of date or wrong"));
+                        RejectReason.WRONG_TARGET, "this is worker w2, not w3; the address is stale or wrong"));
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** One event loop for a test, and ways for the test's own thread to wait for what happens on it. */
+/** An event loop for tests, with blocking calls for the test thread. */
 final class Loop implements AutoCloseable {
     private static final long BOUND_SECONDS = 20;
 
@@ -57,7 +57,7 @@ final class Loop implements AutoCloseable {
         long giveUpAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOUND_SECONDS);
         while (!holds.getAsBoolean()) {
             if (System.nanoTime() - giveUpAt > 0) {
-                throw new AssertionError("This did not come to hold in " + BOUND_SECONDS + " s: " + what);
+                throw new AssertionError("Timed out after " + BOUND_SECONDS + " s waiting until " + what);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
@@ -80,7 +80,7 @@ final class Loop implements AutoCloseable {
         return ((ContextInternal) context).nettyEventLoop().inEventLoop();
     }
 
-    /** Something to close before the loop itself. */
+    /** Registers an action to run before the loop closes. */
     void closeFirst(Runnable closing) {
         first.add(closing);
     }

@@ -2,7 +2,7 @@ package io.quorate.server.peer;
 
 import java.util.Random;
 
-/** Processes that share a {@code Vertx} talk in memory. */
+/** Nodes that share a {@code Vertx} communicate in memory. */
 class MemoryPeerNetworkTest extends PeerNetworkContract {
     @Override
     PeerNetwork network(Loop onLoop) {

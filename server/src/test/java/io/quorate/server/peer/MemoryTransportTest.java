@@ -17,7 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two event loops, of which one may stand still. */
+/** Two event loops, one of which may be blocked. */
 class MemoryTransportTest {
     private static final Frame HALF = new Frame(
             Frame.Kind.REQUEST, Bytes.wrap(new byte[(int) PeerLimits.MAX_WAITING_BYTES / 2 - FrameCodec.HEADER_BYTES]));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** How the end of a connection is put into words. */
+/** The descriptions of connection failures. */
 class PeerConnectionTest {
     private static String reason(String message) {
         return PeerConnection.reason(new IOException(message));

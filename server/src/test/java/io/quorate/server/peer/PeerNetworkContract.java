@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every {@link PeerNetwork}. */
+/** The contract of every {@link PeerNetwork}. */
 abstract class PeerNetworkContract {
     final Loop loop = new Loop();
     private final PeerNetwork network = network(loop);

@@ -11,7 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 
-/** The other end of a connection in the test's own hands, byte by byte. */
+/** A peer on a plain socket, which lets a test send arbitrary bytes. */
 final class RawPeer implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
@@ -47,7 +47,7 @@ final class RawPeer implements AutoCloseable {
         return new HostPort("127.0.0.1", server.getLocalPort());
     }
 
-    /** Accepts a dialler and welcomes it. */
+    /** Accepts a connection and completes the handshake. */
     static RawPeer welcome(ServerSocket server, PeerIdentity self) {
         try {
             RawPeer peer = new RawPeer(server.accept());
@@ -60,7 +60,7 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
-    /** Dials, greets and takes the answer. */
+    /** Connects and completes the handshake. */
     static RawPeer linked(HostPort address, PeerIdentity self, String targetId) {
         RawPeer peer = dial(address);
         peer.send(FrameCodecTest.encoded(

@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When links over TCP are dialled again, seen with pauses between attempts that no test would outlast. */
+/** Tests which reconnects skip the backoff, by making the backoff longer than any test. */
 class ReconnectTest {
     private static final int NEVER_MILLIS = 600_000;
     private static final int SHORT_TICK_MILLIS = 20;

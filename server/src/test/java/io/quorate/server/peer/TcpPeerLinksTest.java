@@ -25,7 +25,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What holds beyond the contract of all networks, for links over TCP and in memory. */
+/** Behaviour beyond {@link PeerNetworkContract}, over both TCP and in-memory transports. */
 @ParameterizedClass(name = "in memory: {0}")
 @ValueSource(booleans = {false, true})
 class TcpPeerLinksTest {
@@ -179,7 +179,7 @@ class TcpPeerLinksTest {
             try (RawPeer gone = RawPeer.welcome(server, worker("gone"))) {
                 w1.await(LinkState.Disconnected.class, "gone", 1);
                 assertThat(w1.changes)
-                        .contains(new Change("gone", new LinkState.Disconnected("nothing was heard for 100 ms")));
+                        .contains(new Change("gone", new LinkState.Disconnected("no data received for 100 ms")));
                 gone.awaitClosed();
             }
         }

@@ -14,15 +14,13 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 
-/** A process with links, which remembers what it hears. */
+/** A node with peer links that records the events it receives. */
 final class TestPeer implements PeerEvents {
     static final UUID CLUSTER = new UUID(0xC1, 0xC1);
     static final HostPort ANY_PORT = new HostPort("127.0.0.1", 0);
 
-    /** A payload that arrived. */
     record Received(String from, boolean isReply, Bytes payload) {}
 
-    /** A link that changed. */
     record Change(String peerId, LinkState state) {}
 
     final List<Change> changes = new CopyOnWriteArrayList<>();
@@ -69,12 +67,12 @@ final class TestPeer implements PeerEvents {
         identity = next;
     }
 
-    /** Answers requests, on the loop. */
+    /** Sets the request handler, which runs on the event loop. */
     void onRequest(BiConsumer<PeerIdentity, Bytes> answer) {
         onRequest = answer;
     }
 
-    /** Forgets what arrived, in tests with very many messages. */
+    /** Stops recording messages, for tests that send very many. */
     void forgetMessages() {
         remembering = false;
     }
@@ -111,13 +109,12 @@ final class TestPeer implements PeerEvents {
         return Optional.ofNullable(loop.on(() -> links().stats()).get(peerId)).orElseThrow();
     }
 
-    /** Closes the links; fails when something was ever heard off the loop. */
+    /** Closes the links, and fails if any event arrived off the event loop. */
     void close() {
         loop.await(() -> links().close().onComplete(_ -> requireLoop()));
         assertThat(strayed).isFalse();
     }
 
-    /** What has arrived so far. */
     List<Received> heard() {
         return List.copyOf(heard);
     }
@@ -140,12 +137,12 @@ final class TestPeer implements PeerEvents {
 
     void await(Class<? extends LinkState> kind, String peerId, long times) {
         Loop.eventually(
-                kind.getSimpleName() + " of " + peerId + " " + times + " times, seen was " + changes,
+                kind.getSimpleName() + " of " + peerId + " occurs " + times + " times; events so far: " + changes,
                 () -> count(kind, peerId) >= times);
     }
 
     void awaitHeard(int messages) {
-        Loop.eventually(messages + " messages heard", () -> heard.size() >= messages);
+        Loop.eventually(messages + " messages are received", () -> heard.size() >= messages);
     }
 
     @Override

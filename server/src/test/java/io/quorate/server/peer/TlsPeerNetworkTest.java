@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links between processes with certificates of their own, where TLS is required. */
+/** Runs the contract with mTLS required. */
 class TlsPeerNetworkTest extends PeerNetworkContract {
     @TempDir
     private static Path directory;

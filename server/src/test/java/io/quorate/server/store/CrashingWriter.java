@@ -11,16 +11,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** A process that writes the steps of a seed until it is killed, and says after each sync how many it has done. */
+/** A process that applies seeded random steps until it is killed, and prints the step count after each sync. */
 final class CrashingWriter {
     static final int PARTITION = 7;
     private static final int STEPS_PER_SYNC = 3;
 
     private CrashingWriter() {}
 
-    /**
-     * @param args which store, folder, seed
-     */
+    /** Arguments: the storage engine, the directory and the seed. */
     public static void main(String[] args) throws Exception {
         PrintStream progress = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         ReplicaModel model = new ReplicaModel(PARTITION, Long.parseLong(args[2]));

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What holds for the records that expire in every {@link KeyValueStore}. */
+/** The expiry contract of every {@link KeyValueStore}. */
 abstract class ExpiryContract extends SpaceContract {
     private static final int ALL = 1_000;
     private static final Expiries NONE = new Expiries(List.of(), Record.NEVER);

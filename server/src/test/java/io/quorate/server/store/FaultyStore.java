@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A store whose disk fails on demand, before anything was changed; thread-safe as the store behind it. */
+/** Wraps a store with injected I/O errors, thrown before anything is changed. As thread-safe as the wrapped store. */
 final class FaultyStore implements KeyValueStore {
     /** The calls that can fail. */
     enum Call {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The faulty store keeps the contract while it has no fault, and fails as a broken disk does. */
+/** Runs the contract without faults, and checks that injected faults behave like disk errors. */
 class FaultyStoreTest extends KeyValueStoreContract {
     private MemoryStore inner = new MemoryStore();
 

@@ -33,12 +33,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every {@link KeyValueStore}. */
+/** The contract of every {@link KeyValueStore}. */
 public abstract class KeyValueStoreContract extends SnapshotContract {
-    /**
-     * The digests of an empty partition and of that in {@link #digestIsTheSameInEveryStoreAndRelease}, which never
-     * change.
-     */
+    /** Golden digests of an empty partition and of the one in {@link #digestIsTheSameInEveryStoreAndRelease}. */
     private static final long EMPTY_DIGEST = 0xe3b0c44298fc1c14L;
 
     private static final long GOLDEN_DIGEST = -8_302_825_131_006_256_822L;
@@ -323,7 +320,7 @@ public abstract class KeyValueStoreContract extends SnapshotContract {
     void theStoreMatchesTheModelThroughRandomStepsAndCrashes() throws Exception {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Random random = new Random(seed);
-            // Partitions of their own, in the same store, for each seed.
+            // Each seed uses its own partitions in the same store.
             List<ReplicaModel> models = List.of(
                     new ReplicaModel(3 * seed, seed),
                     new ReplicaModel(3 * seed + 1, seed),

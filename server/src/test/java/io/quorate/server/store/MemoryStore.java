@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A store in memory that forgets in a crash what was not synced; thread-safe. */
+/** An in-memory store that loses unsynced writes in a crash. Thread-safe. */
 final class MemoryStore implements KeyValueStore {
     private record Replica(ReplicaMeta meta, NavigableMap<SpaceKey, Record> records) {
         Replica copy() {
@@ -40,7 +40,7 @@ final class MemoryStore implements KeyValueStore {
         sync();
     }
 
-    /** The store that a start after a crash finds. */
+    /** Returns the store as a restart after a crash would find it. */
     synchronized MemoryStore afterCrash() {
         NavigableMap<Integer, Replica> survived = new TreeMap<>();
         durable.forEach((partition, replica) -> survived.put(partition, replica.copy()));

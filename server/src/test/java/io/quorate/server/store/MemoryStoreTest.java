@@ -3,7 +3,6 @@ package io.quorate.server.store;
 import io.quorate.core.port.KeyValueStore;
 import java.nio.file.Path;
 
-/** The store in memory keeps the contract. */
 class MemoryStoreTest extends KeyValueStoreContract {
     @Override
     protected KeyValueStore open(Path directory) {

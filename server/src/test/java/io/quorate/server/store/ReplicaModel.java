@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What one partition of a store should hold after each of a seed's steps: batches, snapshots and deletions. */
+/** Models the expected content of one partition after each seeded step: a batch, a snapshot or a deletion. */
 final class ReplicaModel {
     private static final int KEYS = 40;
     private static final int MAX_CHANGES = 12;
@@ -37,13 +37,13 @@ final class ReplicaModel {
         this.random = new Random(seed * 31 + partition);
     }
 
-    /** Draws another step and applies it to the store. */
+    /** Generates the next step and applies it to the store. */
     void step(KeyValueStore store) {
         think();
         steps.getLast().action().accept(store);
     }
 
-    /** Draws another step. */
+    /** Generates the next step without applying it. */
     void think() {
         int choice = random.nextInt(100);
         if (steps.isEmpty() || !meta().present()) {
@@ -125,20 +125,20 @@ final class ReplicaModel {
         return steps.size();
     }
 
-    /** Everything so far has to survive a crash. */
+    /** Marks all steps so far as durable. */
     void synced() {
         durable = steps.size();
     }
 
-    /** Everything up to the step has to survive a crash. */
+    /** Marks the steps up to this one as durable. */
     void synced(int step) {
         durable = step;
     }
 
     /**
-     * Checks a store after a crash and does the lost steps again.
+     * Checks a store after a crash and replays the lost steps.
      *
-     * @param exact whether the records are those of the meta; otherwise some may be of later steps already
+     * @param exact whether the records must match the meta; otherwise some may come from later steps
      */
     void checkAndRepeat(KeyValueStore store, boolean exact) {
         ReplicaMeta found = store.replicas().get(partition);

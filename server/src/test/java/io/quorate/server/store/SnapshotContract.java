@@ -24,7 +24,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What holds for the snapshots of every {@link KeyValueStore}. */
+/** The snapshot contract of every {@link KeyValueStore}. */
 abstract class SnapshotContract extends ExpiryContract {
     @Test
     void aSnapshotIsSplitIntoChunksOfTheRequestedSize() {

@@ -29,12 +29,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What holds for the spaces of every {@link KeyValueStore}. */
+/** The key space contract of every {@link KeyValueStore}. */
 abstract class SpaceContract extends StoreFixture {
-    /**
-     * The digest of the partition in {@link #theDigestOfWhatIsRememberedIsTheSameInEveryStoreAndRelease}, which never
-     * changes.
-     */
+    /** The golden digest of a partition with an idempotency record. */
     private static final long GOLDEN_DIGEST = 1_746_795_278_995_446_998L;
 
     private static final Record ONE = record(1, "one");

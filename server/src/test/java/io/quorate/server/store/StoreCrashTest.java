@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kills processes in the middle of what they do and opens what they leave. */
+/** Kills a writing process and checks the store that it leaves behind. */
 class StoreCrashTest {
     /** More steps than a process does between two reports. */
     private static final int STEPS_BEYOND = 20;
@@ -33,7 +33,7 @@ class StoreCrashTest {
         try (BufferedReader progress = writer.inputReader()) {
             for (int reports = 5 + random.nextInt(60); reports > 0; reports--) {
                 String line = progress.readLine();
-                assertThat(line).as("the writer ended").isNotNull();
+                assertThat(line).as("the writer is still running").isNotNull();
                 reported = Integer.parseInt(line);
             }
             writer.destroyForcibly().waitFor();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store for each test, and the store that a start after a crash finds. */
+/** Opens a store for each test and simulates crashes. */
 @SuppressWarnings("NullAway.Init")
 abstract class StoreFixture {
     @TempDir
@@ -16,13 +16,13 @@ abstract class StoreFixture {
     private Path current;
     private int starts;
 
-    /** The store of a first start in the folder. */
+    /** Opens a new store in the directory. */
     protected abstract KeyValueStore open(Path directory) throws Exception;
 
-    /** The store of a start after a crash of this one, which is closed afterwards. */
+    /** Closes the store and returns what a restart after a crash would find. */
     protected abstract KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception;
 
-    /** Whether a crash leaves exactly what some meta stood for, and not some later changes too. */
+    /** Whether the records after a crash always match the meta, without any later changes. */
     protected boolean isExactAfterCrash() {
         return true;
     }
@@ -38,7 +38,7 @@ abstract class StoreFixture {
         store.close();
     }
 
-    /** Replaces the store by the one that a start after a crash finds. */
+    /** Replaces the store with the result of a crash and restart. */
     final void crash() throws Exception {
         starts++;
         Path copy = directory.resolve("store" + starts);

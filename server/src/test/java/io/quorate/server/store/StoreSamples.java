@@ -85,7 +85,7 @@ public final class StoreSamples {
         return new StoredChange(Space.IDEMPOTENCY, key(id), Optional.empty());
     }
 
-    /** Everything that the store answers of clients' keys in the partition, key by key. */
+    /** Reads all client keys of the partition with point reads. */
     public static NavigableMap<Bytes, Record> content(KeyValueStore store, int partition) {
         NavigableMap<Bytes, Record> content = new TreeMap<>();
         for (Bytes key : keysFrom(store, partition, Bytes.EMPTY, ALL)) {
@@ -94,7 +94,7 @@ public final class StoreSamples {
         return content;
     }
 
-    /** Everything of all spaces, as a snapshot has it. */
+    /** Reads the records of all spaces from a snapshot. */
     public static NavigableMap<SpaceKey, Record> everything(KeyValueStore store, int partition) {
         NavigableMap<SpaceKey, Record> everything = new TreeMap<>();
         try (SnapshotSource source = store.openSnapshot(partition)) {
@@ -107,7 +107,7 @@ public final class StoreSamples {
         return everything;
     }
 
-    /** The records under their keys in the space of clients' keys. */
+    /** Qualifies the keys with the client key space. */
     public static NavigableMap<SpaceKey, Record> ofClients(Map<Bytes, Record> content) {
         NavigableMap<SpaceKey, Record> records = new TreeMap<>();
         content.forEach((key, record) -> records.put(new SpaceKey(Space.KEYS, key), record));
@@ -151,7 +151,7 @@ public final class StoreSamples {
         sink.install(meta);
     }
 
-    /** The expiries that a store with these records has to answer. */
+    /** The expected expiries of a store with these records. */
     static Expiries expiries(Map<SpaceKey, Record> records, long logTimeMillis, int limit) {
         return Expiries.among(
                 records.entrySet().stream()
@@ -163,14 +163,14 @@ public final class StoreSamples {
                 limit);
     }
 
-    /** The digest that a store with these records has to answer. */
+    /** The expected digest of a store with these records. */
     public static long digest(NavigableMap<SpaceKey, Record> records) {
         ContentDigest digest = new ContentDigest();
         records.forEach((at, record) -> digest.add(at.space(), at.key(), RecordCodecV1.encode(record)));
         return digest.value();
     }
 
-    /** The folder as a process that dies now would leave it. */
+    /** Copies the directory as a killed process would leave it. */
     public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot goes from a store of one kind to a store of the other without a loss. */
+/** Snapshots transfer between storage engines without loss. */
 class StoreTransferTest {
     private static final int RECORDS = 300;
 

@@ -174,8 +174,8 @@ class NodeTlsTest {
 
         assertThatThrownBy(() -> NodeTls.with(directory, Optional.empty()))
                 .isInstanceOf(InvalidCertificateException.class)
-                .hasMessageContaining("tls.key holds")
-                .hasMessageContaining("has to");
+                .hasMessageContaining("tls.key contains")
+                .hasMessageContaining("It must");
     }
 
     @Test

@@ -174,7 +174,7 @@ class PemFilesTest {
                 pem("RSA PRIVATE KEY", new byte[48])
                         .replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n"))) {
             assertThatThrownBy(() -> PemFiles.privateKey(file(text)))
-                    .hasMessageContainingAll("holds an encrypted private key", "openssl pkey");
+                    .hasMessageContainingAll("contains an encrypted private key", "openssl pkey");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Folders with certificates of one authority. */
+/** Issues test certificates from one CA. */
 public final class TestCertificates {
     private static final Duration LIFE = Duration.ofDays(60);
 
@@ -24,7 +24,7 @@ public final class TestCertificates {
         }
     }
 
-    /** A new folder with the certificate of a part. */
+    /** Creates a directory with a certificate for the subject. */
     public Path directory(Subject whom) {
         return directory(whom, authority);
     }
@@ -39,12 +39,11 @@ public final class TestCertificates {
         }
     }
 
-    /** A part with a certificate of its own. */
     public NodeTls encryption(Subject whom) {
         return encryption(whom, this);
     }
 
-    /** A part that trusts this authority, and has a certificate of another one. */
+    /** Returns TLS state that trusts this CA but presents a certificate from the signer's CA. */
     public NodeTls encryption(Subject whom, TestCertificates signer) {
         try {
             return NodeTls.with(directory(whom, signer.authority), Optional.empty());

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A worker without news says so in few words, to a controller that knows the rest. */
+/** An idle worker sends compact heartbeats to a controller that already has its state. */
 class CompactHeartbeatsTest {
     private static final UUID CLUSTER = new UUID(1, 2);
     private static final UUID DISK = new UUID(3, 4);
@@ -75,7 +75,7 @@ class CompactHeartbeatsTest {
                 Watermark.NONE);
     }
 
-    /** A request of the worker is answered, and the controller's word on the link arrives. */
+    /** Completes an HTTP heartbeat and delivers the controller's acknowledgement on the peer link. */
     private void requestAnswered(long sequence) {
         controller.record(heartbeat(sequence, List.of()), heardAs(sequence, false));
         assertThat(worker.acknowledged("c1", (Message.HeartbeatAck) toWorker.removeLast()))

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests between processes with certificates and without. */
+/** Requests between nodes with and without certificates. */
 class SecureLinksTest {
     private static final Subject C1 = new Subject(Kind.CONTROLLER, "c1");
     private static final Subject W1 = new Subject(Kind.WORKER, "w1");
@@ -56,7 +56,7 @@ class SecureLinksTest {
         return links(Optional.of(certified.encryption(W1)), W1, strict);
     }
 
-    /** A process that tells who asks it. */
+    /** Starts a server that responds with the caller's identity. */
     private int process(SecureLinks links) {
         return process(
                 links, pipeline -> Subject.at(pipeline).map(Subject::toString).orElse("nobody"));
@@ -86,7 +86,7 @@ class SecureLinksTest {
         return new NodeHttpClient(vertx, dialling, 5_000, 1_000);
     }
 
-    /** Asks on a connection of its own. */
+    /** Sends a request on a new connection. */
     private String ask(NodeHttpClient upstream, String address) {
         CompletableFuture<Result> answer = new CompletableFuture<>();
         NodeHttpClient.Request request =
@@ -114,8 +114,8 @@ class SecureLinksTest {
         int c1 = process(links(Optional.empty(), C1, false));
 
         assertThat(ask(w1(false).controllers(), "http://127.0.0.1:" + c1)).isEqualTo("nobody");
-        assertThat(ask(w1(false).controllers(), "https://127.0.0.1:" + c1)).contains("does not speak TLS");
-        assertThat(ask(w1(true).controllers(), "http://127.0.0.1:" + c1)).contains("does not speak TLS");
+        assertThat(ask(w1(false).controllers(), "https://127.0.0.1:" + c1)).contains("does not support it");
+        assertThat(ask(w1(true).controllers(), "http://127.0.0.1:" + c1)).contains("does not support it");
     }
 
     @Test
@@ -124,9 +124,9 @@ class SecureLinksTest {
         NodeTls foreign = new TestCertificates(directory).encryption(C1);
         String stranger = "http://127.0.0.1:" + process(links(Optional.of(foreign), C1, false));
 
-        assertThat(ask(w1(true).controllers(), worker)).contains("its certificate is for worker w1");
+        assertThat(ask(w1(true).controllers(), worker)).contains("the peer's certificate is for worker w1");
         assertThat(ask(w1(true).nodes(), worker)).isEqualTo("worker w1");
-        assertThat(ask(w1(true).controllers(), stranger)).contains("of no authority in ca.crt");
+        assertThat(ask(w1(true).controllers(), stranger)).contains("not signed by a CA in ca.crt");
     }
 
     @Test
@@ -135,7 +135,7 @@ class SecureLinksTest {
         NodeTls foreign = certified.encryption(W1, new TestCertificates(directory));
 
         assertThat(ask(links(Optional.of(foreign), W1, true).controllers(), c1))
-                .contains("it refuses the certificate of this process");
+                .contains("the peer rejected this node's certificate");
     }
 
     @Test
@@ -149,7 +149,7 @@ class SecureLinksTest {
     void aNodeWithoutACertificateDoesNotStartIfTlsIsRequired() {
         assertThatThrownBy(() -> links(Optional.empty(), W1, true))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("set TLS_DIR");
+                .hasMessageContaining("Set TLS_DIR");
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a node are durable, and other accounts cannot read them. */
+/** A node's files are durable, and other users cannot read them. */
 class StoredFilesTest {
     @TempDir
     Path directory;

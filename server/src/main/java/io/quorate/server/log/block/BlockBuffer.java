@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.server.log.disk.SegmentFile;
 import java.nio.ByteBuffer;
 
-/** An aligned buffer outside the heap in which one block is put together. */
+/** An aligned off-heap buffer in which one block is assembled. */
 public final class BlockBuffer {
     private static final byte[] ZEROS = new byte[SegmentFile.ALIGNMENT_BYTES];
 
@@ -17,7 +17,7 @@ public final class BlockBuffer {
         reset(0);
     }
 
-    /** Empties it; the next record will have this sequence number. */
+    /** Empties the buffer; the next record gets {@code firstSequence}. */
     public void reset(long firstSequence) {
         this.firstSequence = firstSequence;
         recordCount = 0;
@@ -33,7 +33,7 @@ public final class BlockBuffer {
         recordCount++;
     }
 
-    /** Takes over the records of a block read from disk, its payload beginning at an offset. */
+    /** Replaces the content with the payload, at {@code offset}, of a block that was read from disk. */
     public void copyPayload(BlockHeader header, ByteBuffer source, int offset) {
         reset(header.firstSequence());
         bytes.put(source.slice(offset, header.payloadBytes()));
@@ -69,7 +69,7 @@ public final class BlockBuffer {
         return bytes.capacity();
     }
 
-    /** The finished block from its first byte to its last. The buffer holds it until it is reset. */
+    /** Writes the header and padding and returns the complete block, which is valid until the next reset. */
     public ByteBuffer seal(long segmentId, long logId, long number, long durableNumber) {
         int payloadBytes = payloadBytes();
         int checksum = BlockPrefix.checksum(bytes, BlockFormatV1.HEADER_BYTES, payloadBytes);

@@ -6,13 +6,23 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Version 1 of the format of a block.
+ * Version 1 of the log block format. Integers are big-endian.
+ * <pre>
+ * offset  size  field
+ *      0    20  {@link BlockPrefix}
+ *     20     8  log ID
+ *     28     8  block number
+ *     36     8  number of the last durable block
+ *     44     8  sequence number of the first record
+ *     52     4  record count
+ *     56     4  payload length
+ *     60     4  CRC32C of the payload
+ *     64     4  CRC32C of bytes 0 to 63
+ *     68        payload: for each record, its length (4) and its bytes
+ *               zero padding to a multiple of 4 KiB
+ * </pre>
  *
- * <p>Behind the {@link BlockPrefix}: identity (8), number (8), durable number (8), first sequence (8), record count (4),
- * payload length (4), CRC32C of the payload (4), CRC32C of everything before it (4). Then the payload: each record as
- * its length (4) and its bytes. Then zeros up to a multiple of 4 KiB. Big-endian.
- *
- * <p>The header has a checksum of its own and lies in one sector: a block whose payload is lost still proves that the
+ * <p>The header has its own checksum and fits in one sector, so a block with a lost payload still proves that the
  * blocks before it were durable.
  */
 public final class BlockFormatV1 {
@@ -33,12 +43,11 @@ public final class BlockFormatV1 {
 
     private BlockFormatV1() {}
 
-    /** What a block with a single record takes on disk. */
+    /** The on-disk size of a block with a single record. */
     public static int blockBytesFor(int recordBytes) {
         return SegmentFile.aligned(HEADER_BYTES + FRAME_BYTES + recordBytes);
     }
 
-    /** Writes the header at the start of a block. */
     static void writeHeader(BlockHeader header, ByteBuffer block) {
         new BlockPrefix(VERSION, header.segmentId()).write(block, 0);
         block.putLong(LOG_ID, header.logId());
@@ -51,7 +60,7 @@ public final class BlockFormatV1 {
         block.putInt(HEADER_CHECKSUM, BlockPrefix.checksum(block, 0, HEADER_CHECKSUM));
     }
 
-    /** The header at an offset, or null when there is none of this version or it is damaged. */
+    /** Returns the header at an offset, or null if it is absent, corrupt or of another version. */
     static @Nullable public BlockHeader readHeader(ByteBuffer source, int offset) {
         BlockPrefix prefix = BlockPrefix.read(source, offset);
         if (prefix == null
@@ -71,18 +80,17 @@ public final class BlockFormatV1 {
         return header.payloadBytes() >= 0 && header.payloadBytes() <= MAX_PAYLOAD_BYTES ? header : null;
     }
 
-    /** Whether the payload of a block that begins at an offset is the one that its header was written for. */
+    /** Whether the payload of the block at an offset matches the checksum in its header. */
     public static boolean payloadIntact(BlockHeader header, ByteBuffer source, int offset) {
         return BlockPrefix.checksum(source, offset + HEADER_BYTES, header.payloadBytes()) == header.payloadChecksum();
     }
 
-    /** Adds a record to a payload. */
     static void writeRecord(Bytes record, ByteBuffer payload) {
         payload.putInt(record.length());
         record.putTo(payload);
     }
 
-    /** Hands out the records of an intact block in order. */
+    /** Passes the records of a valid block to the visitor, in order. */
     public static void readRecords(BlockHeader header, ByteBuffer source, int offset, RecordVisitor visitor) {
         ByteBuffer payload = source.slice(offset + HEADER_BYTES, header.payloadBytes());
         for (int i = 0; i < header.recordCount(); i++) {

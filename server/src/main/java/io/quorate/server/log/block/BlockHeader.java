@@ -3,16 +3,15 @@ package io.quorate.server.log.block;
 import io.quorate.server.log.disk.SegmentFile;
 
 /**
- * What a block says about itself.
+ * The header of a log block; see {@link BlockFormatV1}.
  *
- * @param segmentId the use of the segment in which it was written
- * @param logId the random number of the log that it belongs to
- * @param number its place in the log, from 1 without a gap over all segments
- * @param durableNumber the block up to which everything was known durable when this one was written
- * @param firstSequence the sequence number of its first record, or of the next one when it has none
- * @param recordCount how many records it holds
- * @param payloadBytes their length with framing
- * @param payloadChecksum the CRC32C of these bytes
+ * @param segmentId the segment that the block was written to
+ * @param logId the random ID of the log
+ * @param number the block's position in the log: consecutive from 1, across segments
+ * @param durableNumber the last block known to be durable when this one was written
+ * @param firstSequence the sequence number of the first record, or of the next record if the block is empty
+ * @param payloadBytes the size of the records, including their length prefixes
+ * @param payloadChecksum the CRC32C of the payload
  */
 public record BlockHeader(
         long segmentId,
@@ -23,7 +22,7 @@ public record BlockHeader(
         int recordCount,
         int payloadBytes,
         int payloadChecksum) {
-    /** The last record in it, or the last one before it when it has none. */
+    /** The last record in this block, or the preceding record if the block is empty. */
     public long lastSequence() {
         return firstSequence + recordCount - 1;
     }

@@ -5,11 +5,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first 20 bytes of a block, the same in every version of the format: magic (4), version (1), zeros (3), use number
- * (8), CRC32C of these (4), big-endian. They tell a block of another version from damage.
- *
- * @param version the version of the format of the whole block
- * @param segmentId the use of the segment in which it was written
+ * The first 20 bytes of a block. They are the same in every format version, so that an unsupported version can be
+ * distinguished from corruption. Integers are big-endian.
+ * <pre>
+ * offset  size  field
+ *      0     4  magic "QLOG"
+ *      4     1  format version of the block
+ *      5     3  zero
+ *      8     8  segment ID
+ *     16     4  CRC32C of bytes 0 to 15
+ * </pre>
  */
 public record BlockPrefix(int version, long segmentId) {
     static final int BYTES = 20;
@@ -24,7 +29,7 @@ public record BlockPrefix(int version, long segmentId) {
         target.putInt(offset + CHECKED_BYTES, checksum(target, offset, CHECKED_BYTES));
     }
 
-    /** Reads the prefix at an offset, or null when no block begins there. */
+    /** Returns the prefix at an offset, or null if no block starts there. */
     static @Nullable public BlockPrefix read(ByteBuffer source, int offset) {
         if (source.getInt(offset) != MAGIC
                 || source.getInt(offset + CHECKED_BYTES) != checksum(source, offset, CHECKED_BYTES)) {
@@ -33,7 +38,7 @@ public record BlockPrefix(int version, long segmentId) {
         return new BlockPrefix(source.get(offset + 4) & 0xFF, source.getLong(offset + 8));
     }
 
-    /** The CRC32C of a part of a buffer, without moving its position. */
+    /** Returns the CRC32C of a range without moving the buffer's position. */
     static int checksum(ByteBuffer source, int offset, int length) {
         CRC32C crc = new CRC32C();
         crc.update(source.slice(offset, length));

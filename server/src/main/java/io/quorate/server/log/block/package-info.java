@@ -1,8 +1,7 @@
 /**
- * The format of the log's blocks, the units in which it is written and read back.
- *
- * <p>A {@link io.quorate.server.log.block.BlockBuffer} collects records and seals them into a block; {@link
- * io.quorate.server.log.block.BlockFormatV1} reads a block's header, checks its payload and hands out its records.
+ * The block format of the log. A block is the unit of writing and checksumming: {@link
+ * io.quorate.server.log.block.BlockBuffer} assembles one, and {@link io.quorate.server.log.block.BlockFormatV1} defines
+ * and reads the layout.
  */
 @NullMarked
 package io.quorate.server.log.block;

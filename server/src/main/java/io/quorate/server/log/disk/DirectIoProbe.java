@@ -10,19 +10,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out by trying whether a file system takes aligned writes that go around the page cache. */
+/** Tests whether a file system supports direct I/O. */
 final class DirectIoProbe {
     private static final String NAME = "direct-probe.tmp";
 
     /**
-     * The option that makes a file's reads and writes go around the page cache. It is the JDK's own and not part of Java
-     * SE, so it is looked up by name: a runtime without the module jdk.unsupported still works, through the cache.
+     * The {@code O_DIRECT} option. It is not part of Java SE, so it is looked up by name: a runtime without the module
+     * jdk.unsupported falls back to buffered I/O.
      */
     private static final Optional<OpenOption> DIRECT = find();
 
     private DirectIoProbe() {}
 
-    /** The option to open the log's files with, if it works in this folder. */
+    /** Returns the direct I/O option if it works in this directory. */
     static Optional<OpenOption> workingIn(Path directory) throws IOException {
         return DIRECT.isPresent() && works(directory, DIRECT.get()) ? DIRECT : Optional.empty();
     }

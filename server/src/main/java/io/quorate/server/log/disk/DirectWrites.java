@@ -1,9 +1,9 @@
 package io.quorate.server.log.disk;
 
-/** Whether blocks go around the operating system's page cache. */
+/** Whether the log uses direct I/O, which bypasses the page cache. */
 public enum DirectWrites {
-    /** When the file system allows it. */
+    /** If the file system supports it. */
     WHEN_POSSIBLE,
-    /** Never: every block is written through the cache and then forced. */
+    /** Blocks are written through the page cache and then synced. */
     NEVER
 }

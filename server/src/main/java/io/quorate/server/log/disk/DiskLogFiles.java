@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A log's folder on a real disk. */
+/** The log directory on a real file system. */
 public final class DiskLogFiles implements LogFiles {
     private final Path directory;
     private final FileStore store;
@@ -31,14 +31,14 @@ public final class DiskLogFiles implements LogFiles {
         this.synchronousWrites = synchronousWrites;
     }
 
-    /** Makes the folder if it is not there and finds out how it can be written to. */
+    /** Creates the directory if necessary and probes it for direct I/O. */
     public static DiskLogFiles in(Path directory, DirectWrites writes) throws IOException {
         return in(directory, writes, System.getProperty("os.name"));
     }
 
     /**
-     * Only on Linux does a write with {@code O_DSYNC} flush the drive's cache. macOS does that for {@code F_FULLFSYNC}
-     * alone, which the JDK issues in {@link FileChannel#force}, so every other system gets that call.
+     * An {@code O_DSYNC} write flushes the drive cache only on Linux. macOS requires {@code F_FULLFSYNC}, which the JDK
+     * issues in {@link FileChannel#force}, so all other systems use that call.
      */
     static DiskLogFiles in(Path directory, DirectWrites writes, String operatingSystem) throws IOException {
         Path absolute = Directories.create(directory.toAbsolutePath());
@@ -70,7 +70,7 @@ public final class DiskLogFiles implements LogFiles {
         return new DiskSegmentFile(channel(name, options), synchronousWrites);
     }
 
-    /** Filled through the page cache or around it like the blocks later on, but synced once instead of at each write. */
+    /** Opens without {@code O_DSYNC}, so that zero-filling needs only one sync at the end. */
     @Override
     public SegmentFile create(String name) throws IOException {
         Files.deleteIfExists(directory.resolve(name));
@@ -108,12 +108,11 @@ public final class DiskLogFiles implements LogFiles {
         return FileChannel.open(directory.resolve(name), all);
     }
 
-    /** A log file on a real disk. */
     private static final class DiskSegmentFile implements SegmentFile {
         private final FileChannel channel;
         private final boolean writesAreDurable;
 
-        /** {@code writesAreDurable}: the channel was opened so that a write returns when it is on disk. */
+        /** {@code writesAreDurable} is true if the channel was opened with {@code O_DSYNC}. */
         DiskSegmentFile(FileChannel channel, boolean writesAreDurable) {
             this.channel = channel;
             this.writesAreDurable = writesAreDurable;

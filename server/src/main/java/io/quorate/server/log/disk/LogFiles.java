@@ -4,28 +4,26 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The folder that holds a log's files. Opening is allowed from any thread; whatever changes names comes from one thread
- * at a time.
+ * The directory that holds the log's files. Any thread may open files; only one thread at a time may create, rename or
+ * delete them.
  */
 public interface LogFiles {
-    /** The names of everything in the folder. */
     List<String> names() throws IOException;
 
-    /** Opens an existing file for reading and for block writes in place. */
+    /** Opens an existing file for reading and in-place writes. */
     SegmentFile open(String name) throws IOException;
 
-    /** Makes a new, empty file that is going to be filled; an existing one is an error. */
+    /** Creates an empty file, replacing any existing file of that name. */
     SegmentFile create(String name) throws IOException;
 
-    /** Gives a file another name, at once or not at all. */
+    /** Renames a file atomically. */
     void rename(String name, String newName) throws IOException;
 
-    /** Removes a file. */
     void delete(String name) throws IOException;
 
-    /** When it returns, all changes of names survive a crash; until then a crash may undo any of them. */
+    /** Makes all creations, renames and deletions durable. Until then a crash may undo any of them. */
     void sync() throws IOException;
 
-    /** The bytes that the file system still has for this process, or -1 when it does not say. */
+    /** The usable space of the file system, or -1 if unknown. */
     long freeBytes();
 }

@@ -4,28 +4,27 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The names of a log's files. Any other file in the folder is left alone. */
+/** The log's file names. Other files in the directory are ignored. */
 public final class SegmentNames {
     private static final Pattern NUMBERED = Pattern.compile("(segment|spare|filling)-(\\d{16})\\.log");
 
     private SegmentNames() {}
 
-    /** The name of a segment of the log in a use of its file. */
     public static String segment(long segmentId) {
         return numbered("segment", segmentId);
     }
 
-    /** The name of a file that is out of use, after its last use; its content does not count. */
+    /** A recycled file, named after its last segment ID. Its content is ignored. */
     public static String spare(long segmentId) {
         return numbered("spare", segmentId);
     }
 
-    /** The name of a file that is still being filled. */
+    /** A file that is still being zero-filled. */
     public static String filling(long segmentId) {
         return numbered("filling", segmentId);
     }
 
-    /** The uses of all names of one kind, ascending. */
+    /** Returns the IDs of the segment files, in ascending order. */
     public static List<Long> segments(List<String> names) {
         return ids("segment", names);
     }
@@ -38,7 +37,7 @@ public final class SegmentNames {
         return ids("filling", names);
     }
 
-    /** A use number greater than every one that a name speaks of. */
+    /** Returns an ID higher than any in these names. */
     public static long nextSegmentId(List<String> names) {
         return 1
                 + names.stream()

@@ -3,22 +3,22 @@ package io.quorate.server.peer.frame;
 import io.quorate.api.Bytes;
 import java.util.Optional;
 
-/** One unit of a peer connection. */
+/** The unit of transmission on a peer connection. */
 public record Frame(Kind kind, Bytes payload) {
 
-    /** What a frame carries; the codes are part of the wire format. */
+    /** The frame type. The codes are part of the wire format. */
     public enum Kind {
-        /** The dialler's greeting. */
+        /** Opens the handshake. */
         HELLO(1),
-        /** The acceptor's answer when they will talk. */
+        /** Accepts the handshake. */
         WELCOME(2),
-        /** The acceptor's answer when they will not. */
+        /** Rejects the handshake. */
         REJECTION(3),
-        /** A sign of life, without a payload. */
+        /** A keepalive without a payload. */
         PING(4),
-        /** A message from the one who dialled. */
+        /** A message from the initiator. */
         REQUEST(5),
-        /** A message from the one who accepted. */
+        /** A message from the acceptor. */
         REPLY(6);
 
         private static final Kind[] ALL = values();

@@ -5,10 +5,17 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a frame.
+ * The frame format. Integers are big-endian.
+ * <pre>
+ * offset  size  field
+ *      0     4  payload length
+ *      4     1  {@link Frame.Kind} code
+ *      5     1  protocol version
+ *      6     4  CRC32C of bytes 0 to 5 and the payload
+ *     10        payload
+ * </pre>
  *
- * <p>Big-endian: payload length (4), kind (1), version (1), CRC32C of those six bytes and the payload (4), payload.
- * Handshake frames carry {@link #HANDSHAKE_VERSION} for ever, all others the version that the handshake agreed on.
+ * <p>Handshake frames always carry {@link #HANDSHAKE_VERSION}; all others carry the negotiated version.
  */
 public final class FrameCodec {
     public static final int HEADER_BYTES = 10;
@@ -20,12 +27,10 @@ public final class FrameCodec {
 
     private FrameCodec() {}
 
-    /** The encoded size of a frame. */
     public static int sizeBytes(Frame frame) {
         return HEADER_BYTES + frame.payload().length();
     }
 
-    /** The encoded size of frames together. */
     public static int sizeBytes(List<Frame> frames) {
         int sizeBytes = 0;
         for (Frame frame : frames) {
@@ -34,7 +39,6 @@ public final class FrameCodec {
         return sizeBytes;
     }
 
-    /** Appends a frame. */
     public static void encode(Frame frame, int version, ByteBuf out) {
         int length = frame.payload().length();
         out.ensureWritable(HEADER_BYTES + length);
@@ -51,7 +55,6 @@ public final class FrameCodec {
         out.writerIndex(body + length);
     }
 
-    /** The checksum of a frame whose header and payload have been read apart. */
     static int checksum(byte[] header, byte[] payload) {
         CRC32C checksum = new CRC32C();
         checksum.update(header, 0, CHECKSUM_OFFSET);

@@ -6,13 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Puts the frames of one connection together again from pieces of any size.
+ * Reassembles the frames of one connection from chunks of any size.
  *
- * <p>Give it a piece with {@link #add}, then take frames with {@link #next} until it needs more. After the first bad
- * frame nothing can be read any more. It holds no more than one piece and one payload. Not thread-safe.
+ * <p>Call {@link #add}, then {@link #next} until it needs more data. An invalid frame fails the decoder permanently. It
+ * buffers at most one chunk and one payload. Not thread-safe.
  */
 public final class FrameDecoder {
-    /** What {@link #next} found. */
     public sealed interface Decoded {
         record Complete(Frame frame) implements Decoded {}
 
@@ -36,27 +35,25 @@ public final class FrameDecoder {
     private int version = FrameCodec.HANDSHAKE_VERSION;
     private int maxPayloadBytes;
 
-    /** Reads frames of the handshake, of at most so many bytes of payload. */
     public FrameDecoder(int maxHandshakeBytes) {
         maxPayloadBytes = maxHandshakeBytes;
     }
 
-    /** Frames from the next one on have this version and at most so many bytes of payload. */
+    /** Sets the expected version and the payload limit for all following frames. */
     public void handshakeDone(int agreedVersion, int maxBytes) {
         version = agreedVersion;
         maxPayloadBytes = maxBytes;
     }
 
-    /** Adds what arrived; the piece before it has been used up. */
+    /** Adds received bytes. The previous chunk must have been consumed. */
     public void add(Buffer next) {
         if (position < chunk.length() && bad.isEmpty()) {
-            throw new IllegalStateException("The piece before still has bytes that nobody took");
+            throw new IllegalStateException("The previous chunk has unread bytes");
         }
         chunk = next;
         position = 0;
     }
 
-    /** The next frame, or why there is none. */
     public Decoded next() {
         if (bad.isPresent()) {
             return bad.get();
@@ -88,7 +85,7 @@ public final class FrameDecoder {
 
     private Decoded finish() {
         if (FrameCodec.checksum(header, payload) != ByteBuffer.wrap(header).getInt(FrameCodec.CHECKSUM_OFFSET)) {
-            Decoded fault = new Decoded.Bad("its checksum does not fit its bytes");
+            Decoded fault = new Decoded.Bad("checksum mismatch");
             bad = Optional.of(fault);
             return fault;
         }
@@ -102,15 +99,15 @@ public final class FrameDecoder {
     private Optional<Decoded> headerFault() {
         int length = length();
         if (length < 0 || length > maxPayloadBytes) {
-            return Optional.of(new Decoded.Bad("its length of " + Integer.toUnsignedString(length)
-                    + " bytes is above the " + maxPayloadBytes + " allowed here"));
+            return Optional.of(new Decoded.Bad("length of " + Integer.toUnsignedString(length)
+                    + " bytes exceeds the limit of " + maxPayloadBytes));
         }
         if (kind().isEmpty()) {
-            return Optional.of(new Decoded.Bad("its kind " + unsigned(FrameCodec.KIND_OFFSET) + " is unknown"));
+            return Optional.of(new Decoded.Bad("unknown kind " + unsigned(FrameCodec.KIND_OFFSET)));
         }
         if (unsigned(FrameCodec.VERSION_OFFSET) != version) {
-            return Optional.of(new Decoded.Bad(
-                    "its version is " + unsigned(FrameCodec.VERSION_OFFSET) + " where " + version + " was agreed on"));
+            return Optional.of(
+                    new Decoded.Bad("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + version));
         }
         return Optional.empty();
     }

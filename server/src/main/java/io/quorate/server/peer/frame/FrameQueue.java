@@ -4,18 +4,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The frames that wait to be written to one connection, bounded in bytes; payloads are shared, not copied. */
+/** The send queue of one connection, limited in bytes. Payloads are not copied. */
 public final class FrameQueue {
-    /** What a queued message counts beyond its bytes, so that a queue of tiny ones is bounded too. */
+    /** Charged for each frame in addition to its size, so that the number of tiny frames is limited too. */
     static final int OVERHEAD_BYTES = 64;
 
-    /** Frames are written in pieces of about this size; a larger frame is a piece of its own. */
+    /** The maximum size of one write, unless a single frame is larger. */
     static final int CHUNK_BYTES = 256 << 10;
 
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
     private long queuedBytes;
 
-    /** Adds a frame; behind others only if the queue then holds no more than {@code maxBytes}. */
+    /** Adds a frame unless the queue would exceed {@code maxBytes}. An empty queue accepts any frame. */
     public boolean offer(Frame frame, long maxBytes) {
         long after = queuedBytes + countedBytes(frame);
         if (after > maxBytes && !frames.isEmpty()) {
@@ -34,7 +34,7 @@ public final class FrameQueue {
         return queuedBytes;
     }
 
-    /** Takes the next frames: at least one, more as long as they fit into a chunk. */
+    /** Removes as many frames as fit in a chunk, and at least one. */
     public List<Frame> nextChunk() {
         List<Frame> chunk = new ArrayList<>();
         int sizeBytes = 0;
@@ -47,7 +47,7 @@ public final class FrameQueue {
         return chunk;
     }
 
-    /** Empties the queue and says how many frames were lost by it. */
+    /** Empties the queue and returns the number of dropped frames. */
     public int clear() {
         int lost = frames.size();
         frames.clear();

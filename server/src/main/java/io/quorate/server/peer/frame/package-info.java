@@ -1,7 +1,4 @@
-/**
- * The units of a connection between peers and their bytes: {@code FrameCodec.encode} writes a {@code Frame},
- * {@code FrameDecoder} puts frames together again from what arrives, {@code FrameQueue} holds those that wait.
- */
+/** Framing for peer connections: the frame format, an incremental decoder and the send queue. */
 @NullMarked
 package io.quorate.server.peer.frame;
 

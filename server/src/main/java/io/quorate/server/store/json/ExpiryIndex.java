@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Which records of a replica expire when, in memory; not thread-safe. */
+/** An in-memory index of a replica's records by expiry time. Not thread-safe. */
 final class ExpiryIndex {
     private final Map<SpaceKey, Due> byKey = new HashMap<>();
     private final NavigableSet<Due> byTime = new TreeSet<>();
 
-    /** Notes when a record expires, if it does. */
+    /** Sets or clears the expiry time of a record. */
     void put(SpaceKey at, long expiresMillis) {
         remove(at);
         if (expiresMillis != Record.NEVER) {
@@ -26,7 +26,6 @@ final class ExpiryIndex {
         }
     }
 
-    /** Forgets the record. */
     void remove(SpaceKey at) {
         Due due = byKey.remove(at);
         if (due != null) {

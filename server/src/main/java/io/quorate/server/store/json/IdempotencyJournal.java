@@ -18,11 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Version 1 of the file that holds the idempotency keys of a partition: a {@link LineJournal} with a line for each that
- * came or went.
+ * Version 1 of the journal of a partition's idempotency records: a {@link LineJournal}. Not thread-safe.
  *
- * <p>A line is {@code +}, the key in URL encoding, {@code =}, and the record as {@link RecordCodecV1} writes it in
- * Base64; or {@code -} and the key. Not thread-safe.
+ * <p>A line is {@code +KEY=RECORD} or {@code -KEY}, with the key URL-encoded and the {@link RecordCodecV1} bytes in
+ * Base64.
  */
 final class IdempotencyJournal {
     private static final Logger LOG = LoggerFactory.getLogger(IdempotencyJournal.class);
@@ -34,25 +33,25 @@ final class IdempotencyJournal {
         this.journal = new LineJournal(directory, name, FORMAT);
     }
 
-    /** Makes the file, with nothing in it. */
+    /** Creates an empty journal. */
     void create() throws IOException {
         journal.rewrite(List.of());
     }
 
-    /** Reads the records. Damaged lines are dropped, such as one that a crash left half-written. */
+    /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableMap<Bytes, Record> read() throws IOException {
         NavigableMap<Bytes, Record> records = new TreeMap<>();
         if (!journal.read(line -> apply(line, records))) {
             LOG.warn(
-                    "{} had damaged lines, which were dropped: if idempotency keys are missing now, /pull brings them"
-                            + " back",
+                    "Dropped corrupt lines from {}. If idempotency keys are missing, use /pull to repair"
+                            + " the replica.",
                     journal.file());
             journal.rewrite(lines(records));
         }
         return records;
     }
 
-    /** Notes what comes, changes and goes (empty), durably; {@code before} is what there was. */
+    /** Durably records puts and deletions (empty values); {@code before} is the previous content. */
     void append(Map<Bytes, Optional<Record>> changes, Map<Bytes, Record> before) throws IOException {
         List<String> added = new ArrayList<>();
         changes.forEach((key, record) -> {
@@ -65,7 +64,6 @@ final class IdempotencyJournal {
         journal.append(added, before.size(), () -> lines(before));
     }
 
-    /** Forgets all, durably. */
     void delete() throws IOException {
         journal.delete();
     }

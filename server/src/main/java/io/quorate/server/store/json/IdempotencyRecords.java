@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The idempotency keys of one replica of a JSON store, in memory as in their file. Not thread-safe, but for many readers
- * at once.
+ * The idempotency records of a JSON replica, cached in memory and backed by a journal. Allows concurrent readers, but
+ * writes need exclusive access.
  */
 final class IdempotencyRecords {
     private final IdempotencyJournal journal;
@@ -29,31 +29,29 @@ final class IdempotencyRecords {
         records = journal.read();
     }
 
-    /** The idempotency keys with their records, ascending; a live view. */
+    /** A live view, sorted by key. */
     NavigableMap<Bytes, Record> records() {
         return records;
     }
 
-    /** Writes changes into the file, durably. */
+    /** Durably journals the changes. */
     void write(List<StoredChange> changes) throws IOException {
         Map<Bytes, Optional<Record>> byKey = new LinkedHashMap<>();
         changes.forEach(change -> byKey.put(change.key(), change.record()));
         journal.append(byKey, records);
     }
 
-    /** Makes a change that was noted in the file visible. */
+    /** Makes a journaled change visible. */
     void apply(StoredChange change) {
         records.remove(change.key());
         change.record().ifPresent(record -> records.put(change.key(), record));
     }
 
-    /** Deletes all idempotency keys, durably. */
     void delete() throws IOException {
         records = new TreeMap<>();
         journal.delete();
     }
 
-    /** Adds when the records expire. */
     void addExpiries(ExpiryIndex expiries) {
         records.forEach((key, record) -> expiries.put(new SpaceKey(Space.IDEMPOTENCY, key), record.expiresMillis()));
     }

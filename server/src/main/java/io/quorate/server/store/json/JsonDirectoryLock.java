@@ -7,7 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps a second store, in this process or another, out of a folder; the system releases it when the process ends. */
+/** An exclusive lock on a JSON store, also within one process. The operating system releases it on exit. */
 final class JsonDirectoryLock {
     private final FileChannel file;
 
@@ -15,20 +15,20 @@ final class JsonDirectoryLock {
         this.file = file;
     }
 
-    /** Makes the folders and takes the lock; refused when somebody has it. */
+    /** Creates the directories and acquires the lock; fails if it is held. */
     static JsonDirectoryLock acquire(JsonLayout layout) throws StoreOpenException {
         try {
             layout.create();
             FileChannel file = FileChannel.open(layout.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (!locked(file)) {
                 file.close();
-                throw new StoreOpenException("the store in " + layout.root()
-                        + " is in use by another process, or twice in this one: stop that first, or choose another"
-                        + " DATA_DIR");
+                throw new StoreOpenException("The store in " + layout.root()
+                        + " is already open in this or another process. Stop that process, or use a different"
+                        + " DATA_DIR.");
             }
             return new JsonDirectoryLock(file);
         } catch (IOException e) {
-            throw new StoreOpenException("the folder " + layout.root() + " cannot be used: " + e, e);
+            throw new StoreOpenException("Cannot use directory " + layout.root() + ": " + e, e);
         }
     }
 

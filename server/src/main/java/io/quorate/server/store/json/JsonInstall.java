@@ -14,13 +14,13 @@ import java.util.NavigableSet;
 import java.util.Set;
 
 /**
- * A snapshot that has become the state of a replica, but whose files have yet to be moved to their place.
+ * Installs a staged snapshot as the state of a replica.
  *
- * <p>The move of a complete folder of staged files among those that are being installed decides; everything after it
- * can be done again from the beginning, and is at the next start.
+ * <p>The commit point is the rename of the staging directory into {@code installing}. All later steps are idempotent
+ * and are repeated at startup after a crash.
  */
 final class JsonInstall {
-    /** Beside the files: the replica's meta, which keys it has, and its idempotency keys. */
+    /** Stored next to the key files: the meta record, the key journal and the idempotency journal. */
     static final String META = ".meta";
 
     static final String KEYS = ".keys";
@@ -38,7 +38,7 @@ final class JsonInstall {
         this.directory = layout.installing(partition);
     }
 
-    /** Decides: makes the staged folder, whose files are on disk, the replica's state. */
+    /** Commits the staged directory, whose files must be durable, as the replica's state. */
     static JsonInstall commit(JsonLayout layout, Path staged, ReplicaMeta meta) throws IOException {
         JsonInstall install = new JsonInstall(layout, meta.partition());
         DurableFiles.replace(staged.resolve(META), ReplicaStateV3.encode(new ReplicaState(meta, 0)));
@@ -48,7 +48,7 @@ final class JsonInstall {
         return install;
     }
 
-    /** Moves what has not been moved yet and answers the meta. */
+    /** Moves the remaining files into place and returns the new meta. */
     ReplicaMeta finish() throws IOException {
         ReplicaMeta meta = readMeta(directory.resolve(META), partition);
         for (Path file : DurableFiles.list(directory)) {
@@ -65,7 +65,7 @@ final class JsonInstall {
         return meta;
     }
 
-    /** The new keys replace the old ones when all files are as the new ones say. */
+    /** Deletes obsolete key files, then replaces the key journal. */
     private void finishKeys() throws IOException {
         Path replacing = directory.resolve(KEYS);
         if (Files.exists(replacing)) {
@@ -88,25 +88,25 @@ final class JsonInstall {
         }
     }
 
-    /** Finishes the installs that a crash interrupted; called at the start. */
+    /** Completes the installs that a crash interrupted. Called at startup. */
     static void finishAll(JsonLayout layout) throws IOException {
         for (Map.Entry<Integer, Path> each :
                 JsonLayout.numbered(layout.installing()).entrySet()) {
             if (Files.exists(each.getValue().resolve(META))) {
                 new JsonInstall(layout, each.getKey()).finish();
             } else {
-                // Its meta was the last thing to go.
+                // The meta file is deleted only after the install is complete.
                 DurableFiles.deleteDirectory(each.getValue());
             }
         }
     }
 
-    /** The meta in the file; throws {@link MalformedException} when it is damaged or another partition's. */
+    /** Throws {@link MalformedException} if the file is corrupt or belongs to another partition. */
     static ReplicaMeta readMeta(Path file, int partition) throws IOException {
         ReplicaMeta meta =
                 ReplicaStateV3.decode(Bytes.wrap(Files.readAllBytes(file))).meta();
         if (meta.partition() != partition) {
-            throw new MalformedException(file + " is of partition " + meta.partition());
+            throw new MalformedException(file + " belongs to partition " + meta.partition());
         }
         return meta;
     }

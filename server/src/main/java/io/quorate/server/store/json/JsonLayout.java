@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Where a JSON store keeps what, version 1.
+ * The directory layout of a JSON store, version 1.
  *
- * @param root the files of keys, for people to look at
- * @param bookkeeping what else the store needs
- * @param replicas {@code <partition>}: the replica's meta
- * @param journals {@code <partition>}: which keys it has
- * @param remembered {@code <partition>}: its idempotency keys with their records
- * @param written files of keys before they get their name; emptied at the start
- * @param staged {@code <partition>-<number>/}: snapshots that are not complete; emptied at the start
- * @param installing {@code <partition>/}: a snapshot that is the replica's state, but not moved to its place yet
- * @param views links to files that snapshots on their way out still need; emptied at the start
+ * @param root one human-readable file for each key
+ * @param bookkeeping the parent of all directories below
+ * @param replicas {@code <partition>}: the replica's meta record
+ * @param journals {@code <partition>}: its {@link KeyJournal}
+ * @param remembered {@code <partition>}: its {@link IdempotencyJournal}
+ * @param written temporary key files awaiting their rename; emptied at startup
+ * @param staged {@code <partition>-<number>/}: incomplete incoming snapshots; emptied at startup
+ * @param installing {@code <partition>/}: a committed snapshot whose files are being moved into place
+ * @param views hard links for outgoing snapshots; emptied at startup
  */
 record JsonLayout(
         Path root,
@@ -73,7 +73,7 @@ record JsonLayout(
         return installing.resolve(Integer.toString(partition));
     }
 
-    /** What in one of the folders has a partition's number for a name. */
+    /** Returns the entries of a directory that are named after a partition number. */
     static SortedMap<Integer, Path> numbered(Path directory) throws IOException {
         SortedMap<Integer, Path> numbered = new TreeMap<>();
         for (Path file : DurableFiles.list(directory)) {
@@ -89,7 +89,6 @@ record JsonLayout(
         return List.of(root, bookkeeping, replicas, journals, remembered, written, staged, installing, views);
     }
 
-    /** Makes the folders. */
     void create() throws IOException {
         Directories.ensurePrivate(root);
         for (Path directory : all()) {
@@ -99,7 +98,7 @@ record JsonLayout(
         DurableFiles.syncDirectory(root);
     }
 
-    /** Removes what only a running store needs. */
+    /** Deletes the temporary files of a previous run. */
     void clean() throws IOException {
         for (Path directory : List.of(staged, views)) {
             for (Path each : DurableFiles.list(directory)) {

@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /**
- * The name of a key's file: the key in URL encoding, or {@code .sha256-<hex>} when that is longer than 200 bytes,
- * begins with a dot, or is the name of a file that a worker keeps in the same folder.
+ * Maps keys to file names: the URL-encoded key, or {@code .sha256-<hex>} if that would exceed 200 bytes, start with a
+ * dot, or collide with one of the worker's own files.
  */
 final class JsonNames {
     private static final int MAX_NAME_BYTES = 200;
@@ -29,12 +29,11 @@ final class JsonNames {
                 : encoded;
     }
 
-    /** Whether the name does not tell the key. */
     static boolean isHashed(String name) {
         return name.startsWith(HASHED);
     }
 
-    /** Letters, digits and {@code -_~.} as they are, every other byte as {@code %XX}. */
+    /** Percent-encodes every byte except letters, digits and {@code -_~.}. */
     static String encode(Bytes key) {
         StringBuilder text = new StringBuilder(key.length() + 16);
         for (int i = 0; i < key.length(); i++) {
@@ -48,7 +47,7 @@ final class JsonNames {
         return text.toString();
     }
 
-    /** The key of which this is the encoding; throws {@link IllegalArgumentException} when it is none. */
+    /** The inverse of {@link #encode}; throws {@link IllegalArgumentException} for any other input. */
     static Bytes decode(String encoded) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(encoded.length());
         for (int i = 0; i < encoded.length(); i++) {
@@ -62,28 +61,28 @@ final class JsonNames {
         }
         Bytes key = Bytes.wrap(bytes.toByteArray());
         if (key.isEmpty() || !encode(key).equals(encoded)) {
-            throw new IllegalArgumentException("not the encoding of a key: " + encoded);
+            throw new IllegalArgumentException("invalid encoded key: " + encoded);
         }
         return key;
     }
 
     /**
-     * The key that another program's URL encoding means: any byte may be encoded, in small digits too, and {@code +} is
-     * a space, as one that means a plus encodes it. Throws {@link IllegalArgumentException} when it is none.
+     * Decodes another program's URL encoding leniently: any byte may be encoded, in either case, and {@code +} is a
+     * space. Throws {@link IllegalArgumentException} if the name is malformed.
      */
     static Bytes decodeForeign(String encoded) {
         if (!StandardCharsets.US_ASCII.newEncoder().canEncode(encoded)) {
-            throw new IllegalArgumentException("not in URL encoding: " + encoded);
+            throw new IllegalArgumentException("invalid URL encoding: " + encoded);
         }
         try {
             return Bytes.wrap(
                     URLDecoder.decode(encoded, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1));
         } catch (IllegalArgumentException malformed) {
-            throw new IllegalArgumentException("not in URL encoding: " + encoded, malformed);
+            throw new IllegalArgumentException("invalid URL encoding: " + encoded, malformed);
         }
     }
 
-    /** Whether something that is no key may have the name. */
+    /** Whether a file with this name may be something other than a key. */
     static boolean mayBeNonKey(String name) {
         return !isHashed(name) && (name.startsWith(".") || RESERVED.contains(name));
     }

@@ -32,15 +32,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The content of a key's file: a JSON object on one line, for people to read.
+ * The content of a key file: a JSON object on one line. Thread-safe.
  *
- * <p>{@code value}, or {@code valueBase64} when it is not UTF-8; where they are needed {@code revision},
- * {@code contentType} (of form raw; {@code form} if the two do not agree), {@code modified} and {@code expires} (ISO
- * 8601), {@code origin}, and {@code key} or {@code keyBase64} when the file's name does not tell the key. Other members
- * are ignored in a file of a store, and refused in one of another program. Thread-safe.
+ * <p>It has {@code value}, or {@code valueBase64} if the value is not UTF-8. Optional members are {@code revision},
+ * {@code contentType} (which implies a raw value unless {@code form} is {@code json}), {@code modified} and {@code
+ * expires} (ISO 8601), {@code origin}, and {@code key} or {@code keyBase64} if the file name is hashed. Unknown members
+ * are ignored in a store's own files and rejected in imported ones.
  */
 final class JsonRecords {
-    /** The largest file that is written or read. */
     static final int MAX_FILE_BYTES = 128 << 20;
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -94,12 +93,13 @@ final class JsonRecords {
         }
         Bytes content = Bytes.wrap((WRITER.writeValueAsString(file) + "\n").getBytes(StandardCharsets.UTF_8));
         if (content.length() > MAX_FILE_BYTES) {
-            throw new IllegalArgumentException("a file of " + content.length() + " bytes for key " + key);
+            throw new IllegalArgumentException(
+                    "the file for key " + key + " is too large: " + content.length() + " bytes");
         }
         return content;
     }
 
-    /** The record of the key whose file has this content; throws {@link MalformedException}. */
+    /** Throws {@link MalformedException} if the content is not a record for this key. */
     static Record decode(Bytes key, Bytes content) {
         try {
             JsonNode file = MAPPER.readTree(content.toArray());
@@ -108,13 +108,13 @@ final class JsonRecords {
             }
             return record(file);
         } catch (JacksonException | DateTimeException | ArithmeticException | IllegalArgumentException e) {
-            throw new MalformedException("not the JSON of a record: " + firstLine(e));
+            throw new MalformedException("invalid JSON record: " + firstLine(e));
         }
     }
 
     /**
-     * The key and the record in a file that something else than a store wrote, where a value that is no string stands
-     * for its text; empty when the file may be none of a key's. Throws {@link MalformedException}.
+     * Decodes a file written by another program. A non-string value is imported as its JSON text. Returns empty if the
+     * file is not a key file; throws {@link MalformedException}.
      */
     static Optional<KeyedRecord> decodeForeign(String name, Bytes content) {
         boolean mayBeNonKey = JsonNames.mayBeNonKey(name);
@@ -127,23 +127,23 @@ final class JsonRecords {
             if (!StandardCharsets.UTF_8
                     .newEncoder()
                     .canEncode(file.path("value").asString(""))) {
-                throw new MalformedException("the value has half of a surrogate pair");
+                throw new MalformedException("the value contains an unpaired surrogate");
             }
             return Optional.of(new KeyedRecord(foreignKey(name, file), record(file)));
         } catch (IOException | MalformedJsonException | DateTimeException | IllegalArgumentException e) {
             if (mayBeNonKey) {
                 return Optional.empty();
             }
-            throw new MalformedException("not the JSON of a record: " + firstLine(e));
+            throw new MalformedException("invalid JSON record: " + firstLine(e));
         }
     }
 
-    /** What another program meant by a member that is not known here, such as a time to live, would be lost. */
+    /** Rejects unknown members, whose meaning (a TTL, for example) would otherwise be silently lost. */
     private static void requireMembers(JsonNode file) {
         for (String name : file.propertyNames()) {
             if (!MEMBERS.contains(name)) {
-                throw new MalformedException("there is no member '" + name + "'; known are "
-                        + String.join(", ", MEMBERS) + ", expires as in 2030-01-31T12:00:00Z");
+                throw new MalformedException("unknown member '" + name + "'; expected one of "
+                        + String.join(", ", MEMBERS) + " (a time such as 2030-01-31T12:00:00Z)");
             }
         }
     }
@@ -153,7 +153,8 @@ final class JsonRecords {
         if (!JsonNames.isHashed(name)) {
             Bytes key = JsonNames.decodeForeign(name);
             if (declared != null && !declared.equals(key)) {
-                throw new MalformedException("its name says the key " + key + ", its member key " + declared);
+                throw new MalformedException(
+                        "the file name encodes key " + key + ", but the file contains key " + declared);
             }
             return key;
         }
@@ -166,7 +167,7 @@ final class JsonRecords {
     private static Record record(JsonNode file) {
         Bytes bytes = bytes(file, "value");
         if (bytes == null) {
-            throw new MalformedException("neither value nor valueBase64 in the file");
+            throw new MalformedException("the file has neither value nor valueBase64");
         }
         String contentType = text(file, "contentType");
         boolean json = contentType == null || "json".equals(text(file, "form"));
@@ -184,7 +185,7 @@ final class JsonRecords {
     private static Revision revision(@Nullable String text) {
         return text == null
                 ? Revision.NONE
-                : Revision.parse(text).orElseThrow(() -> new MalformedException("the revision " + text));
+                : Revision.parse(text).orElseThrow(() -> new MalformedException("invalid revision " + text));
     }
 
     private static void put(ObjectNode file, String name, boolean needed, String text) {

@@ -24,20 +24,20 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a JSON store: its keys and meta in memory, its records in files.
+ * One replica of a JSON store. Its key set and meta are in memory, and its records are in files.
  *
- * <p>Thread-safe. Changes come one at a time; readers wait only while files get their names.
+ * <p>Thread-safe. Writes are serialized; readers block only while files are renamed.
  */
 final class JsonReplica {
     private static final long MAX_CHUNK_BYTES = 1 << 20;
     private static final long BLOCK_BYTES = 4_096;
 
-    /** Files that are written and synced together. */
+    /** The number of files that are written and synced together. */
     static final int CHUNK = 256;
 
     private final int partition;
     private final JsonLayout layout;
-    /** Guards {@link #files}, {@link #remembered}, {@link #expiries} and which file a name leads to. */
+    /** Guards {@link #files}, {@link #remembered}, {@link #expiries} and renames of key files. */
     private final ReentrantReadWriteLock names = new ReentrantReadWriteLock();
 
     private final KeyFiles files;
@@ -53,7 +53,7 @@ final class JsonReplica {
         this.remembered = new IdempotencyRecords(layout.rememberedJournal(partition));
     }
 
-    /** Reads what is on disk; files of a replica that is not there any more are deleted. */
+    /** Loads the replica from disk, and removes leftover files if it was deleted. */
     synchronized void load() throws IOException {
         Path file = layout.replica(partition);
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
@@ -72,7 +72,7 @@ final class JsonReplica {
         return Optional.ofNullable(meta);
     }
 
-    /** Writes the changes, after all that clients have if that is to go; false when another generation is current. */
+    /** Writes a batch, deleting all other client keys if {@code clears}. Returns false for a stale generation. */
     synchronized boolean write(ReplicaMeta next, boolean clears, List<StoredChange> changes) throws IOException {
         if (!GenerationRule.accepts(meta, next)) {
             return false;
@@ -94,7 +94,6 @@ final class JsonReplica {
         return changes.stream().filter(change -> change.space() == space).toList();
     }
 
-    /** The changes, and deletions of all other keys. */
     private List<StoredChange> withAllOthersDeleted(List<StoredChange> changes) {
         NavigableMap<Bytes, StoredChange> byKey = new TreeMap<>();
         files.keys().forEach(key -> byKey.put(key, new StoredChange(Space.KEYS, key, Optional.empty())));
@@ -102,7 +101,7 @@ final class JsonReplica {
         return List.copyOf(byKey.values());
     }
 
-    /** Writes the meta first: a replica whose files are gone must never look as if it had them. */
+    /** Writes the meta first, so that a crash never leaves a present replica without its files. */
     private void delete(ReplicaMeta deleted) throws IOException {
         writeMeta(deleted);
         meta = deleted;
@@ -140,10 +139,10 @@ final class JsonReplica {
         change.record().ifPresentOrElse(record -> expiries.put(at, record.expiresMillis()), () -> expiries.remove(at));
     }
 
-    /** Makes the meta durable; called when all that it describes is durable, names included. */
+    /** Makes the meta durable. The key files that it covers, and their directory, must already be synced. */
     synchronized void sync(ReplicaMeta written) throws IOException {
         ReplicaMeta now = durable;
-        // A snapshot or a deletion that came between has written its own.
+        // An intervening snapshot install or deletion has already written a newer meta.
         boolean superseded = now != null && !GenerationRule.accepts(now, written);
         if (!superseded && !written.equals(now)) {
             writeMeta(written);
@@ -155,12 +154,7 @@ final class JsonReplica {
         durable = next;
     }
 
-    /**
-     * Makes the staged snapshot the replica's state.
-     *
-     * @param staged its folder
-     * @param expiring when its records expire; the replica's from now on
-     */
+    /** Installs the snapshot in directory {@code staged}, and adopts {@code expiring} as the expiry index. */
     synchronized void install(Path staged, ReplicaMeta next, ExpiryIndex expiring) throws IOException {
         GenerationRule.checkInstall(meta, next, partition);
         names.writeLock().lock();
@@ -234,7 +228,7 @@ final class JsonReplica {
         }
     }
 
-    /** A block for each file, as asking every file would take too long. */
+    /** Estimates one block for each key, because a stat of every file would be too slow. */
     synchronized long sizeBytes() {
         return files.keys().size() * BLOCK_BYTES;
     }
@@ -255,7 +249,7 @@ final class JsonReplica {
         return digest.value();
     }
 
-    /** Links the files of this moment into the folder, where later writes do not reach them. */
+    /** Hard-links the current files into the directory, where later writes do not affect them. */
     JsonView view(Path directory) throws IOException {
         names.readLock().lock();
         try {

@@ -19,7 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A snapshot on its way into a JSON store: files in a folder of its own until the install. */
+/** Receives a snapshot into a staging directory of a JSON store. */
 final class JsonSnapshotSink implements SnapshotSink {
     private final JsonStore store;
     private final int partition;
@@ -98,7 +98,8 @@ final class JsonSnapshotSink implements SnapshotSink {
 
     private void checkUnfinished() {
         if (finished) {
-            throw new IllegalStateException("the snapshot of partition " + partition + " was installed or abandoned");
+            throw new IllegalStateException(
+                    "the snapshot of partition " + partition + " was already installed or abandoned");
         }
     }
 }

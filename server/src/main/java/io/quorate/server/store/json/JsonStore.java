@@ -26,15 +26,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The store that keeps one JSON file per key, for people who want to look inside; meant for up to 100,000 keys.
+ * A store with one human-readable JSON file for each key, intended for up to 100,000 keys.
  *
- * <p>A crash may leave files that are newer than the replica's meta says; applying the log again from there makes them
- * whole. A key belongs to one partition for ever. Records are read from the files at every call; a file that was
- * damaged or deleted makes its replica a damaged one. Thread-safe. After {@link #close} every call throws {@link
- * IllegalStateException}.
+ * <p>After a crash, files may be newer than the replica's meta; replaying the log from there restores consistency. All
+ * partitions share one directory, which is safe because a key never changes its partition. Records are read from their
+ * files on every call, and a corrupt or deleted file marks the replica as damaged. Thread-safe. After {@link #close},
+ * calls throw {@link IllegalStateException}.
  */
 public final class JsonStore implements KeyValueStore {
-    /** A call that fails when the disk does. */
     interface DiskCall<T> {
         T call() throws IOException;
     }
@@ -53,9 +52,9 @@ public final class JsonStore implements KeyValueStore {
     }
 
     /**
-     * Opens the store in the folder, which is made when it is not there, and finishes what a crash interrupted. Of other
-     * files in the folder it touches none, unless a key of their name is written. Refused when another store has it
-     * open, when its format is newer than this release, or when its bookkeeping is damaged.
+     * Opens or creates the store and completes operations that a crash interrupted. Unrelated files in the directory
+     * are untouched unless a key of the same name is written. Fails if the store is already open, has a newer format,
+     * or has corrupt metadata.
      */
     public static JsonStore open(Path root) throws StoreOpenException {
         JsonLayout layout = JsonLayout.in(root);
@@ -70,7 +69,7 @@ public final class JsonStore implements KeyValueStore {
             return store;
         } catch (IOException e) {
             store.close();
-            throw new StoreOpenException("the store in " + root + " cannot be opened: " + e, e);
+            throw new StoreOpenException("Cannot open the store in " + root + ": " + e, e);
         } catch (StoreOpenException | RuntimeException e) {
             store.close();
             throw e;
@@ -96,7 +95,7 @@ public final class JsonStore implements KeyValueStore {
     public void sync() {
         guarded("syncing", () -> {
             synchronized (syncing) {
-                // The metas of before the files' names are synced: a later one may stand for a name that is not.
+                // Capture the metas before the directory sync: a later meta may cover an unsynced rename.
                 Map<Integer, ReplicaMeta> metas = replicas();
                 DurableFiles.syncDirectory(layout.root());
                 for (ReplicaMeta meta : metas.values()) {
@@ -163,7 +162,7 @@ public final class JsonStore implements KeyValueStore {
                 return meta;
             });
         } catch (UncheckedIOException | MalformedException e) {
-            guard.close("a snapshot may be in place only in part; a new start finishes it", lock::release);
+            guard.close("a snapshot install was interrupted; a restart will complete it", lock::release);
             throw e;
         }
     }
@@ -173,14 +172,14 @@ public final class JsonStore implements KeyValueStore {
         guard.close(lock::release);
     }
 
-    /** Calls while the store is open, and says what it means when the disk fails. */
+    /** Runs the call under the close guard, and adds context to an I/O error. */
     <T> T guarded(String operation, DiskCall<T> call) {
         try (var _ = guard.enter()) {
             return call.call();
         } catch (IOException e) {
             throw new UncheckedIOException(new IOException(
-                    "the store in " + layout.root() + " failed while " + operation + ": " + e
-                            + "; what was synced before is kept",
+                    "The store in " + layout.root() + " failed while " + operation + ": " + e
+                            + ". Previously synced data is preserved.",
                     e));
         }
     }

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What happens before a JSON store is used: its format is checked and what a crash interrupted is finished. */
+/** Startup of a JSON store: checks the format and completes operations that a crash interrupted. */
 final class JsonStoreRecovery {
     private JsonStoreRecovery() {}
 
@@ -21,7 +21,7 @@ final class JsonStoreRecovery {
         try {
             JsonInstall.finishAll(layout);
         } catch (MalformedException e) {
-            throw StoreFormat.damaged(layout.root(), "a snapshot that was being installed", e);
+            throw StoreFormat.damaged(layout.root(), "invalid snapshot in an interrupted install", e);
         }
     }
 
@@ -29,23 +29,22 @@ final class JsonStoreRecovery {
         if (Files.exists(layout.format())) {
             StoreFormat.check(Bytes.wrap(Files.readAllBytes(layout.format())), layout.root());
         } else if (!DurableFiles.list(layout.replicas()).isEmpty()) {
-            throw StoreFormat.damaged(layout.root(), "its format record is missing", null);
+            throw StoreFormat.damaged(layout.root(), "the format record is missing", null);
         } else {
             DurableFiles.replace(layout.format(), StoreFormat.encode(StoreFormat.CURRENT));
             DurableFiles.syncDirectory(layout.bookkeeping());
         }
     }
 
-    /** Refuses a file system on which A and a are the same file: one key would overwrite another. */
+    /** Rejects a case-insensitive file system, on which one key would overwrite another. */
     private static void checkCaseSensitive(JsonLayout layout) throws StoreOpenException {
         if (Files.exists(layout.bookkeeping().resolve("STORE.LOCK"))) {
-            throw new StoreOpenException("the file system of " + layout.root()
-                    + " does not tell capital letters from small ones, STORAGE=json needs one that does: choose another"
-                    + " DATA_DIR, or STORAGE=rocksdb");
+            throw new StoreOpenException("STORAGE=json requires a case-sensitive file system, but " + layout.root()
+                    + " is case-insensitive. Use a different DATA_DIR, or STORAGE=rocksdb.");
         }
     }
 
-    /** The partitions of which there is something on disk. */
+    /** Returns the partitions that have any metadata on disk. */
     static SortedSet<Integer> partitions(JsonLayout layout) throws IOException {
         SortedSet<Integer> partitions =
                 new TreeSet<>(JsonLayout.numbered(layout.replicas()).keySet());
@@ -58,7 +57,7 @@ final class JsonStoreRecovery {
         try {
             replica.load();
         } catch (MalformedException e) {
-            throw StoreFormat.damaged(layout.root(), "the record of a replica", e);
+            throw StoreFormat.damaged(layout.root(), "invalid replica meta record", e);
         }
     }
 }

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A replica at one moment: its files in a folder of their own, its idempotency keys in memory.
+ * A point-in-time view of a replica: hard links to its key files, and a copy of its idempotency records.
  *
- * @param root the store's folder, for messages
+ * @param root the store directory, for error messages
  */
 record JsonView(
         int partition, Path root, Path directory, List<Bytes> keys, List<KeyRecord> remembered, long sizeBytes) {
@@ -64,7 +64,7 @@ record JsonView(
         }
     }
 
-    /** The records, those in files first; deletes the folder when it is closed. */
+    /** Returns the records, client keys first. Closing the source deletes the view's directory. */
     SnapshotSource source(CloseGuard guard) {
         Stream<KeyRecord> inFiles = keys.stream().map(key -> pair(guard, key));
         Stream<KeyRecord> inMemory = remembered.stream().map(pair -> checkOpen(guard, pair));
@@ -90,7 +90,7 @@ record JsonView(
         try {
             DurableFiles.deleteDirectory(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("the view " + directory + " cannot be deleted", e);
+            throw new UncheckedIOException("Cannot delete the snapshot view " + directory, e);
         }
     }
 }

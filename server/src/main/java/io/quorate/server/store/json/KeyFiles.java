@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** The files of one replica's keys, and which keys those are. Not thread-safe, but for many readers at once. */
+/** A replica's key files and key set. Allows concurrent readers, but writes need exclusive access. */
 final class KeyFiles {
     private final JsonLayout layout;
     private final KeyJournal journal;
@@ -28,17 +28,16 @@ final class KeyFiles {
         this.journal = layout.journal(partition);
     }
 
-    /** Reads from the journal which keys there are. */
     void load() throws IOException {
         keys = journal.read();
     }
 
-    /** The keys of the replica; a live view. */
+    /** A live view of the key set. */
     NavigableSet<Bytes> keys() {
         return keys;
     }
 
-    /** Writes files that have no name yet, and notes which keys come and go, durably. */
+    /** Durably writes the records to temporary files, and journals added and removed keys. */
     void write(List<StoredChange> changes) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
         List<Bytes> added = new ArrayList<>();
@@ -54,7 +53,7 @@ final class KeyFiles {
         journal.append(added, removed, keys);
     }
 
-    /** Gives what was written its name, or takes the key's file away. */
+    /** Renames the temporary file into place, or deletes the key's file. */
     void rename(StoredChange change) throws IOException {
         if (change.record().isPresent()) {
             DurableFiles.move(written(change.key()), file(change.key()));
@@ -74,23 +73,22 @@ final class KeyFiles {
         journal.delete();
     }
 
-    /** The record of one of the keys; throws {@link MalformedException} when its file is damaged or missing. */
     Record read(Bytes key) throws IOException {
         return read(file(key), key);
     }
 
-    /** The record in the file; throws {@link MalformedException} when it is damaged or missing. */
+    /** Throws {@link MalformedException} if the file is corrupt or missing. */
     static Record read(Path file, Bytes key) throws IOException {
         if (!Files.exists(file)) {
             throw new MalformedException("the file " + file + " is missing");
         }
         if (Files.size(file) > JsonRecords.MAX_FILE_BYTES) {
-            throw new MalformedException("the file has more than " + JsonRecords.MAX_FILE_BYTES + " bytes");
+            throw new MalformedException("the file exceeds " + JsonRecords.MAX_FILE_BYTES + " bytes");
         }
         return JsonRecords.decode(key, Bytes.wrap(Files.readAllBytes(file)));
     }
 
-    /** Adds when the records expire; those that cannot be read are left out. */
+    /** Indexes the expiry times of all readable records. */
     void addExpiries(ExpiryIndex expiries) {
         keys.forEach(key -> expiries.put(new SpaceKey(Space.KEYS, key), expiresMillis(key)));
     }
@@ -99,7 +97,7 @@ final class KeyFiles {
         try {
             return read(key).expiresMillis();
         } catch (IOException | MalformedException unreadable) {
-            // It is reported when somebody asks for it.
+            // The damage is reported when the key is read.
             return Record.NEVER;
         }
     }

@@ -12,11 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Version 1 of the file that says which keys a partition has: a {@link LineJournal} with a line for each key that came
- * or went.
+ * Version 1 of the journal of a partition's key set: a {@link LineJournal} in which each line is {@code +} or {@code -}
+ * followed by the URL-encoded key.
  *
- * <p>A line is {@code +} or {@code -}, and the key in URL encoding. With it a file that somebody deleted is missed, and
- * one that somebody put into the folder is nobody's. Not thread-safe.
+ * <p>It lets the store detect deleted key files and ignore unrelated files. Not thread-safe.
  */
 final class KeyJournal {
     private static final Logger LOG = LoggerFactory.getLogger(KeyJournal.class);
@@ -28,31 +27,30 @@ final class KeyJournal {
         this.journal = new LineJournal(directory, name, FORMAT);
     }
 
-    /** Makes the file, without keys. */
+    /** Creates an empty journal. */
     void create() throws IOException {
         journal.rewrite(List.of());
     }
 
-    /** Reads the keys. Damaged lines are dropped, such as one that a crash left half-written. */
+    /** Replays the journal. Corrupt lines, such as a line torn by a crash, are dropped. */
     NavigableSet<Bytes> read() throws IOException {
         NavigableSet<Bytes> keys = new TreeSet<>();
         if (!journal.read(line -> apply(line, keys))) {
             LOG.warn(
-                    "{} had damaged lines, which were dropped: if keys are missing now, /pull brings them back",
+                    "Dropped corrupt lines from {}. If keys are missing, use /pull to repair the replica.",
                     journal.file());
             journal.rewrite(lines('+', keys));
         }
         return keys;
     }
 
-    /** Notes keys that come and go, durably; {@code before} are those that there were. */
+    /** Durably records added and removed keys; {@code before} is the previous key set. */
     void append(Collection<Bytes> come, Collection<Bytes> removed, Collection<Bytes> before) throws IOException {
         List<String> lines = new ArrayList<>(lines('+', come));
         lines.addAll(lines('-', removed));
         journal.append(lines, before.size(), () -> lines('+', before));
     }
 
-    /** Forgets all keys, durably. */
     void delete() throws IOException {
         journal.delete();
     }

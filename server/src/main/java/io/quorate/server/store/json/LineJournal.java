@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A file of lines of ASCII text that grows at its end: a first line with the format, then the CRC32C of each line (8
- * hexadecimal digits) before the line itself. Not thread-safe.
+ * An append-only ASCII journal. The first line names the format; every other line starts with the CRC32C (8 hex digits)
+ * of the rest of the line. Not thread-safe.
  */
 final class LineJournal {
     private static final int CRC_DIGITS = 8;
@@ -42,10 +42,10 @@ final class LineJournal {
     }
 
     /**
-     * Reads the lines in their order.
+     * Replays the lines in order.
      *
-     * @param line takes one; false when it makes no sense
-     * @return whether all were whole and made sense; if not, the caller rewrites the file
+     * @param line applies one line; returns false if it is invalid
+     * @return whether all lines were valid; if not, the caller must rewrite the file
      */
     boolean read(Predicate<String> line) throws IOException {
         if (!Files.exists(file)) {
@@ -62,10 +62,10 @@ final class LineJournal {
     }
 
     /**
-     * Appends lines, durably.
+     * Durably appends lines, compacting the journal first if it has grown too long.
      *
-     * @param live how many lines {@code before} has
-     * @param before lines that say what the file says already, for when it has become too long for that
+     * @param live the number of lines in {@code before}
+     * @param before supplies the compacted form of the current content
      */
     void append(List<String> added, int live, Supplier<Collection<String>> before) throws IOException {
         if (added.isEmpty()) {
@@ -77,7 +77,7 @@ final class LineJournal {
         StringBuilder text = new StringBuilder(lines == 0 ? head : "");
         added.forEach(line -> text.append(withChecksum(line)));
         boolean isNew = !Files.exists(file);
-        // What a full disk cut off would spoil the next line too.
+        // A partial write, as on a full disk, would also corrupt the next line.
         torn = true;
         DurableFiles.append(file, ascii(text));
         torn = false;
@@ -87,7 +87,7 @@ final class LineJournal {
         lines += added.size() + (lines == 0 ? 1 : 0);
     }
 
-    /** Replaces all lines, durably and in one step. */
+    /** Replaces the content atomically and durably. */
     void rewrite(Collection<String> all) throws IOException {
         StringBuilder text = new StringBuilder(head);
         all.forEach(line -> text.append(withChecksum(line)));

@@ -14,34 +14,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * One JSON file per key, laid out as a JSON store lays them out, without its bookkeeping: for others to read, or from
- * others.
- *
- * @param root the folder
- */
+/** A directory of key files in the JSON store's format but without its metadata, for import and export. */
 public record RecordDirectory(Path root) {
-    /** The most files that a folder is read with. */
     public static final int MAX_FILES = 1_000_000;
 
     private static final int MAX_OPEN_FILES = 256;
 
-    /** The longest file that is read: no record of a cluster takes more, not with an escape for each of its bytes. */
+    /** No valid record needs a larger file, even if every byte is escaped. */
     private static final int MAX_FILE_BYTES = 8 << 20;
 
-    /** What a file turned out to be. */
+    /** The result of reading one file. */
     public sealed interface Content {
-        /** A key and its record. */
         record Found(KeyedRecord record) implements Content {}
 
-        /** Something that whoever wrote the folder keeps beside the keys. */
+        /** An auxiliary file, such as a PID file. */
         record NoKey() implements Content {}
 
-        /** The file cannot be read as either. */
         record Malformed(String why) implements Content {}
     }
 
-    /** Writes the files of the records over those that are there; on disk on return. */
+    /** Durably writes the records, replacing existing files. */
     public void write(List<KeyedRecord> records) throws IOException {
         for (int from = 0; from < records.size(); from += MAX_OPEN_FILES) {
             Map<Path, Bytes> contents = new LinkedHashMap<>();
@@ -53,7 +45,7 @@ public record RecordDirectory(Path root) {
         DurableFiles.syncDirectory(root);
     }
 
-    /** The names in it, sorted, but for folders that are hidden. */
+    /** Returns the sorted entry names, excluding hidden directories. */
     public List<String> names() throws IOException {
         List<String> names = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(root)) {
@@ -71,14 +63,13 @@ public record RecordDirectory(Path root) {
         return names;
     }
 
-    /** What is in the file of this name. */
     public Content read(String name) throws IOException {
         Path file = root.resolve(name);
         if (!Files.isRegularFile(file)) {
-            return new Content.Malformed("it is no file");
+            return new Content.Malformed("not a regular file");
         }
         if (Files.size(file) > MAX_FILE_BYTES) {
-            return new Content.Malformed("it has more than " + MAX_FILE_BYTES + " bytes");
+            return new Content.Malformed("the file exceeds " + MAX_FILE_BYTES + " bytes");
         }
         Bytes content = Bytes.wrap(Files.readAllBytes(file));
         try {

@@ -1,10 +1,10 @@
 /**
- * The store that keeps one JSON file per key, for people who want to look inside.
+ * The store with one JSON file for each key.
  *
- * <p>{@link io.quorate.server.store.json.JsonStore} has a {@link io.quorate.server.store.json.JsonReplica} for each
- * partition, which writes files beside their names, notes the keys in a journal and renames the files. {@code
- * JsonLayout} says what lies where, {@code JsonRecords} what a file holds. {@link
- * io.quorate.server.store.json.RecordDirectory} reads and writes such files without a store, for import and export.
+ * <p>{@link io.quorate.server.store.json.JsonStore} has a {@code JsonReplica} for each partition, which writes
+ * temporary files, journals the keys and renames the files into place. {@code JsonLayout} defines the directories and
+ * {@code JsonRecords} the file content. {@link io.quorate.server.store.json.RecordDirectory} uses the same files for
+ * import and export.
  */
 @NullMarked
 package io.quorate.server.store.json;

@@ -5,8 +5,8 @@ import org.rocksdb.CompactionJobInfo;
 import org.rocksdb.RocksDB;
 
 /**
- * Notices when files of a database turn out to be damaged. RocksDB repeats a compaction that met damage again and
- * again, and rewrites none of the files that belong to it.
+ * Records whether a database has corrupt files. RocksDB retries a compaction that hits corruption indefinitely, and
+ * never rewrites its input files.
  */
 final class CorruptionListener extends AbstractEventListener {
     private volatile boolean damaged;

@@ -3,7 +3,10 @@ package io.quorate.server.store.rocksdb;
 import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
-/** Version 1 of the keys of the families of records: partition (4 bytes), key generation (4), the record's key. */
+/**
+ * Version 1 of the keys in the record column families: partition (4 bytes), key generation (4), record key. Integers
+ * are big-endian.
+ */
 final class DataKeys {
     static final int PREFIX_BYTES = 2 * Integer.BYTES;
 
@@ -16,22 +19,21 @@ final class DataKeys {
         return encoded;
     }
 
-    /** A lower bound of the keys of a generation. */
+    /** The inclusive lower bound of a key generation. */
     static byte[] begin(int partition, int keyGeneration) {
         return of(partition, keyGeneration, Bytes.EMPTY);
     }
 
-    /** An upper bound of the keys of a generation, which none of the next is below. */
+    /** The exclusive upper bound of a key generation. */
     static byte[] end(int partition, int keyGeneration) {
         return begin(partition, Math.addExact(keyGeneration, 1));
     }
 
-    /** The partition that a key belongs to. */
     static int partition(byte[] encoded) {
         return ByteBuffer.wrap(encoded).getInt();
     }
 
-    /** The record's key, without what stands before it. */
+    /** Strips the prefix. */
     static Bytes recordKey(byte[] encoded) {
         return Bytes.copyOf(encoded, PREFIX_BYTES, encoded.length - PREFIX_BYTES);
     }

@@ -30,11 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
 /**
- * The store that keeps all replicas of a worker in one RocksDB without a write-ahead log.
+ * Stores replicas in one RocksDB database; see {@link RocksStore} for the design.
  *
- * <p>The keys of a replica stand under a key generation of the store's own count: a snapshot is written under a fresh
- * one, and one record then says which is the replica's. Thread-safe; its calls go into native code, so they belong on
- * platform threads. After {@link #close} every call throws {@link IllegalStateException}.
+ * <p>Thread-safe. Calls block in native code, so they should run on platform threads. After {@link #close}, every call
+ * throws {@link IllegalStateException}.
  */
 final class DatabaseStore implements KeyValueStore {
     private static final int BYTES_PER_CHANGE = 160;
@@ -54,14 +53,14 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     /**
-     * Opens the store in the folder, which is made when it is not there, and removes what unfinished snapshots left.
-     * Refused when another store has it open, when its format is newer than this release, or when it is damaged.
+     * Opens or creates the store and removes incomplete snapshots. Fails if the store is already open, has a newer
+     * format, or is corrupt.
      */
     static DatabaseStore open(Path directory, RocksMemory memory) throws StoreOpenException {
         return open(directory, memory, false);
     }
 
-    /** @param damaged whether files are known to be damaged: then those that are not can be read */
+    /** @param damaged whether files are known to be corrupt; opens leniently, so that the others can be read */
     static DatabaseStore open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
         RocksDatabase database = RocksDatabase.open(directory, memory, damaged);
         try (var _ = database.enter()) {
@@ -115,7 +114,7 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** After a replica was cleared it frees the space of what went, too: RocksDB by itself would wait for more. */
+    /** Also compacts after a replica was cleared, because RocksDB would not reclaim that space promptly. */
     @Override
     public void sync() {
         try (var _ = database.enter()) {
@@ -220,21 +219,17 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** The replica's generation, -1 when nothing is stored of it. */
+    /** Returns the replica's generation, or -1 if it is not stored here. */
     int generation(int partition) {
         ReplicaState state = replicas.state(partition);
         return state == null ? -1 : state.meta().generation();
     }
 
-    /** Whether files were found to be damaged. */
     boolean isDamaged() {
         return database.isDamaged();
     }
 
-    /**
-     * From now on replicas move to another store, and files stay as they are. A release that does not know of that
-     * refuses the folder.
-     */
+    /** Stops compactions and marks the format as migrating, so that releases without migration reject the store. */
     void startMigration() {
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(0)) {
@@ -245,7 +240,7 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** Frees the space of a replica that has moved. */
+    /** Reclaims the space of a migrated replica. */
     void deleteKeys(int partition) {
         ReplicaState state = replicas.state(partition);
         if (state != null) {
@@ -255,7 +250,7 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** The sum of a number that RocksDB keeps of each family. */
+    /** Sums a RocksDB property over all column families. */
     long property(String property) {
         try (var _ = database.enter()) {
             return database.sumOfFamilies(property);
@@ -268,8 +263,8 @@ final class DatabaseStore implements KeyValueStore {
     }
 
     /**
-     * Reads under the partition's key generation, again if a snapshot replaced it meanwhile: what was read may then have
-     * been deleted already. Null when there is no replica.
+     * Reads under the current key generation, and retries if a snapshot replaced it meanwhile, because the old keys may
+     * have been deleted during the read. Returns null if there is no replica.
      */
     private <T> @Nullable T readCurrent(int partition, IntFunction<@Nullable T> reading) {
         try (var _ = database.enter()) {
@@ -286,6 +281,6 @@ final class DatabaseStore implements KeyValueStore {
             }
         }
         throw new IllegalStateException(
-                "partition " + partition + " was replaced " + MAX_READ_ATTEMPTS + " times in one read");
+                "partition " + partition + " was replaced " + MAX_READ_ATTEMPTS + " times during one read");
     }
 }

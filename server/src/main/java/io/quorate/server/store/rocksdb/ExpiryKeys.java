@@ -7,10 +7,10 @@ import io.quorate.core.wire.MalformedException;
 import java.nio.ByteBuffer;
 
 /**
- * Version 1 of the keys of the expiry family: partition (4 bytes), key generation (4), when the record expires (8, its
- * sign bit turned over so that earlier times come first), the space's code (1), the record's key.
+ * Version 1 of the keys in the expiry column family: partition (4 bytes), key generation (4), expiry time (8, with the
+ * sign bit flipped so that it sorts bytewise), space code (1), record key. Integers are big-endian.
  *
- * <p>They stand between {@link DataKeys#begin} and {@link DataKeys#end}.
+ * <p>The keys lie between {@link DataKeys#begin} and {@link DataKeys#end}.
  */
 final class ExpiryKeys {
     private static final int PREFIX_BYTES = DataKeys.PREFIX_BYTES + Long.BYTES + 1;
@@ -28,10 +28,10 @@ final class ExpiryKeys {
         return encoded;
     }
 
-    /** Which record the key is about; throws {@link MalformedException}. */
+    /** Decodes a key; throws {@link MalformedException}. */
     static Due due(byte[] encoded) {
         if (encoded.length < PREFIX_BYTES) {
-            throw new MalformedException("a key of " + encoded.length + " bytes in the expiry family");
+            throw new MalformedException("truncated key of " + encoded.length + " bytes in the expiry column family");
         }
         ByteBuffer from = ByteBuffer.wrap(encoded).position(DataKeys.PREFIX_BYTES);
         long expiresMillis = from.getLong() ^ Long.MIN_VALUE;
@@ -45,6 +45,6 @@ final class ExpiryKeys {
                 return space;
             }
         }
-        throw new MalformedException("the unknown space " + code + " in the expiry family");
+        throw new MalformedException("unknown space " + code + " in the expiry column family");
     }
 }

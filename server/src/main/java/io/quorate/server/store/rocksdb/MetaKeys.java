@@ -3,10 +3,13 @@ package io.quorate.server.store.rocksdb;
 import java.nio.ByteBuffer;
 
 /**
- * Version 1 of the keys of the meta family: a kind (1 byte), then what it is about.
- *
- * <p>Format of the store: nothing. A replica: partition (4 bytes). A generation of keys that is being staged or has
- * been replaced: partition (4), key generation (4); as long as this record is there those keys belong to no replica.
+ * Version 1 of the keys in the meta column family. Integers are big-endian; sizes are in bytes.
+ * <pre>
+ * key                                    value
+ * 0                                      the {@code StoreFormat} record
+ * 1, partition (4)                       the replica's meta record
+ * 2, partition (4), key generation (4)   empty; marks staged or replaced keys, which no replica owns
+ * </pre>
  */
 final class MetaKeys {
     static final byte FORMAT = 0;

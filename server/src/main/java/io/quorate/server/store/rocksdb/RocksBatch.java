@@ -10,7 +10,7 @@ import io.quorate.server.store.StoreFormat;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Writes that become visible together; used by one thread, inside the database. */
+/** An atomic write batch. Used by one thread, which must hold a database permit. */
 final class RocksBatch implements AutoCloseable {
     private final RocksDatabase database;
     private final WriteBatch content;
@@ -20,7 +20,7 @@ final class RocksBatch implements AutoCloseable {
         this.content = new WriteBatch(expectedBytes);
     }
 
-    /** Puts a record, with its entry among the expiries when it expires. */
+    /** Puts a record, and its expiry index entry if it has a TTL. */
     void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
         byte[] encoded = RecordCodecV1.toArray(record);
         put(RocksFamily.of(at.space()), DataKeys.of(partition, keyGeneration, at.key()), encoded);
@@ -30,12 +30,12 @@ final class RocksBatch implements AutoCloseable {
         }
     }
 
-    /** Deletes a record; its entry among the expiries is removed when its time has come. */
+    /** Deletes a record. Its expiry index entry is removed lazily, when it falls due. */
     void deleteRecord(int partition, int keyGeneration, SpaceKey at) {
         delete(RocksFamily.of(at.space()), DataKeys.of(partition, keyGeneration, at.key()));
     }
 
-    /** Deletes all records of clients' keys; see {@link #deleteRecord}. */
+    /** Deletes all client keys; see {@link #deleteRecord}. */
     void deleteKeys(int partition, int keyGeneration) {
         deleteAll(RocksFamily.DATA, partition, keyGeneration);
     }
@@ -52,7 +52,7 @@ final class RocksBatch implements AutoCloseable {
         try {
             content.deleteRange(database.handle(family), begin, end);
         } catch (RocksDBException e) {
-            throw database.failed("collecting a batch", e);
+            throw database.failed("building a batch", e);
         }
     }
 
@@ -75,7 +75,6 @@ final class RocksBatch implements AutoCloseable {
         delete(RocksFamily.META, MetaKeys.unowned(partition, keyGeneration));
     }
 
-    /** Writes the whole batch. */
     void write() {
         database.write(this);
     }
@@ -88,7 +87,7 @@ final class RocksBatch implements AutoCloseable {
         try {
             content.put(database.handle(family), key, value);
         } catch (RocksDBException e) {
-            throw database.failed("collecting a batch", e);
+            throw database.failed("building a batch", e);
         }
     }
 
@@ -96,7 +95,7 @@ final class RocksBatch implements AutoCloseable {
         try {
             content.delete(database.handle(family), key);
         } catch (RocksDBException e) {
-            throw database.failed("collecting a batch", e);
+            throw database.failed("building a batch", e);
         }
     }
 

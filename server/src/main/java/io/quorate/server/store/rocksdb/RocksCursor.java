@@ -9,7 +9,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 
-/** Goes through a range of a family in ascending order; used by one thread, inside the database. */
+/** An ascending range iterator over a column family. Used by one thread, which must hold a database permit. */
 final class RocksCursor implements AutoCloseable {
     private static final long READ_AHEAD_BYTES = 256L << 10;
 
@@ -29,7 +29,7 @@ final class RocksCursor implements AutoCloseable {
         this.database = database;
         this.from = from;
         this.end = new Slice(end);
-        // Long scans would push everything else out of the cache.
+        // Do not let long scans evict the block cache.
         this.options = new ReadOptions()
                 .setIterateUpperBound(this.end)
                 .setFillCache(false)
@@ -41,9 +41,7 @@ final class RocksCursor implements AutoCloseable {
         iterator.seek(from);
     }
 
-    /**
-     * Whether there is a pair at the cursor; throws {@link io.quorate.core.port.DamagedException} when it cannot go on.
-     */
+    /** Whether the cursor is at an entry; throws {@link io.quorate.core.port.DamagedException} on corruption. */
     boolean valid() {
         if (iterator.isValid()) {
             return true;

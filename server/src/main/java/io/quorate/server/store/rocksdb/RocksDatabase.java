@@ -39,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place that holds RocksDB's native objects.
+ * Owns the native handles of one RocksDB database.
  *
- * <p>Thread-safe. Whoever calls anything but {@link #enter}, {@link #closeView} and {@link #close} must have entered.
+ * <p>Thread-safe. Callers must hold a permit from {@link #enter}, except for {@link #closeView} and {@link #close}.
  */
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
@@ -68,7 +68,7 @@ final class RocksDatabase implements AutoCloseable {
         return open(directory, memory, false);
     }
 
-    /** @param damaged whether files are known to be damaged: they are left as they are, and others can be read */
+    /** @param damaged whether files are known to be corrupt; disables compactions and paranoid checks */
     static RocksDatabase open(Path directory, RocksMemory memory, boolean damaged) throws StoreOpenException {
         RocksOptions options = new RocksOptions(memory, damaged);
         try {
@@ -82,14 +82,14 @@ final class RocksDatabase implements AutoCloseable {
             throw RocksFailure.openFailure(directory, e);
         } catch (IOException e) {
             options.close();
-            throw new StoreOpenException("the folder " + directory + " cannot be used: " + e, e);
+            throw new StoreOpenException("Cannot use directory " + directory + ": " + e, e);
         } catch (StoreOpenException e) {
             options.close();
             throw e;
         }
     }
 
-    /** RocksDB opens nothing with families that it was not told about; say what that means before it does. */
+    /** Reports an unknown column family as a newer format, before RocksDB fails with a less helpful error. */
     private static void checkFamilies(Path directory) throws RocksDBException, StoreOpenException {
         if (!Files.exists(directory.resolve("CURRENT"))) {
             return;
@@ -97,7 +97,8 @@ final class RocksDatabase implements AutoCloseable {
         try (Options plain = new Options()) {
             for (byte[] name : RocksDB.listColumnFamilies(plain, directory.toString())) {
                 if (!RocksFamily.isKnown(name)) {
-                    throw StoreFormat.newer(directory, "a part named " + new String(name, StandardCharsets.UTF_8));
+                    throw StoreFormat.newer(
+                            directory, "the unknown column family " + new String(name, StandardCharsets.UTF_8));
                 }
             }
         }
@@ -107,7 +108,7 @@ final class RocksDatabase implements AutoCloseable {
         return directory;
     }
 
-    /** Enters for as long as the pass is open; throws {@link IllegalStateException} after {@link #close}. */
+    /** Acquires a permit; throws {@link IllegalStateException} after {@link #close}. */
     CloseGuard.Permit enter() {
         return guard.enter();
     }
@@ -124,7 +125,7 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** When it returns, all families are on disk as they were at one moment after the call began. */
+    /** Flushes all column families atomically, including every write made before the call. */
     void flush() {
         try {
             db.flush(options.flush(), List.copyOf(handles.values()));
@@ -150,12 +151,12 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** A family from one key to before another, as of now or as of the view. */
+    /** Iterates over {@code [from, end)}, in the given snapshot or else in the current state. */
     RocksCursor cursor(RocksFamily family, byte[] from, byte[] end, @Nullable Snapshot view) {
         return new RocksCursor(this, db, handle(family), from, end, view);
     }
 
-    /** All records of a kind in the meta family. */
+    /** Iterates over the meta records of one kind. */
     RocksCursor metaCursor(byte kind) {
         return cursor(RocksFamily.META, new byte[] {kind}, new byte[] {(byte) (kind + 1)}, null);
     }
@@ -165,14 +166,14 @@ final class RocksDatabase implements AutoCloseable {
         return db.getLatestSequenceNumber() == 0;
     }
 
-    /** Keeps the state of this moment until {@link #closeView}. */
+    /** Takes a RocksDB snapshot, which is held until {@link #closeView}. */
     Snapshot openView() {
         Snapshot view = db.getSnapshot();
         views.add(view);
         return view;
     }
 
-    /** Releases a view, unless that was done before; needs no {@link #enter}, and may come after {@link #close}. */
+    /** Releases a snapshot. Idempotent, needs no permit, and may be called after {@link #close}. */
     void closeView(Snapshot view) {
         guard.ifOpen(() -> release(view));
     }
@@ -185,8 +186,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /**
-     * Removes keys that are marked as nobody's, on disk too if they may have been somebody's. Whole files go at once,
-     * unless a view may still need them; the rest goes with compaction.
+     * Deletes an unowned key generation. If a replica owned it, the unowned marker must already be flushed. Whole files
+     * are deleted immediately unless a snapshot is open; compaction reclaims the rest.
      */
     void removeUnowned(int partition, int keyGeneration) {
         try (RocksBatch batch = batch(0)) {
@@ -205,19 +206,19 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /**
-     * Rewrites the family's files without what was deleted, while others read and write. Nothing depends on it, and it
-     * may fail where it is needed most: on a full disk.
-     */
+    /** Compacts a column family concurrently with reads and writes. Best effort: it may fail on a full disk. */
     void compact(RocksFamily family) {
         try (CompactRangeOptions concurrent = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
             db.compactRange(handle(family), null, null, concurrent);
         } catch (RocksDBException e) {
-            LOG.warn("The space of deleted keys in {} is not free yet: {}", directory, e.getMessage());
+            LOG.warn(
+                    "Compaction of {} failed, so the space of deleted keys was not reclaimed: {}",
+                    directory,
+                    e.getMessage());
         }
     }
 
-    /** About how many bytes a range of the family takes. */
+    /** Estimates the size of a key range. */
     long sizeBytes(RocksFamily family, byte[] from, byte[] end) {
         try (Slice first = new Slice(from);
                 Slice last = new Slice(end)) {
@@ -229,7 +230,7 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** The sum of a number that RocksDB keeps of each family. */
+    /** Sums a RocksDB property over all column families. */
     long sumOfFamilies(String name) {
         return handles.keySet().stream()
                 .mapToLong(family -> property(family, name))
@@ -244,7 +245,7 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** Why a key, or what follows it, cannot be read. */
+    /** Translates a failed read at a key, and records any corruption. */
     RuntimeException readFailure(byte[] key, RocksDBException cause) {
         if (!RocksFailure.isCorruption(cause.getStatus())) {
             return failed("reading", cause);
@@ -253,12 +254,12 @@ final class RocksDatabase implements AutoCloseable {
         return new DamagedException(DataKeys.partition(key), String.valueOf(cause.getMessage()), cause);
     }
 
-    /** Whether files were found to be damaged, by a read or by a compaction. */
+    /** Whether a read or a compaction has found corrupt files. */
     boolean isDamaged() {
         return options.compactions().foundCorruption();
     }
 
-    /** A compaction that meets damage would be tried again and again. */
+    /** RocksDB would retry a compaction of corrupt files indefinitely. */
     void stopCompacting() {
         try {
             for (ColumnFamilyHandle family : handles.values()) {
@@ -277,7 +278,6 @@ final class RocksDatabase implements AutoCloseable {
         return RocksFailure.ioFailure(directory, operation, cause);
     }
 
-    /** RocksDB's own object for the family. */
     ColumnFamilyHandle handle(RocksFamily family) {
         return Objects.requireNonNull(handles.get(family));
     }

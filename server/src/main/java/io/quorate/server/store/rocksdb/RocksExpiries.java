@@ -12,16 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds in the expiry family which records of a replica have expired.
+ * Finds a replica's expired records in the expiry index.
  *
- * <p>A record that is overwritten or deleted leaves its entry behind; it is removed when its time has come and no
- * record with that expiry stands behind it. Called inside the database and under the partition's lock: between
- * the look at a record and the removal of its entry no batch may write the same record again.
+ * <p>Overwriting or deleting a record leaves a stale index entry, which is removed when it falls due. Callers must hold
+ * a database permit and the partition lock, so that no batch rewrites a record between the check and the removal of its
+ * entry.
  */
 final class RocksExpiries {
     private static final Logger LOG = LoggerFactory.getLogger(RocksExpiries.class);
 
-    /** Bounds a search that meets many entries which were left behind. */
+    /** Limits the work of a search that encounters many stale entries. */
     static final int MAX_REMOVED = 10_000;
 
     private static final int MAX_LIVE = 1_024;
@@ -33,20 +33,17 @@ final class RocksExpiries {
         this.database = database;
     }
 
-    /** Answers {@link io.quorate.core.port.KeyValueStore#expired}. */
+    /** Implements {@link io.quorate.core.port.KeyValueStore#expired}. */
     Expiries find(ReplicaState state, long logTimeMillis, int limit) {
         return find(state, logTimeMillis, limit, MAX_REMOVED);
     }
 
-    /**
-     * Removes entries that were left behind, faster than a batch of so many changes leaves others behind; after each
-     * batch, since only a leader searches.
-     */
+    /** Removes stale entries faster than batches create them. Runs after each batch, because only leaders search. */
     void purgeStale(ReplicaState state, int changes) {
         try {
             find(state, state.meta().logTimeMillis(), MAX_LIVE, 2 * changes + MIN_PURGED);
         } catch (DamagedException found) {
-            LOG.debug("the expiries of partition {} are tidied when its damage is mended", found.partition());
+            LOG.debug("Skipping the expiry index cleanup of damaged partition {}", found.partition());
         }
     }
 
@@ -76,7 +73,7 @@ final class RocksExpiries {
         return new Expiries(due, nextMillis);
     }
 
-    /** Whether the entry's record is there with the entry's expiry. */
+    /** Whether the entry's record exists and still has this expiry time. */
     private boolean isLive(int partition, int keyGeneration, Due entry) {
         byte[] dataKey = DataKeys.of(partition, keyGeneration, entry.key());
         byte[] encoded = database.value(RocksFamily.of(entry.space()), dataKey);

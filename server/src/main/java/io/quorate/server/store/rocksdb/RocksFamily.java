@@ -4,20 +4,20 @@ import io.quorate.core.log.Space;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The families of a store in RocksDB; their names never change. */
+/** The column families. Their names are part of the on-disk format. */
 enum RocksFamily {
-    /** RocksDB requires this family; it is empty. */
+    /** Required by RocksDB; always empty. */
     UNUSED("default"),
-    /** Clients' keys under {@link DataKeys}. */
+    /** Client records, keyed by {@link DataKeys}. */
     DATA("data"),
-    /** Idempotency keys under {@link DataKeys}. */
+    /** Idempotency records, keyed by {@link DataKeys}. */
     REMEMBERED("remembered"),
-    /** Which records of both expire when: {@link ExpiryKeys} without values. */
+    /** The expiry index for both: {@link ExpiryKeys} with empty values. */
     EXPIRY("expiry"),
-    /** What else the store has to know, under {@link MetaKeys}. */
+    /** Store and replica metadata, keyed by {@link MetaKeys}. */
     META("meta");
 
-    /** The families whose keys begin with a partition and a key generation. */
+    /** The column families whose keys start with a partition and a key generation. */
     static final List<RocksFamily> GENERATIONS = List.of(DATA, REMEMBERED, EXPIRY);
 
     private final String familyName;
@@ -26,7 +26,6 @@ enum RocksFamily {
         this.familyName = familyName;
     }
 
-    /** The family that holds the records of a space. */
     static RocksFamily of(Space space) {
         return switch (space) {
             case KEYS -> DATA;
@@ -34,13 +33,11 @@ enum RocksFamily {
         };
     }
 
-    /** Whether this release knows a family of the name. */
     static boolean isKnown(byte[] name) {
         String given = new String(name, StandardCharsets.UTF_8);
         return List.of(values()).stream().anyMatch(family -> family.familyName.equals(given));
     }
 
-    /** Its name in RocksDB. */
     byte[] nameBytes() {
         return familyName.getBytes(StandardCharsets.UTF_8);
     }

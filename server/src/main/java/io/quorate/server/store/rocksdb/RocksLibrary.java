@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/** RocksDB's native library, loaded once from an unpacked copy. */
+/** Loads RocksDB's native library once, from a temporary copy. */
 public final class RocksLibrary {
     private static boolean loaded;
 
@@ -23,15 +23,16 @@ public final class RocksLibrary {
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(copy.toString());
             } finally {
-                // What is loaded stays mapped; RocksDB itself would leave the copy behind when the process is killed.
+                // The library stays mapped. RocksDB's own cleanup would leak the copy if the process is killed.
                 delete(copy);
             }
             RocksDB.loadLibrary();
         } catch (IOException | UnsatisfiedLinkError e) {
             throw new StoreOpenException(
-                    "RocksDB's native library cannot be unpacked to " + System.getProperty("java.io.tmpdir")
-                            + " and loaded from there: " + e.getMessage()
-                            + "; name a folder that has room and allows programs with -Djava.io.tmpdir=FOLDER",
+                    "Cannot load the RocksDB native library from " + System.getProperty("java.io.tmpdir") + ": "
+                            + e.getMessage()
+                            + ". Use -Djava.io.tmpdir=DIR to choose a directory that has free space and is not"
+                            + " mounted noexec.",
                     e);
         }
         loaded = true;

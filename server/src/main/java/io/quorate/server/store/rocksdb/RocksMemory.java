@@ -5,9 +5,9 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The memory that the RocksDB stores of one process share; their background threads are shared without it.
+ * The block cache and memtable budget shared by the RocksDB stores of one process.
  *
- * <p>Thread-safe. A store keeps alive what it needs, so the order of closing does not matter.
+ * <p>Thread-safe. Each store holds its own native references, so the order of closing does not matter.
  */
 public final class RocksMemory implements AutoCloseable {
     private static final int CACHE_SHARD_BITS = 2;
@@ -22,7 +22,7 @@ public final class RocksMemory implements AutoCloseable {
         this.writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
     }
 
-    /** Loads RocksDB's library; the memory itself is taken as stores need it. Refused when the library does not load. */
+    /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
         RocksLibrary.load();
         return new RocksMemory(settings);

@@ -16,7 +16,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
-/** How a store sets RocksDB up: no write-ahead log, families flushed together, little work while idle. */
+/** RocksDB options: no write-ahead log, atomic flush of all column families, and minimal idle work. */
 final class RocksOptions implements AutoCloseable {
     private static final long RECORDS_BUFFER_BYTES = 32L << 20;
     private static final long META_BUFFER_BYTES = 4L << 20;
@@ -28,7 +28,7 @@ final class RocksOptions implements AutoCloseable {
     private static final long TEXT_LOG_BYTES = 1L << 20;
     private static final int TEXT_LOGS = 2;
 
-    /** Everything that has to be released, last to first. */
+    /** Native objects, closed in reverse order of creation. */
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
 
     private final CorruptionListener compactions = track(new CorruptionListener());
@@ -40,7 +40,7 @@ final class RocksOptions implements AutoCloseable {
     private final FlushOptions flush;
     private final ReadOptions read;
 
-    /** @param damaged for a database of which files are known to be damaged */
+    /** @param damaged whether the database is known to have corrupt files */
     RocksOptions(RocksMemory memory, boolean damaged) {
         this.damaged = damaged;
         bloom = track(new BloomFilter(BLOOM_BITS_PER_KEY, false));
@@ -58,7 +58,8 @@ final class RocksOptions implements AutoCloseable {
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setAtomicFlush(true)
-                // With them it does not open, or takes no writes; without them it waits for ever when the disk is full.
+                // With paranoid checks a corrupt database fails to open or rejects writes; without them RocksDB hangs
+                // on a full disk.
                 .setParanoidChecks(!damaged)
                 .setListeners(List.of(compactions))
                 .setWriteBufferManager(memory.writeBuffers())
@@ -106,7 +107,7 @@ final class RocksOptions implements AutoCloseable {
         return database;
     }
 
-    /** The families in the order of {@link RocksFamily}, in which their handles come too. */
+    /** In the order of {@link RocksFamily}, which is also the order of the handles. */
     List<ColumnFamilyDescriptor> families() {
         return families;
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a RocksDB store knows of its replicas, in memory as in the meta family; thread-safe. */
+/** The replicas' meta records, cached in memory and stored in the meta column family. Thread-safe. */
 final class RocksReplicas {
     private static final int LOCKS = 64;
 
@@ -35,7 +35,7 @@ final class RocksReplicas {
         this.database = database;
     }
 
-    /** Reads the meta family, after the format, and removes keys that belong to no replica. */
+    /** Checks the format, loads the meta records and removes unowned keys. */
     static RocksReplicas load(RocksDatabase database) throws StoreOpenException {
         checkFormat(database);
         RocksReplicas replicas = new RocksReplicas(database);
@@ -45,7 +45,7 @@ final class RocksReplicas {
             }
             replicas.removeUnowned();
         } catch (MalformedException | DamagedException e) {
-            throw StoreFormat.damaged(database.directory(), "the record of a replica", e);
+            throw StoreFormat.damaged(database.directory(), "invalid replica meta record", e);
         }
         return replicas;
     }
@@ -57,8 +57,8 @@ final class RocksReplicas {
             return;
         }
         if (!database.isEmpty()) {
-            throw new StoreOpenException("the folder " + database.directory()
-                    + " holds a RocksDB that is not Quorate's: choose another DATA_DIR");
+            throw new StoreOpenException("Directory " + database.directory()
+                    + " contains a RocksDB database that was not created by Quorate. Use a different DATA_DIR.");
         }
         try (RocksBatch batch = database.batch(0)) {
             batch.putFormat(StoreFormat.CURRENT);
@@ -69,7 +69,7 @@ final class RocksReplicas {
 
     private void register(ReplicaState state, byte[] key) {
         if (!Bytes.wrap(MetaKeys.replica(state.meta().partition())).equals(Bytes.wrap(key))) {
-            throw new MalformedException("it stands under the key of another");
+            throw new MalformedException("stored under another partition's key");
         }
         put(state);
         lastKeyGeneration.accumulateAndGet(state.keyGeneration(), Math::max);
@@ -100,24 +100,24 @@ final class RocksReplicas {
         states.put(state.meta().partition(), state);
     }
 
-    /** What a state of the partition is changed under. */
+    /** The monitor that guards changes to a partition's state. */
     Object lock(int partition) {
         return locks[partition & (LOCKS - 1)];
     }
 
-    /** A key generation that was never used in this store. */
+    /** Returns a key generation that no stored key uses. */
     int freshKeyGeneration() {
         return lastKeyGeneration.incrementAndGet();
     }
 
-    /** The state after a batch: within a generation the replica keeps its keys, else it gets fresh ones. */
+    /** Returns the state after a batch. A new replica generation gets a fresh key generation. */
     ReplicaState nextState(@Nullable ReplicaState current, ReplicaMeta meta) {
         return current != null && current.meta().generation() == meta.generation()
                 ? new ReplicaState(meta, current.keyGeneration())
                 : new ReplicaState(meta, freshKeyGeneration());
     }
 
-    /** Writes the batch with the new state, whose keys are in it or on disk; called under the partition's lock. */
+    /** Writes the batch together with the new state. Requires the partition lock. */
     void change(RocksBatch batch, @Nullable ReplicaState current, ReplicaState next) {
         batch.putReplica(next);
         if (current == null || !GenerationRule.replaces(current.meta(), next.meta())) {
@@ -133,8 +133,8 @@ final class RocksReplicas {
     }
 
     /**
-     * Flushes, and removes keys that were replaced before: readers know by then that they go, and what a crash leaves
-     * knows it too.
+     * Flushes, then deletes the key generations that were replaced before the flush. By then the replacement is both
+     * visible to readers and durable.
      */
     void flush() {
         List<Keys> removable = List.copyOf(replaced);

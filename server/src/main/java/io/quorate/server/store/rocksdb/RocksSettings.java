@@ -1,24 +1,25 @@
 package io.quorate.server.store.rocksdb;
 
 /**
- * What the RocksDB stores of one process share.
+ * Memory and thread settings for the RocksDB stores of one process.
  *
- * @param cacheBytes for blocks of files, filters and indexes; what is written but not flushed counts towards it
- * @param writeBufferBytes of what is written but not flushed, from which on stores flush by themselves
- * @param backgroundJobs flushes and compactions of one store at the same time, at least 2
+ * @param cacheBytes the block cache for data, filters and indexes; memtables are charged to it
+ * @param writeBufferBytes the total memtable size that triggers a flush
+ * @param backgroundJobs the concurrent flushes and compactions of one store, at least 2
  */
 public record RocksSettings(long cacheBytes, long writeBufferBytes, int backgroundJobs) {
-    /** The settings of a worker that is not short of memory. */
+    /** The settings of a worker with enough memory. */
     public static final RocksSettings DEFAULT = within(96L << 20);
 
-    /** Settings for so much memory, of which two thirds may be written and not flushed. */
+    /** Returns settings for a memory budget, of which memtables may use two thirds. */
     public static RocksSettings within(long bytes) {
         return new RocksSettings(bytes, bytes / 3 * 2, 2);
     }
 
     public RocksSettings {
         if (writeBufferBytes <= 0 || cacheBytes < writeBufferBytes || backgroundJobs < 2) {
-            throw new IllegalArgumentException("the cache must hold the write buffers, and two jobs are the least");
+            throw new IllegalArgumentException(
+                    "The cache must hold the write buffers, and backgroundJobs must be at least 2");
         }
     }
 }

@@ -10,11 +10,10 @@ import io.quorate.server.store.SnapshotChunkReader;
 import io.quorate.server.store.SpaceKey;
 
 /**
- * A snapshot on its way into RocksDB: written under a fresh key generation that is marked as nobody's until the
- * install.
+ * Receives a snapshot under a fresh key generation, which is marked as unowned until the install.
  *
- * <p>A flush keeps everything written before some moment and nothing after it, so keys on disk without their mark and
- * without the replica's record do not exist, and what a crash leaves is removed at the next start.
+ * <p>An atomic flush persists a prefix of all writes, so keys on disk always have either the marker or a replica that
+ * owns them. Marked keys left by a crash are removed at startup.
  */
 final class RocksSnapshotSink implements SnapshotSink {
     private final RocksDatabase database;
@@ -24,7 +23,7 @@ final class RocksSnapshotSink implements SnapshotSink {
     private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
 
-    /** Must be called inside the database. */
+    /** Requires a database permit. */
     RocksSnapshotSink(RocksDatabase database, RocksReplicas replicas, int partition) {
         this.database = database;
         this.replicas = replicas;
@@ -77,7 +76,8 @@ final class RocksSnapshotSink implements SnapshotSink {
 
     private void checkUnfinished() {
         if (finished) {
-            throw new IllegalStateException("the snapshot of partition " + partition + " was installed or abandoned");
+            throw new IllegalStateException(
+                    "the snapshot of partition " + partition + " was already installed or abandoned");
         }
     }
 }

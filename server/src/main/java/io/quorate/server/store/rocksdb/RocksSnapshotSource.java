@@ -13,10 +13,9 @@ import java.util.Optional;
 import org.rocksdb.Snapshot;
 
 /**
- * A partition in RocksDB at one moment.
+ * Reads a point-in-time snapshot of a partition.
  *
- * <p>A cursor lives for one piece only: one that lives as long as a slow transfer would keep written memory from being
- * given back.
+ * <p>Each chunk uses a new iterator, because a long-lived one would pin memtables for the whole transfer.
  */
 final class RocksSnapshotSource implements SnapshotSource {
     private final RocksDatabase database;
@@ -30,7 +29,7 @@ final class RocksSnapshotSource implements SnapshotSource {
     private byte[] from;
     private boolean closed;
 
-    /** Takes a view of this moment; must be called inside the database, under the partition's lock. */
+    /** Takes the snapshot. Requires a database permit and the partition lock. */
     RocksSnapshotSource(RocksDatabase database, int partition, int keyGeneration) {
         this.database = database;
         this.partition = partition;
@@ -57,7 +56,7 @@ final class RocksSnapshotSource implements SnapshotSource {
         return packer.isEmpty() ? Optional.empty() : Optional.of(packer.finishChunk());
     }
 
-    /** Adds what is left of the space; false when the piece is full before that. */
+    /** Adds the remaining records of the space; returns false if the chunk fills up first. */
     private boolean addRemaining(Space space, int maxBytes) {
         try (RocksCursor cursor = database.cursor(RocksFamily.of(space), from, end, view)) {
             for (; cursor.valid(); cursor.next()) {

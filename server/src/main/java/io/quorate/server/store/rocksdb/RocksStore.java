@@ -34,18 +34,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A store in RocksDB that gets rid of damaged files.
+ * The RocksDB store, which holds all replicas of a worker in one database.
  *
- * <p>RocksDB cannot rewrite a damaged file, nor any that belongs together with it, and nothing near the damage can be
- * read, whichever replica it belongs to. So, when there is some, replicas move into a second database: one whose
- * leader's state takes the place of a damaged one at once, the others one after the other. Of a replica that is in
- * both, that of the greater generation counts, else that in the second. When the first has none left it is deleted, and
- * the second takes its place.
+ * <p>RocksDB's write-ahead log is disabled, because the shared log makes writes durable. Each batch includes the
+ * replica's meta record and all column families are flushed atomically, so after a crash the records match the applied
+ * position in the meta, and the log is replayed from there.
+ *
+ * <p>Keys are prefixed with their partition and a key generation ({@link DataKeys}). An incoming snapshot is staged
+ * under a fresh key generation, and one write of the meta record switches to it.
+ *
+ * <p>RocksDB cannot compact a corrupt file, and corruption makes nearby keys of any replica unreadable. All replicas
+ * then migrate to a second database: a damaged one when it receives its leader's snapshot, the others one at a time. If
+ * a replica is in both databases, the higher generation wins, and the second database wins a tie. When the migration is
+ * complete, the second database replaces the first.
+ *
+ * <p>One thread writes and migrates; reads may come from any thread.
  */
 public final class RocksStore implements KeyValueStore {
     /**
-     * In the message of a write that fails because RocksDB met damage in a compaction: it takes none any more. The store
-     * that is opened next does.
+     * Part of the error message when RocksDB rejects writes because a compaction found corruption. The store accepts
+     * writes again after it is reopened.
      */
     public static final String FILES_ARE_DAMAGED = RocksFailure.FILES_ARE_DAMAGED;
 
@@ -91,22 +99,22 @@ public final class RocksStore implements KeyValueStore {
         return opened;
     }
 
-    /** As {@link DatabaseStore#open}; goes on with what a crash interrupted. */
+    /** Like {@link DatabaseStore#open}, and resumes an interrupted migration. */
     public static RocksStore open(Path directory, RocksMemory memory) throws StoreOpenException {
         try {
             return new RocksStore(directory, memory);
         } catch (IOException e) {
-            throw new StoreOpenException("the folder " + directory + " cannot be used: " + e, e);
+            throw new StoreOpenException("Cannot use directory " + directory + ": " + e, e);
         }
     }
 
-    /** The databases in use: one, or two while replicas move. */
+    /** The open databases: one, or two during a migration. */
     Stream<DatabaseStore> stores() {
         DatabaseStore next = second;
         return next == null ? Stream.of(first) : Stream.of(first, next);
     }
 
-    /** The database that holds a replica; a new replica begins in the second. */
+    /** Returns the database that holds a replica. During a migration, new replicas go to the second. */
     private DatabaseStore of(int partition) {
         DatabaseStore next = second;
         if (next == null) {
@@ -115,7 +123,7 @@ public final class RocksStore implements KeyValueStore {
         return next.generation(partition) >= first.generation(partition) ? next : first;
     }
 
-    /** The database for a state that replaces another: it must not be beside damaged files. */
+    /** Returns the database for incoming snapshots, and starts a migration if the first one is corrupt. */
     private DatabaseStore target() {
         if (second == null && first.isDamaged()) {
             try {
@@ -129,7 +137,7 @@ public final class RocksStore implements KeyValueStore {
     }
 
     private void startMigration() throws StoreOpenException {
-        LOG.warn("Files in {} are damaged: its replicas move to {}", directory, nextDirectory);
+        LOG.warn("Found corrupt files in {}; migrating its replicas to {}", directory, nextDirectory);
         second = DatabaseStore.open(nextDirectory, memory);
         first.startMigration();
     }
@@ -152,7 +160,7 @@ public final class RocksStore implements KeyValueStore {
         return movable.isPresent() && migrate(movable.get(), next);
     }
 
-    /** Answers false when there is no room for it. */
+    /** Copies one replica; returns false if there is not enough disk space. */
     private boolean migrate(ReplicaMeta meta, DatabaseStore next) {
         if (!meta.present()) {
             next.write(meta, List.of());
@@ -193,15 +201,14 @@ public final class RocksStore implements KeyValueStore {
             unreadable.clear();
             DurableFiles.deleteDirectory(replaced);
         } catch (IOException | StoreOpenException e) {
-            throw new UncheckedIOException(
-                    new IOException("the store in " + directory + " cannot be replaced: " + e, e));
+            throw new UncheckedIOException(new IOException("Cannot replace the store in " + directory + ": " + e, e));
         } finally {
             swapLock.writeLock().unlock();
         }
-        LOG.info("The store in {} is free of damaged files", directory);
+        LOG.info("Migration complete: the store in {} no longer has corrupt files", directory);
     }
 
-    /** Reads where the replica is, again if it moved meanwhile: what was read may then have been deleted already. */
+    /** Repeats the read if the replica migrated meanwhile, because its old keys may have been deleted. */
     private <T> T readFrom(int partition, Function<DatabaseStore, T> reading) {
         swapLock.readLock().lock();
         try {
@@ -268,7 +275,7 @@ public final class RocksStore implements KeyValueStore {
         return target().stageSnapshot(partition);
     }
 
-    /** What was found to be damaged is known to the next start. */
+    /** Records any detected corruption for the next startup, by creating the second database's directory. */
     @Override
     public void close() {
         swapLock.writeLock().lock();
@@ -277,7 +284,10 @@ public final class RocksStore implements KeyValueStore {
                 Directories.create(nextDirectory);
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be made, so that the next start finds the damage anew", nextDirectory, e);
+            LOG.warn(
+                    "Cannot create {}; the corruption will have to be detected again after the restart",
+                    nextDirectory,
+                    e);
         } finally {
             stores().forEach(DatabaseStore::close);
             swapLock.writeLock().unlock();

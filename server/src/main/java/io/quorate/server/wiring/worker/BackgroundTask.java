@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Work for a backup that runs on a thread of its own whenever it is woken. It may fail without harm to the worker, and
- * may be called off by a {@link CancellationException}. Thread-safe.
+ * A backup or restore task that runs on its own thread whenever it is woken. A failure is logged and does not affect
+ * the worker; a {@link CancellationException} is not a failure. Thread-safe.
  */
 final class BackgroundTask {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
     private static final long IDLE_SECONDS = 30;
     private static final long CLOSE_MILLIS = 500;
 
-    /** Work that fails again within so long has not gone on, as far as the log is concerned. */
+    /** Recovery is logged only after this long without a failure, so that a flapping task does not flood the log. */
     private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String worker;
@@ -43,7 +43,7 @@ final class BackgroundTask {
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Runs the work once more, however often this is called before it begins. */
+    /** Schedules one more run. Calls made before that run starts are coalesced. */
     void wake() {
         thread.execute(this::run);
     }
@@ -61,24 +61,23 @@ final class BackgroundTask {
         if (!problem.equals(logged) && (problem.isPresent() || lastFailureOlderThan(STABLE_NANOS))) {
             logged = problem;
             LOG.warn(
-                    "Worker {}: the {} {}",
+                    "Worker {}: the {} task {}",
                     worker,
                     name,
-                    logged.map(line -> "waits: " + line).orElse("goes on"));
+                    logged.map(line -> "failed and will be retried: " + line).orElse("has recovered"));
         }
     }
 
-    /** Why the last run failed. */
+    /** The error of the last run, if it failed. */
     Optional<String> problem() {
         return problem;
     }
 
-    /** Whether its last failure is longer ago than that. */
     boolean lastFailureOlderThan(long nanos) {
         return System.nanoTime() - failedNanos > nanos;
     }
 
-    /** Gives the work a moment to end, then interrupts it. */
+    /** Waits briefly for the task to finish, then interrupts it. */
     void close() throws InterruptedException {
         thread.shutdown();
         if (!thread.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -27,26 +27,25 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Brings a worker's share of a backup to the target. Three chores run side by side, so that none waits for another:
- * increments go to the spool, the spool goes to the target, and full copies are made. Each does what the last round
- * asks for, and tries again with the next one. Thread-safe.
+ * Uploads a worker's share of a backup. Three independent tasks spool incremental backups, upload the spool, and take
+ * full backups. Each works on the controller's latest round and retries with the next one. Thread-safe.
  */
 final class BackupUploader {
-    /** The most files that wait for the catalog, and the most ranges of them in one report. */
+    /** Limits on uploaded files that are not in the catalog yet, and on the ranges in one report. */
     private static final int MAX_UNCATALOGUED = 512;
 
     private static final int MAX_REPORTED_RANGES = 1 << 16;
 
-    /** More increments than these, waiting for the target, are a backlog. */
+    /** More pending incremental files than this are reported as a backlog. */
     private static final int BACKLOG_THRESHOLD = 3;
 
-    /** One at a time, increments would never catch up with a target that takes a second to answer. */
+    /** Sequential uploads would never catch up if the target has a latency of a second. */
     private static final int CONCURRENT_UPLOADS = 4;
 
-    /** After a full copy has failed, its problem stands for so long before the next attempt. */
+    /** The delay before a failed full backup is retried. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A target that was proved to be that of the controller with this token. */
+    /** A target verified to be the one that the controller with this token uses. */
     private record VerifiedTarget(long token, Archive archive) {}
 
     private final BackupSecrets secrets;
@@ -67,7 +66,7 @@ final class BackupUploader {
         this.spool = new Spool(directory, secrets, options.spoolBytes(), 2 * options.diskReserveBytes());
         this.uploading = new BackgroundTask(worker, "backup", this::upload);
         this.spooling = new BackgroundTask(worker, "spool", this::cut);
-        this.copying = new BackgroundTask(worker, "full copy", this::copy);
+        this.copying = new BackgroundTask(worker, "full backup", this::copy);
     }
 
     void add(int partition, Entry entry) {
@@ -76,7 +75,7 @@ final class BackupUploader {
         }
     }
 
-    /** Takes a round, and answers it with what is stored so far. */
+    /** Accepts a new round and returns the files uploaded so far. */
     synchronized BackupMessage.Stored handleRound(Round next) {
         if (!isCurrent(next.plan())) {
             stored.clear();
@@ -102,7 +101,7 @@ final class BackupUploader {
         return files;
     }
 
-    /** Ends the increment that is being gathered, and sends it on its way. */
+    /** Closes the current incremental file and schedules its upload. */
     void flush() {
         spooling.wake();
     }
@@ -117,7 +116,7 @@ final class BackupUploader {
         return round.filter(last -> last.plan().equals(plan)).isPresent();
     }
 
-    /** A file for an earlier plan may be in another target, and must not get into this one's catalog. */
+    /** Ignores a file for an earlier plan: it may be in another target, and must not enter this target's catalog. */
     private synchronized void stored(BackupPlan plan, BackupFile file) {
         if (isCurrent(plan)) {
             stored.put(file.name(), file);
@@ -149,7 +148,7 @@ final class BackupUploader {
         });
     }
 
-    /** Takes only what waits now, so that catalogued files leave the spool however busy the target is. */
+    /** Uploads only the files that are pending now, so that spool cleanup still runs under sustained load. */
     private void upload(BackupPlan plan, Archive target) {
         List<String> waiting = notUploaded()
                 .limit(Math.max(0, MAX_UNCATALOGUED - stored.size()))
@@ -207,7 +206,7 @@ final class BackupUploader {
         }
     }
 
-    /** Keeps to the plan's rate, and makes up for a tenth of a second at most. */
+    /** Enforces the plan's rate limit, with a burst of at most 100 ms. */
     private void throttle(BackupPlan plan, int bytes) {
         long second = TimeUnit.SECONDS.toNanos(1);
         throttleNanos =
@@ -220,7 +219,7 @@ final class BackupUploader {
         } while (throttleNanos > System.nanoTime());
     }
 
-    /** Leaves what was gathered in the spool, for the next start. */
+    /** Spools the buffered entries, which are uploaded after the next startup. */
     void close() throws InterruptedException {
         round.ifPresent(_ -> spooling.wake());
         spooling.close();

@@ -15,12 +15,9 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The front ends of a worker: one for HTTP and, if it is wanted, one for Redis clients. */
+/** A worker's HTTP server and its optional Redis server. */
 final class ClientServers {
-    /**
-     * What clients are sending over HTTP may take this part of the memory for work, and as much over the Redis
-     * protocol.
-     */
+    /** The HTTP and Redis receive buffers may each use this fraction (1/n) of the working memory. */
     private static final int RECEIVE_BUFFER_DIVISOR = 4;
 
     private final WorkerHttp http;
@@ -95,7 +92,7 @@ final class ClientServers {
         return Optional.of(new WorkerRedis(vertx, context, service, settings, metering.redis(), source));
     }
 
-    /** Binds; answers the HTTP port, or fails with a message for the person who started the process. */
+    /** Binds the ports, or fails with a message for the operator. */
     Future<Bound> start() {
         return http.start()
                 .compose(httpPort -> redis.map(WorkerRedis::start)
@@ -104,16 +101,16 @@ final class ClientServers {
                         .map(redisPort -> new Bound(httpPort, redisPort)));
     }
 
-    /** The ports that are bound. */
+    /** The bound ports. */
     record Bound(int http, Optional<Integer> redis) {}
 
-    /** Takes nothing further, waits for what is under way as long as the grace lasts, and closes. */
+    /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     Future<Void> close(Duration grace) {
         Future<Void> redisClosed = redis.map(server -> server.close(grace)).orElseGet(Future::succeededFuture);
         return Future.join(http.close(grace), redisClosed).<Void>mapEmpty().eventually(positions::close);
     }
 
-    /** The figures, completed by those of the front ends. Thread-safe. */
+    /** Adds the statistics of the servers and the store. Thread-safe. */
     WorkerStats with(WorkerStats stats) {
         return stats.with(http.watches(), redis.map(WorkerRedis::connections).orElse(0), door.storeStats());
     }

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The heartbeats of a worker without news: a few bytes on the link that the controller dialled, in place of a request.
+ * The heartbeats of an idle worker: a few bytes on the controller's peer link instead of an HTTP request.
  *
- * <p>An idle process runs its code rarely and finds it cold, so what a heartbeat costs is the code that it runs through.
- * Used on the event loop.
+ * <p>An idle process runs with cold CPU caches, so the cost of a heartbeat depends on the length of its code path. Used
+ * on the event loop.
  */
 public final class CompactHeartbeats {
     private static final long TIMEOUT_NANOS = 1_000 * Now.NANOS_PER_MILLI;
@@ -20,14 +20,12 @@ public final class CompactHeartbeats {
     private long awaited;
     private long sentNanos;
 
-    /**
-     * @param link sends a message to a process; false when it cannot
-     */
+    /** @param link sends a message to a node; returns false if it cannot */
     public CompactHeartbeats(BiPredicate<String, Message> link) {
         this.link = link;
     }
 
-    /** Sends this heartbeat in few words, if it has no news and a controller takes such ones. */
+    /** Sends the heartbeat in compact form if it has no changes and a controller accepts that form. */
     public boolean send(Heartbeat heartbeat, long nowNanos) {
         if (controller.isEmpty() || hasChanges(heartbeat)) {
             return false;
@@ -56,7 +54,7 @@ public final class CompactHeartbeats {
         return awaited != 0;
     }
 
-    /** Whether one was sent that nobody will answer any more; the next one is a request. */
+    /** Whether the heartbeat in flight has timed out. If so, the next one uses HTTP. */
     public boolean isLost(long nowNanos) {
         if (!isInFlight() || nowNanos - sentNanos < TIMEOUT_NANOS) {
             return false;
@@ -66,7 +64,7 @@ public final class CompactHeartbeats {
         return true;
     }
 
-    /** A controller heard a heartbeat, short or not; answers whether it was the short one under way. */
+    /** Handles an acknowledgement, and returns whether it is for the compact heartbeat in flight. */
     public boolean acknowledged(String by, Message.HeartbeatAck heard) {
         controller = heard.idleAllowed() ? Optional.of(by) : Optional.empty();
         boolean answered = isInFlight() && heard.sequence() == awaited;

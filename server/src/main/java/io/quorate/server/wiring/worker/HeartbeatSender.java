@@ -20,22 +20,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports this worker's state to the controller, regularly and at once when something is wrong, and takes its answers.
+ * Sends heartbeats to the controller, periodically and immediately after a problem, and handles the responses. At most
+ * one heartbeat is in flight. Runs on the event loop.
  */
 final class HeartbeatSender {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
     private static final int MAX_REPORTS = 1_024;
     private static final long DUPLICATE_TIMEOUT_NANOS = 10_000_000_000L;
 
-    /** Hears the answers that are about the worker itself. */
+    /** Receives the responses that concern the worker itself. */
     interface Listener {
-        /** A controller of this cluster has registered this start; returns whether that was recorded on disk. */
+        /** The controller has registered this incarnation. Returns whether that was persisted. */
         boolean registered(java.util.UUID cluster);
 
-        /** These are the rules of access from now on. */
         void accessChanged(AccessRules rules);
 
-        /** The controller refuses the worker for good. */
+        /** The controller has permanently rejected the worker. */
         void rejected(HeartbeatResponse.Rejected rejection);
     }
 
@@ -62,7 +62,7 @@ final class HeartbeatSender {
     private boolean stopped;
     private String loggedReason = "";
 
-    /** The watermark of the last complete heartbeat, unless that was lost. A short heartbeat cannot carry another. */
+    /** The watermark of the last HTTP heartbeat, unless that was lost. A compact heartbeat cannot change it. */
     private Watermark reported = Watermark.NONE;
 
     HeartbeatSender(
@@ -111,14 +111,14 @@ final class HeartbeatSender {
         timer = vertx.setTimer(Math.max(1, delayMillis), _ -> tick());
     }
 
-    /** Something may have happened: a pause that was announced ends, once, when there is news. */
+    /** Ends an announced idle interval early if the core has changes to report. */
     void checkForChanges() {
         if (!stopped && pace.endPause(loop.core()) && vertx.cancelTimer(timer)) {
             schedule(pace.dueInMillis(loop.core(), loop.now()));
         }
     }
 
-    /** Sends at once, or right after the one under way. */
+    /** Sends a heartbeat now, or right after the one in flight. */
     void sendNow() {
         resend = true;
         loop.post(_ -> {
@@ -128,7 +128,7 @@ final class HeartbeatSender {
         });
     }
 
-    /** Notes that nothing listens at another worker's address any more, and reports it at once. */
+    /** Immediately reports a worker that refuses connections, which speeds up failover. */
     void connectionRefused(String worker) {
         if (unreachable.add(worker)) {
             sendNow();
@@ -152,13 +152,13 @@ final class HeartbeatSender {
         }
     }
 
-    /** Takes the addresses of all controllers from the active one. */
+    /** Updates the controller addresses from the active controller. */
     void controllers(List<String> addresses) {
         client.updateControllers(addresses);
         sendNow();
     }
 
-    /** Takes a controller's answer on its link, which says whether short heartbeats will do. */
+    /** Handles an acknowledgement on the peer link, which says whether compact heartbeats are sufficient. */
     void acknowledged(String controller, Message.HeartbeatAck heard) {
         if (compact.acknowledged(controller, heard) && !stopped) {
             inFlight = false;
@@ -237,22 +237,22 @@ final class HeartbeatSender {
         }
     }
 
-    /** What the log says of a heartbeat that no controller took in, though none refused the worker. */
+    /** Returns the log message for a heartbeat that was neither accepted nor permanently rejected. */
     static Optional<String> describeFailure(HeartbeatClient.Reply reply) {
         return switch (reply) {
             case HeartbeatClient.Reply.Unanswered(String detail) ->
-                Optional.of("no controller answers (" + detail + "); it serves on and keeps trying");
+                Optional.of("no controller is reachable (" + detail + "); still serving and retrying");
             case HeartbeatClient.Reply.Answered(String _, HeartbeatResponse.NotActive _) ->
-                Optional.of("no controller is active; it serves on and keeps trying. If this persists, 'quorate status'"
-                        + " names the missing controllers and what to do");
+                Optional.of("no controller is active; still serving and retrying. If this persists, run 'quorate"
+                        + " status' to find the missing controllers.");
             case HeartbeatClient.Reply.Answered(String controller, HeartbeatResponse.NotReady(String reason)) ->
-                Optional.of(
-                        "the controller at " + controller + " does not take it yet: " + reason + "; it keeps trying");
+                Optional.of("the controller at " + controller + " has not accepted this worker yet: " + reason
+                        + "; retrying");
             case HeartbeatClient.Reply.Answered _ -> Optional.empty();
         };
     }
 
-    /** A worker that comes back on another disk is taken for a second one until the first has been silent for long. */
+    /** A worker that returns with a new disk looks like a duplicate until its previous incarnation times out. */
     private void rejected(HeartbeatResponse.Rejected rejection) {
         long now = loop.now().monotonicNanos();
         boolean duplicate = rejection.kind() == HeartbeatResponse.Rejected.Kind.DUPLICATE_ID;
@@ -260,7 +260,7 @@ final class HeartbeatSender {
             listener.rejected(rejection);
         } else if (duplicateSinceNanos == 0) {
             duplicateSinceNanos = now;
-            LOG.warn("{}; trying again for {} s", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
+            LOG.warn("{} Retrying for {} s.", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
         } else if (now - duplicateSinceNanos > DUPLICATE_TIMEOUT_NANOS) {
             listener.rejected(rejection);
         }
@@ -272,7 +272,7 @@ final class HeartbeatSender {
         duplicateSinceNanos = 0;
         if (warned || heard.sequence() == 1) {
             LOG.info(
-                    "Worker {}: the controller at {} takes its heartbeats",
+                    "Worker {} is sending heartbeats to the controller at {}",
                     identity.get().worker(),
                     controller);
             warned = false;
@@ -283,7 +283,7 @@ final class HeartbeatSender {
             if (!listener.registered(heard.cluster())) {
                 return;
             }
-            // The controller repeats its orders when it receives the confirmation.
+            // The controller resends its directives when it receives the confirmation.
             resend = true;
         }
         loop.input(core -> {
@@ -293,7 +293,7 @@ final class HeartbeatSender {
         });
     }
 
-    /** Says once that no controller takes its heartbeats; the data path goes on without. */
+    /** Logs only the first of consecutive heartbeat failures. Reads and writes are unaffected by them. */
     private void warnOnce(String line) {
         if (!warned) {
             LOG.warn("Worker {}: {}", identity.get().worker(), line);

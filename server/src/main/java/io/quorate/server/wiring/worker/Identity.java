@@ -5,15 +5,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Who a worker's disk is.
+ * The persistent identity of a worker's data directory.
  *
- * @param worker the worker's id
- * @param disk made when the disk was first used
- * @param incarnation names the last start from this disk, see {@link Incarnation}; 0 before the first
- * @param cluster the cluster that it belongs to; empty until it has heard from one
- * @param storage how committed state is kept on it
- * @param stopped the last incarnation that stopped in order, 0 when none did
- * @param confirmed the last incarnation whose registration a controller confirmed, 0 if there was none
+ * @param worker the worker ID
+ * @param disk generated when the directory is first used
+ * @param incarnation the latest {@link Incarnation}; 0 before the first startup
+ * @param cluster empty until the worker has joined a cluster
+ * @param stopped the last incarnation that shut down gracefully, or 0
+ * @param confirmed the last incarnation whose registration a controller confirmed, or 0
  */
 public record Identity(
         String worker,
@@ -23,22 +22,21 @@ public record Identity(
         StorageKind storage,
         long stopped,
         long confirmed) {
-    /** The identity of a disk from which no worker has stopped in order. */
+    /** An identity without a graceful shutdown or a confirmed registration. */
     public Identity(String worker, UUID disk, long incarnation, Optional<UUID> cluster, StorageKind storage) {
         this(worker, disk, incarnation, cluster, storage, 0, 0);
     }
 
-    /** The identity after another start, which a drawn number names; see {@link Incarnation}. */
+    /** Returns the identity for a new startup; see {@link Incarnation} for the random component. */
     Identity nextIncarnation(int random) {
         return new Identity(worker, disk, Incarnation.next(incarnation, random), cluster, storage, stopped, confirmed);
     }
 
-    /** The identity once a controller of that cluster has registered this start. */
+    /** Returns the identity after a controller has registered this incarnation. */
     Identity registered(UUID registeredIn) {
         return new Identity(worker, disk, incarnation, Optional.of(registeredIn), storage, stopped, incarnation);
     }
 
-    /** The identity once the worker has stopped in order. */
     Identity stoppedCleanly() {
         return new Identity(worker, disk, incarnation, cluster, storage, incarnation, confirmed);
     }

@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/** The file that keeps an {@link Identity}: lines {@code name=value}, the last of which is a checksum of the others. */
+/**
+ * Stores an {@link Identity} as {@code name=value} lines: {@code format} (1), one line for each component, and finally
+ * {@code checksum}, the CRC32C of all preceding lines in 8 hex digits.
+ */
 final class IdentityFile {
     private static final String VERSION = "1";
 
@@ -26,7 +29,7 @@ final class IdentityFile {
         this.file = file;
     }
 
-    /** What the file says; empty when there is none. */
+    /** Returns empty if the file does not exist. */
     Optional<Identity> read() throws StartupException {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -48,11 +51,11 @@ final class IdentityFile {
         }
         String version = values.getOrDefault("format", "");
         if (!version.equals(VERSION)) {
-            throw new StartupException("The data folder of " + file + " has format " + version
-                    + ", this release knows format " + VERSION + ": start the release that wrote it.");
+            throw new StartupException("File " + file + " has format version " + version
+                    + ", but this release reads version " + VERSION + ". Start the release that wrote it.");
         }
         if (!checksum(lines.subList(0, lines.size() - 1)).equals(values.get("checksum"))) {
-            throw new IllegalArgumentException("the checksum does not fit");
+            throw new IllegalArgumentException("checksum mismatch");
         }
         return new Identity(
                 required(values, "worker"),
@@ -61,26 +64,27 @@ final class IdentityFile {
                 Optional.ofNullable(values.get("cluster")).map(UUID::fromString),
                 StorageKind.valueOf(required(values, "storage").toUpperCase(Locale.ROOT)),
                 Long.parseLong(values.getOrDefault("stopped", "0")),
-                // Earlier releases ignore this line and drop it. Their last start is assumed to be confirmed.
+                // Earlier releases ignore this line and drop it. Their last incarnation counts as confirmed.
                 Long.parseLong(values.getOrDefault("confirmed", required(values, "incarnation"))));
     }
 
     private static String required(Map<String, String> values, String name) {
         String value = values.get(name);
         if (value == null) {
-            throw new IllegalArgumentException("no " + name);
+            throw new IllegalArgumentException("missing " + name);
         }
         return value;
     }
 
     private StartupException damaged(Exception cause) {
         return new StartupException(
-                "The file " + file + " is damaged (" + cause.getMessage()
-                        + "): move the data folder away; the worker then starts empty and is given its data again.",
+                "File " + file + " is corrupt (" + cause.getMessage()
+                        + "). Move the data directory away; the worker will then start empty and copy its data"
+                        + " from other replicas.",
                 cause);
     }
 
-    /** Replaces the file; durable on return. */
+    /** Replaces the file atomically and durably. */
     void write(Identity identity) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("format=" + VERSION);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes on what arrives on a worker's links: to its heartbeats what is about them, all else to the core. */
+/** Dispatches peer messages and link events to the heartbeat sender, the backup tasks or the core. */
 final class LinkEvents implements PeerEvents {
     private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
 
@@ -38,7 +38,7 @@ final class LinkEvents implements PeerEvents {
         try {
             message = MessageCodecV1.decode(payload);
         } catch (MalformedException e) {
-            LOG.warn("A message of {} cannot be read and is passed over: {}", from.id(), e.getMessage());
+            LOG.warn("Ignoring a malformed message from {}: {}", from.id(), e.getMessage());
             return;
         }
         if (!maySend(from.role(), message)) {
@@ -73,7 +73,7 @@ final class LinkEvents implements PeerEvents {
         loop.input(core -> core.received(from.id(), message, loop.now()));
     }
 
-    /** What another worker let through is looked at again: it may know older rules. */
+    /** Authorizes a forwarded request again, because the sender's access rules may be stale. */
     private void forwarded(PeerIdentity from, Caller caller, ForwardedRequest request, Message message) {
         if (request.request().isAllowedBy(access.of(caller))) {
             deliver(from, message);

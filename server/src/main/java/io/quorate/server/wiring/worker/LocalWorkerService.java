@@ -30,7 +30,9 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What a worker's front ends call: requests become inputs of the core, its effects become answers. */
+/**
+ * The service behind a worker's HTTP and Redis servers: authorizes and audits requests, and passes them to the core.
+ */
 final class LocalWorkerService implements WorkerService {
     private final WorkerLoop loop;
     private final StoreExecutor store;
@@ -151,7 +153,7 @@ final class LocalWorkerService implements WorkerService {
         loop.input(core -> core.pull(requestId, loop.now()));
     }
 
-    /** The figures on damage in the store. Thread-safe. */
+    /** Thread-safe. */
     StoreStats storeStats() {
         return store.stats();
     }

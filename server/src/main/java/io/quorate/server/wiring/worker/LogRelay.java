@@ -3,7 +3,7 @@ package io.quorate.server.wiring.worker;
 import io.quorate.server.log.LogListener;
 import org.jspecify.annotations.Nullable;
 
-/** Passes what the log's writer says on to the loop, which is made after the log. */
+/** Forwards log notifications to the worker loop, which is created after the log. */
 final class LogRelay implements LogListener {
     private volatile @Nullable WorkerLoop loop;
 

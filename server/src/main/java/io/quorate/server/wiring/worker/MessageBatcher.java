@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
-/** Gathers the messages of one turn, so that each process gets them in few frames, in the order of their making. */
+/** Batches the outgoing messages of one event loop iteration into few frames for each peer, preserving their order. */
 final class MessageBatcher {
-    /** The size of its messages at which a frame is closed. */
+    /** A batch is sent early once it exceeds this size. */
     private static final long FRAME_BYTES = 2L << 20;
 
-    /** The number of messages at which a frame is closed, since small ones do not make it large. */
+    /** A batch is also sent early at this count, which small messages reach first. */
     private static final int FRAME_MESSAGES = 16_384;
 
     private static final class Batch<T> {
@@ -44,9 +44,7 @@ final class MessageBatcher {
     private final Map<String, Batch<DirectiveReply>> answers = new LinkedHashMap<>();
     private final Map<String, List<Watched>> watched = new LinkedHashMap<>();
 
-    /**
-     * @param forwardDropped told the ticket of a forwarded request that could not be sent
-     */
+    /** @param forwardDropped receives the ID of a forwarded request that could not be sent */
     MessageBatcher(PeerLinks links, LongConsumer forwardDropped) {
         this.links = links;
         this.forwardDropped = forwardDropped;
@@ -94,7 +92,7 @@ final class MessageBatcher {
         }
     }
 
-    /** @param user for whom the request is; empty for nobody */
+    /** @param user the authenticated user, or empty if anonymous */
     void forward(String worker, String user, ForwardedRequest request) {
         Message message = user.isEmpty() ? new Message.Forward(request) : new Message.ForwardAsUser(user, request);
         if (!links.request(worker, encode(message))) {
@@ -102,7 +100,7 @@ final class MessageBatcher {
         }
     }
 
-    /** Sends a reply. Those to watches come last and not all at once, since many may watch the same change. */
+    /** Watch replies are deferred and subject to backpressure, because one change may fan out to many watches. */
     void forwardReply(String worker, ForwardedReply reply) {
         if (reply instanceof ForwardedReply.Replied(long requestId, ClientReply.Watched(WatchOutcome outcome))) {
             watched.computeIfAbsent(worker, _ -> new ArrayList<>()).add(new Watched(requestId, outcome));
@@ -116,13 +114,15 @@ final class MessageBatcher {
                 !(reply.outcome() instanceof WatchOutcome.Changes(var changes, var _, var _)) || changes.isEmpty();
         Bytes encoded = isSmall || links.replyWritable(worker)
                 ? encoded(reply)
-                : encoded(notServed(reply, Problem.OVERLOADED, "the link between the workers is behind"));
+                : encoded(notServed(reply, Problem.OVERLOADED, "the connection between the workers is congested"));
         links.reply(
                 worker,
                 encoded.length() <= PeerLimits.MAX_FRAME_BYTES
                         ? encoded
                         : encoded(notServed(
-                                reply, Problem.INTERNAL, "the changes of one entry do not fit into a message")));
+                                reply,
+                                Problem.INTERNAL,
+                                "the changes of one log entry exceed the message size limit")));
     }
 
     private static Watched notServed(Watched reply, Problem problem, String detail) {
@@ -137,7 +137,6 @@ final class MessageBatcher {
         return encode(new Message.ForwardReply(reply));
     }
 
-    /** Sends everything that was gathered. */
     void flush() {
         requests.forEach(this::flushRequests);
         replies.forEach(this::flushReplies);

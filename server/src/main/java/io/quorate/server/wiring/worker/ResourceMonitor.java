@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a worker looks at once in a while: the clock, memory, log and disk sizes, and whether the map changed. */
+/** Periodically checks a worker's clock, memory, log size and free disk space, and triggers checkpoints. */
 final class ResourceMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceMonitor.class);
     private static final long CHECK_MILLIS = 1_000;
@@ -62,7 +62,7 @@ final class ResourceMonitor {
         stats = currentStats();
     }
 
-    /** Memory can fill up long before the next look: told after every turn, it looks when much was written meanwhile. */
+    /** Called after every event loop iteration, because memory can fill up long before the next periodic check. */
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
         if (grown > options.memory().tableBytes() / MEMORY_SHARE_BETWEEN_CHECKS
@@ -85,7 +85,7 @@ final class ResourceMonitor {
 
     private void checkDisk() {
         freeBytes = disk.log().freeBytes();
-        // What is on its way while leaderships change could take the last of it again.
+        // Hysteresis: writes in flight while leadership moves could use up the freed space again.
         long reserve = health.diskLow() ? options.diskReserveBytes() / 8 * 9 : options.diskReserveBytes();
         boolean low = freeBytes >= 0 && freeBytes < reserve;
         if (low != health.diskLow()) {
@@ -101,12 +101,12 @@ final class ResourceMonitor {
         long freeMebibytes = freeBytes >> 20;
         if (low) {
             LOG.warn(
-                    "The disk of {} has {} MiB left, less than DISK_RESERVE: it refuses new values, and others with"
-                            + " more room are to lead",
+                    "Worker {} has {} MiB of free disk space, below DISK_RESERVE. Rejecting writes that"
+                            + " add data; leadership will move to workers with more space.",
                     worker,
                     freeMebibytes);
         } else {
-            LOG.info("The disk of {} has room again: {} MiB", worker, freeMebibytes);
+            LOG.info("Worker {} has enough free disk space again: {} MiB", worker, freeMebibytes);
         }
     }
 
@@ -114,10 +114,7 @@ final class ResourceMonitor {
         return disk.log().segments().stream().mapToLong(SegmentInfo::sizeBytes).sum();
     }
 
-    /**
-     * Counts what the replicas hold, but rarely while nothing happens: with thousands of partitions that walk would be
-     * most of a quiet worker's work.
-     */
+    /** Measures the replicas, but rarely when idle: with thousands of partitions this would dominate idle CPU use. */
     private void count() {
         long effects = loop.effects();
         if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
@@ -134,13 +131,13 @@ final class ResourceMonitor {
         }
     }
 
-    /** Deletions free space only in the store, so that with a full disk nothing waits for more. */
+    /** Deletions free space only in the store, so any unflushed data is flushed while disk space is low. */
     private boolean shouldFlush(long newBytes) {
         long threshold = health.diskLow() ? 0 : options.memory().tableBytes() / MEMORY_SHARE_BEFORE_FLUSH;
         return newBytes > threshold || holdings.awaitsClearing();
     }
 
-    /** The figures of the last look; from any thread. */
+    /** The statistics from the last check. Thread-safe. */
     WorkerStats stats() {
         return stats;
     }
@@ -163,7 +160,7 @@ final class ResourceMonitor {
                 StoreStats.NONE);
     }
 
-    /** Waits, off the event loop, until this worker leads nothing; the only worker of a cluster does not wait. */
+    /** Blocks until this worker leads no partitions, unless it is the only worker. Call off the event loop. */
     void awaitNoLeadership(long limitNanos) {
         await(
                 () -> loop.core().map().workers().size() < 2
@@ -171,7 +168,7 @@ final class ResourceMonitor {
                 limitNanos);
     }
 
-    /** Flushes everything into the store and waits, off the event loop, until that is durable. */
+    /** Starts a checkpoint and blocks until it is durable. Call off the event loop. */
     void awaitFlushed(long limitNanos) {
         loop.post(core -> core.checkpoint(loop.now()));
         await(() -> !loop.core().isCheckpointRunning(), limitNanos);

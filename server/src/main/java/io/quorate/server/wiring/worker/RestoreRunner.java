@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker's share of a restore. In the restore's term nobody leads, so the worker stands in for a leader: it sends its
- * own replicas the backup's state as a snapshot, and they install it like any other. Thread-safe.
+ * Performs a worker's share of a restore. The restore's term has no leader, so the worker acts as one: it sends the
+ * backed-up state to its own replicas, which install it like any other snapshot. Thread-safe.
  */
 final class RestoreRunner {
     private static final int CHUNK_BYTES = 512 << 10;
@@ -44,11 +44,12 @@ final class RestoreRunner {
 
     private static final long REPLY_SECONDS = 60;
 
-    /** A restore that cannot read its backup reads it again after so long. */
+    /** The delay before a failed stage is retried. */
     private static final long RETRY_MILLIS = 10_000;
 
     private static final String NOT_EMPTY =
-            "this cluster is in use: restore into a new one, or put keys back into this one with --prefix";
+            "this cluster is in use: restore into a new cluster, or restore selected keys into this one"
+                    + " with --prefix";
 
     /** One stage of one restore. */
     private static final class Stage {
@@ -132,7 +133,7 @@ final class RestoreRunner {
         loop.post(_ -> report(current));
     }
 
-    /** A snapshot begins with the clients' keys, if there are any. */
+    /** Reads only the first record: client keys come first in a snapshot. */
     private void checkEmpty(Stage current, int partition) {
         loans.read(partition, loan -> loan.source().next(1)).ifPresent(first -> {
             if (current.logNotEmpty.get()
@@ -192,10 +193,10 @@ final class RestoreRunner {
                 break;
             }
         }
-        throw new BackupException("partition " + partition + " did not take its snapshot; it is tried again");
+        throw new BackupException("partition " + partition + " did not accept its snapshot; retrying");
     }
 
-    /** The replica's reply; null if there is none in time. */
+    /** Returns the replica's reply, or null on timeout. */
     private Replication.@Nullable Reply send(Replication.SnapshotChunk chunk) {
         replies.clear();
         loop.post(core ->
@@ -212,7 +213,7 @@ final class RestoreRunner {
         }
     }
 
-    /** Takes what a replica of this worker answers to this worker. */
+    /** Receives a local replica's reply to a snapshot chunk. */
     void replied(Replication.Reply reply) {
         replies.offer(reply);
     }

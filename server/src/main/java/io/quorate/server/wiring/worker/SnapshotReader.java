@@ -13,11 +13,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/** Lends snapshots of replicas to threads that read them at their own pace. Thread-safe. */
+/** Lets background threads read replica snapshots at their own pace. Thread-safe. */
 final class SnapshotReader {
     private static final long WAIT_SECONDS = 60;
 
-    /** A replica's state after the entry that {@code of} names. */
+    /** A replica's state after the entry that {@code request} identifies. */
     record OpenSnapshot(Effect.OpenBackupSnapshot request, SnapshotSource source) {}
 
     private final StoreExecutor.Core core;
@@ -28,7 +28,7 @@ final class SnapshotReader {
         this.core = core;
     }
 
-    /** Reads the replica's applied state on this thread; empty if there is no whole one now. */
+    /** Reads a snapshot of the applied state on the calling thread. Returns empty if none is available now. */
     <T> Optional<T> read(int partition, Function<OpenSnapshot, T> reading) {
         long requestId = requestIds.incrementAndGet();
         CompletableFuture<Optional<OpenSnapshot>> snapshot = new CompletableFuture<>();
@@ -52,7 +52,7 @@ final class SnapshotReader {
         }
     }
 
-    /** Hands a snapshot to whoever still waits for it. */
+    /** Passes the snapshot to the waiting thread, or closes it if that thread has timed out. */
     void deliver(Effect.OpenBackupSnapshot wanted, SnapshotSource source) {
         CompletableFuture<Optional<OpenSnapshot>> snapshot = pending.get(wanted.requestId());
         if (snapshot == null || !snapshot.complete(Optional.of(new OpenSnapshot(wanted, source)))) {

@@ -1,8 +1,8 @@
 package io.quorate.server.wiring.worker;
 
-/** How a worker keeps committed state. */
+/** The storage engine for committed state. */
 public enum StorageKind {
-    /** All keys in one RocksDB. */
+    /** All keys in one RocksDB database. */
     ROCKSDB,
     /** One JSON file for each key. */
     JSON

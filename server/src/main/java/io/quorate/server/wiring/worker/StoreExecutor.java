@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does a worker's work on its store: writes, snapshots and searches for what has expired one after the other on one
- * thread, reads beside them on a few, and scans, which take longer, on one of their own.
+ * Runs a worker's store operations off the event loop and posts the results to the core. One thread performs writes,
+ * snapshots and expiry searches in order; two serve point reads, one serves scans, and one scrubs.
  */
 final class StoreExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(StoreExecutor.class);
@@ -33,7 +33,7 @@ final class StoreExecutor {
     private static final int CHUNK_BYTES = 512 << 10;
     private static final long CLOSE_SECONDS = 10;
 
-    /** Hands an input to the core on its event loop. */
+    /** Posts inputs to the core on its event loop. */
     interface Core {
         void post(Consumer<WorkerCore> input);
 
@@ -111,12 +111,12 @@ final class StoreExecutor {
         core.post(running -> running.loadFailed(partition, load, clock.now()));
     }
 
-    /** Reports damage to the core, as damage of one replica. */
+    /** Marks one replica as damaged and notifies the core. */
     void damaged(DamagedException damage) {
         int partition = damage.partition();
         if (damaged.add(partition)) {
             LOG.error(
-                    "The replica of partition {} is damaged, its leader's state will take its place: {}",
+                    "The replica of partition {} is damaged and will be rebuilt from its leader: {}",
                     partition,
                     damage.getMessage());
             run(writer, this::maintain);
@@ -124,7 +124,7 @@ final class StoreExecutor {
         core.post(running -> running.damaged(partition, clock.now()));
     }
 
-    /** Runs something that reads from the store. */
+    /** Runs the action on a reader thread. */
     void read(Consumer<KeyValueStore> reading) {
         run(readers, () -> reading.accept(store));
     }
@@ -218,7 +218,7 @@ final class StoreExecutor {
         }
     }
 
-    /** Lets the store do a part of its own work. Other work has its turn before the next part. */
+    /** Runs one step of store maintenance. The next step queues behind other work. */
     private void maintain() {
         boolean more;
         try {
@@ -234,7 +234,7 @@ final class StoreExecutor {
 
     private void repaired(int partition) {
         if (damaged.remove(partition)) {
-            LOG.info("The replica of partition {} has its leader's state in place of the damaged one", partition);
+            LOG.info("The damaged replica of partition {} was rebuilt from its leader", partition);
         }
     }
 
@@ -257,17 +257,17 @@ final class StoreExecutor {
                 }
             });
         } catch (RejectedExecutionException closing) {
-            // The worker stops: what was not flushed is in the log.
+            // The worker is shutting down; unflushed writes are still in the log.
             return;
         }
     }
 
-    /** The figures on damage. Thread-safe. */
+    /** Thread-safe. */
     StoreStats stats() {
         return new StoreStats(damaged.size(), scrubber.bytes(), scrubber.completedMillis());
     }
 
-    /** Finishes what was begun, for a bounded time. */
+    /** Waits with a timeout for queued work to finish. */
     void close() throws InterruptedException {
         scrubber.close();
         readers.shutdown();

@@ -1,11 +1,11 @@
 package io.quorate.server.wiring.worker;
 
 /**
- * What a worker knows of damage in its store.
+ * Corruption and scrub statistics.
  *
- * @param damaged replicas of which something does not read back
- * @param bytesRead to look for more
- * @param scrubbedAtMillis when everything had been read last, on the wall clock; 0 when that was not yet
+ * @param damaged the number of replicas with unreadable data
+ * @param bytesRead bytes scrubbed since startup
+ * @param scrubbedAtMillis the wall-clock time at which the last scrub completed, or 0
  */
 public record StoreStats(int damaged, long bytesRead, long scrubbedAtMillis) {
     static final StoreStats NONE = new StoreStats(0, 0, 0);

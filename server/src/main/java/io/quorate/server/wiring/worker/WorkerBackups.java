@@ -9,7 +9,7 @@ import io.quorate.server.peer.PeerLinks;
 import java.util.IdentityHashMap;
 import java.util.TreeMap;
 
-/** Answers what the active controller asks of a worker for a backup or a restore. Used on the worker's event loop. */
+/** Handles the active controller's backup and restore messages. Used on the event loop. */
 final class WorkerBackups {
     final BackupUploader uploader;
     final RestoreRunner restorer;
@@ -53,7 +53,7 @@ final class WorkerBackups {
                 .put(end.partition(), end.end());
     }
 
-    /** The ends of one turn leave together, and the entries up to them are all gathered by now. */
+    /** Sends this iteration's log end positions together. All entries up to them have been spooled by now. */
     void iterationEnded() {
         if (!ends.isEmpty()) {
             ends.values().forEach(this::reply);
@@ -69,7 +69,7 @@ final class WorkerBackups {
         links.reply(controller, MessageCodecV1.encode(new Message.Backup(message)));
     }
 
-    /** Called off the event loop, once that takes no more inputs. */
+    /** Called off the event loop, after it has stopped accepting inputs. */
     void close() throws InterruptedException {
         uploader.close();
         restorer.close();

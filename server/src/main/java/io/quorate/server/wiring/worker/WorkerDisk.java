@@ -31,16 +31,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A worker's disk when it is open: identity, store and log, and what was found in them.
+ * A worker's open data directory: identity, store, log and recovered state.
  *
- * <p>A log with a hole, or a store that does not open, makes the disk another one: the worker gives its votes up and
- * begins anew, and what was there is kept aside.
+ * <p>If the log or the store's metadata is corrupt, the files are quarantined and the worker starts empty with a new
+ * disk UUID. It is then a new member, so its lost data never counts towards a quorum.
  */
 final class WorkerDisk {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
     private static final int MAX_ATTEMPTS = 2;
 
-    /** What is not set aside with a disk. */
     private static final Set<String> NOT_QUARANTINED = Set.of("LOCK", DataDirectory.TLS_REQUIRED, ".quorate");
 
     private final DataDirectory directory;
@@ -67,7 +66,7 @@ final class WorkerDisk {
         this.recovery = recovery;
     }
 
-    /** Takes the folder, raises and syncs the incarnation, opens the store and replays the log. */
+    /** Locks the directory, durably increments the incarnation, opens the store and replays the log. */
     static WorkerDisk open(WorkerOptions options, LogListener listener) throws StartupException {
         DataDirectory directory = DataDirectory.open(options.dataDir());
         try {
@@ -77,7 +76,7 @@ final class WorkerDisk {
                     return disk.get();
                 }
             }
-            throw new StartupException("The log in " + options.dataDir() + " is damaged and cannot be set aside.");
+            throw new StartupException("The log in " + options.dataDir() + " is corrupt and could not be quarantined.");
         } catch (IOException | StoreOpenException e) {
             closeQuietly(directory);
             throw new StartupException(String.valueOf(e.getMessage()), e);
@@ -91,7 +90,7 @@ final class WorkerDisk {
         try {
             directory.close();
         } catch (IOException e) {
-            LOG.debug("the folder's lock ends with the process", e);
+            LOG.debug("Failed to unlock the data directory; the lock is released at exit", e);
         }
     }
 
@@ -131,7 +130,10 @@ final class WorkerDisk {
     }
 
     private static void startEmpty(DataDirectory directory, Identity identity, String reason) throws IOException {
-        LOG.error("This worker gives its votes up and starts empty, its old files are kept: {}", reason);
+        LOG.error(
+                "{} Quarantining the files in .quorate/aside-* and starting empty; the replicas will be rebuilt"
+                        + " from other workers.",
+                reason);
         quarantine(directory, identity);
     }
 
@@ -144,14 +146,14 @@ final class WorkerDisk {
         }
         Identity identity = known.get();
         if (options.id().filter(id -> !id.equals(identity.worker())).isPresent()) {
-            throw new StartupException("The data folder " + options.dataDir() + " belongs to worker "
+            throw new StartupException("The data directory " + options.dataDir() + " belongs to worker "
                     + identity.worker() + ", not " + options.id().orElseThrow()
-                    + ": set ID to that, or choose another folder with --data-dir or DATA_DIR.");
+                    + ". Correct ID, or choose another directory with --data-dir or DATA_DIR.");
         }
         if (identity.storage() != options.storage()) {
-            throw new StartupException("The data folder " + options.dataDir() + " was made with STORAGE="
+            throw new StartupException("The data directory " + options.dataDir() + " was created with STORAGE="
                     + identity.storage().name().toLowerCase(java.util.Locale.ROOT)
-                    + ": start with that, or choose another folder with --data-dir or DATA_DIR.");
+                    + ". Use that setting, or choose another directory with --data-dir or DATA_DIR.");
         }
         return identity;
     }
@@ -168,9 +170,10 @@ final class WorkerDisk {
     }
 
     /**
-     * Moves everything of this disk into a folder of its own, so that the next attempt finds an empty disk.
+     * Moves all data into a quarantine directory, so that the next attempt starts empty.
      *
-     * <p>The identity goes first: whatever is left behind by a crash then belongs to another disk, which votes nowhere.
+     * <p>The identity file moves first: any data that a crash leaves behind then belongs to a new disk UUID, which is
+     * not a member of any partition.
      */
     private static void quarantine(DataDirectory directory, Identity identity) throws IOException {
         Path target = directory.internal("aside-" + identity.disk() + "-" + identity.incarnation());
@@ -197,7 +200,7 @@ final class WorkerDisk {
         }
     }
 
-    /** This disk is an old copy of another one: it is set aside and the worker has to start again on a new one. */
+    /** Closes and quarantines a stale disk. The worker must then be restarted. */
     void closeAndQuarantine() throws IOException {
         close();
         try (DataDirectory again = DataDirectory.open(directory.root())) {
@@ -215,7 +218,7 @@ final class WorkerDisk {
         return new Member(identity.worker(), identity.disk());
     }
 
-    /** A file that belongs to the worker itself. */
+    /** Resolves a name under {@code .quorate}. */
     Path internal(String name) {
         return directory.internal(name);
     }
@@ -240,14 +243,14 @@ final class WorkerDisk {
         return log.append(record);
     }
 
-    /** Records the cluster, and that it has registered this start; durable on return. */
+    /** Durably records that the cluster has registered this incarnation. */
     void registered(UUID cluster) throws IOException {
         Identity registered = identity.registered(cluster);
         identityFile.write(registered);
         identity = registered;
     }
 
-    /** Remembers that nothing runs from this start any more; durable on return. */
+    /** Durably records a graceful shutdown. */
     void stopped() throws IOException {
         identity = identity.stoppedCleanly();
         identityFile.write(identity);

@@ -2,20 +2,20 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.server.store.rocksdb.RocksStore;
 
-/** Why a worker cannot go on; each line is for the person who runs it. */
+/** Why a worker has to stop. */
 public sealed interface WorkerFailure {
-    /** One line: what happened and what to do. */
+    /** One line that tells the operator what happened and what to do. */
     String message();
 
-    /** The controller refuses the worker for good. */
+    /** The controller has permanently rejected the worker. */
     record Rejected(String message) implements WorkerFailure {}
 
-    /** The worker's disk is an old copy: it can go on with an empty one. */
+    /** The data directory was restored from an older state. The worker can restart with an empty one. */
     record StaleDisk(String message) implements WorkerFailure {}
 
-    /** The worker's disk failed, or an invariant did not hold. */
+    /** An I/O error or a violated invariant. */
     record Fatal(String message) implements WorkerFailure {
-        /** Whether the next start leaves aside what ended this one. */
+        /** Whether a restart recovers from this failure. */
         public boolean isRestartable() {
             return message.contains(RocksStore.FILES_ARE_DAMAGED);
         }

@@ -2,7 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.worker.InitialCatchUp;
 
-/** What a worker's parts know of its condition; read and written on its event loop. */
+/** The flags behind a worker's readiness checks and heartbeats. Confined to the event loop. */
 final class WorkerHealth {
     private boolean controllerResponded;
     private boolean draining;

@@ -26,9 +26,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a worker's core on one event loop: gives it inputs, ends its turns, carries its effects out and wakes it.
+ * Drives a worker's core, a pure state machine, on one Vert.x event loop and executes its effects.
  *
- * <p>Everything that arrives in one turn of the loop is one turn of the core, so batches grow with the load.
+ * <p>Client requests, peer messages, timers and I/O completions enter through {@link #input}, or through {@link #post}
+ * from other threads. The first input schedules {@link #endIteration} behind the work already queued, so all inputs
+ * that arrive meanwhile form one batch, and batches grow with the load. That method collects the core's effects and
+ * dispatches them: records to the shared log, messages to the {@link MessageBatcher}, store operations to the {@link
+ * StoreExecutor}, and responses to the waiting callbacks. It then wakes the log writer, sends the messages and sets the
+ * timer for the core's next deadline.
+ *
+ * <p>Only the event loop touches the core, and it never waits for the log or the store. The core and the log must
+ * assign the same sequence numbers. Any exception from the core or an effect is fatal to the worker.
  */
 final class WorkerLoop implements StoreExecutor.Core {
     private final Vertx vertx;
@@ -56,9 +64,9 @@ final class WorkerLoop implements StoreExecutor.Core {
     private boolean closed;
 
     /**
-     * A request of a client that waits for its answer.
+     * A client request that is waiting for its response.
      *
-     * @param user for whom it is; empty for nobody
+     * @param user the authenticated user, or empty if anonymous
      */
     private record PendingRequest(String user, Consumer<ClientReply> callback) {}
 
@@ -73,7 +81,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         this.onFatal = onFatal;
     }
 
-    /** Completes the loop with what it needs to carry effects out, and begins. */
+    /** Supplies the components that execute effects, and runs the first iteration. */
     void start(MessageBatcher batcher, StoreExecutor store, WorkerBackups backups, Runnable reportNow) {
         this.backups = backups;
         this.batcher = batcher;
@@ -90,12 +98,12 @@ final class WorkerLoop implements StoreExecutor.Core {
         return core;
     }
 
-    /** How many effects the core has had: while there are no new ones, hardly anything happens in it. */
+    /** The total number of effects. While it does not change, the core is nearly idle. */
     long effects() {
         return effectCount;
     }
 
-    /** Gives the core an input from the event loop. */
+    /** Passes an input to the core. Must be called on the event loop. */
     void input(Consumer<WorkerCore> input) {
         if (closed) {
             return;
@@ -111,13 +119,13 @@ final class WorkerLoop implements StoreExecutor.Core {
         }
     }
 
-    /** Gives the core an input from any thread. */
+    /** Passes an input to the core from any thread. */
     @Override
     public void post(Consumer<WorkerCore> input) {
         context.runOnContext(_ -> input(input));
     }
 
-    /** The log's writer reports progress; several reports become one input. */
+    /** Called by the log writer. Consecutive notifications are coalesced into one input. */
     void durable(long sequence) {
         if (durable.getAndSet(sequence) == 0) {
             context.runOnContext(_ -> {
@@ -127,16 +135,16 @@ final class WorkerLoop implements StoreExecutor.Core {
         }
     }
 
-    /** The core or its surroundings are broken: the process cannot go on. */
+    /** Reports a fatal error. */
     @Override
     public void failed(Throwable cause) {
         onFatal.accept(cause);
     }
 
     /**
-     * Has the core answer a client's request within the time-out.
+     * Submits a client request, which the core completes within the timeout.
      *
-     * @param user for whom it is; empty for nobody
+     * @param user the authenticated user, or empty if anonymous
      */
     void request(String user, ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
         long requestId = requestIds.next();
@@ -152,20 +160,20 @@ final class WorkerLoop implements StoreExecutor.Core {
         return requestId;
     }
 
-    /** Takes a controller's message about a backup or a restore. */
+    /** Handles a controller's backup or restore message. */
     void backup(String controller, BackupMessage message) {
         Optional.ofNullable(backups)
                 .ifPresent(workerBackups ->
                         input(running -> workerBackups.received(controller, message, running.backup(now()))));
     }
 
-    /** Told on the event loop whenever the map is another one. */
+    /** Calls the listener now, and on the event loop whenever the partition map changes. */
     void onMapChange(Consumer<ClusterMap> listener) {
         mapListener = listener;
         listener.accept(core.map());
     }
 
-    /** Told on the event loop after every turn. */
+    /** Calls the listener at the end of every iteration. */
     void afterIteration(Runnable listener) {
         iterationListener = listener;
     }
@@ -240,7 +248,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         out.forward(forward.worker(), pending == null ? "" : pending.user(), forward.request());
     }
 
-    /** Refuses another worker's request for a user who may not ask for it. */
+    /** Rejects a forwarded request that its user is not authorized to make. */
     void reject(String worker, ForwardedRequest request, Denial rejection) {
         if (batcher != null) {
             batcher.forwardReply(
@@ -256,7 +264,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         long sequence = disk.append(writer.toBytes());
         if (sequence != persist.sequence()) {
             throw new IllegalStateException(
-                    "the log numbered a record " + sequence + ", the core " + persist.sequence());
+                    "The log assigned sequence number " + sequence + ", but the core expected " + persist.sequence());
         }
     }
 
@@ -281,7 +289,7 @@ final class WorkerLoop implements StoreExecutor.Core {
         });
     }
 
-    /** Takes no further inputs; what waits is never answered. */
+    /** Stops accepting inputs. Pending requests are never completed. */
     void close() {
         closed = true;
         vertx.cancelTimer(timer);

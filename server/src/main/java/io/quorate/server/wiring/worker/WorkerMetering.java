@@ -5,10 +5,10 @@ import io.quorate.server.redis.CommandMeter;
 import java.util.function.Supplier;
 
 /**
- * Where a worker's front ends tell what they have answered.
+ * The metrics hooks of a worker's servers.
  *
- * @param scrape the metrics in the text format of Prometheus
- * @param http hears of HTTP requests
- * @param redis hears of commands of Redis clients
+ * @param scrape supplies the metrics in the Prometheus text format
+ * @param http records HTTP requests
+ * @param redis records Redis commands
  */
 public record WorkerMetering(Supplier<String> scrape, RequestMeter http, CommandMeter redis) {}

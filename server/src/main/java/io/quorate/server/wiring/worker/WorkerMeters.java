@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Registers a worker's figures as meters, all named {@code quorate_…} with base units. */
+/** Registers a worker's statistics as {@code quorate_…} metrics, in base units. */
 public final class WorkerMeters {
     private final MeterRegistry registry;
     private final Supplier<WorkerStats> stats;
@@ -16,57 +16,60 @@ public final class WorkerMeters {
         this.stats = stats;
     }
 
-    /** Registers the meters; they ask for the figures at each scrape. */
+    /** The statistics are read at each scrape. */
     public static void bind(MeterRegistry registry, Supplier<WorkerStats> stats) {
         WorkerMeters meters = new WorkerMeters(registry, stats);
-        meters.gauge("quorate.partitions.held", "Replicas on this worker.", WorkerStats::partitionsHeld);
-        meters.gauge("quorate.partitions.led", "Partitions that this worker leads.", WorkerStats::partitionsLed);
+        meters.gauge("quorate.partitions.held", "Number of replicas on this worker.", WorkerStats::partitionsHeld);
+        meters.gauge(
+                "quorate.partitions.led", "Number of partitions that this worker leads.", WorkerStats::partitionsLed);
         meters.gauge(
                 "quorate.partitions.damaged",
-                "Replicas on this worker of which something does not read back.",
+                "Number of replicas on this worker with corrupt or unreadable data.",
                 current -> current.store().damaged());
         meters.gauge(
                 "quorate.store.read.through.time.seconds",
-                "When everything in the store had been read last to look for damage; 0 before that.",
+                "Unix time at which the last scrub of the store completed, or 0 if none has.",
                 current -> current.store().scrubbedAtMillis() / 1e3);
         meters.counter(
                 "quorate.store.read.bytes",
-                "Read from the store to look for damage.",
+                "Bytes read while scrubbing the store for corruption.",
                 current -> current.store().bytesRead());
-        meters.gauge("quorate.table.bytes", "Memory tables and read caches.", WorkerStats::tableBytes);
+        meters.gauge("quorate.table.bytes", "Size of the memory tables and read caches.", WorkerStats::tableBytes);
         meters.gauge(
                 "quorate.remembered",
-                "Idempotency keys and client sessions that the replicas on this worker remember.",
+                "Number of idempotency keys and client sessions in this worker's replicas.",
                 WorkerStats::idempotencyRecords);
-        meters.gauge("quorate.log.bytes", "Segments of the shared log.", WorkerStats::logBytes);
+        meters.gauge("quorate.log.bytes", "Size of the shared write-ahead log on disk.", WorkerStats::logBytes);
         meters.gauge(
                 "quorate.log.pending.bytes",
-                "Records that wait for the disk.",
+                "Size of the log records that are not yet durable.",
                 current -> current.log().pendingBytes());
-        meters.gauge("quorate.disk.free.bytes", "What the disk still has.", WorkerStats::freeBytes);
-        meters.gauge("quorate.disk.low", "1 while writes that grow are refused.", current -> current.diskLow() ? 1 : 0);
-        meters.gauge("quorate.map.version", "The version of the map that is known.", WorkerStats::mapVersion);
+        meters.gauge(
+                "quorate.disk.free.bytes", "Free space on the data directory's file system.", WorkerStats::freeBytes);
+        meters.gauge(
+                "quorate.disk.low",
+                "1 while writes that add data are rejected because free space is below DISK_RESERVE.",
+                current -> current.diskLow() ? 1 : 0);
+        meters.gauge("quorate.map.version", "Version of this worker's partition map.", WorkerStats::mapVersion);
         meters.gauge(
                 "quorate.clock.stepped.seconds",
                 "Sum of the steps of the wall clock since the worker started; positive is forward.",
                 current -> current.clockSteppedMillis() / 1e3);
-        meters.gauge("quorate.watches", "Watches that are open on this worker.", WorkerStats::watches);
+        meters.gauge("quorate.watches", "Number of open watches on this worker.", WorkerStats::watches);
         meters.gauge(
-                "quorate.redis.connections",
-                "Connections of Redis clients to this worker.",
-                WorkerStats::redisConnections);
-        meters.counter("quorate.watch.changes", "Changes that were written to watches.", WorkerStats::changesWatched);
+                "quorate.redis.connections", "Number of open Redis client connections.", WorkerStats::redisConnections);
+        meters.counter("quorate.watch.changes", "Changes sent to watches.", WorkerStats::changesWatched);
         meters.counter(
                 "quorate.log.records",
-                "Records made durable.",
+                "Log records made durable.",
                 current -> current.log().recordsWritten());
         meters.counter(
                 "quorate.log.syncs",
-                "Blocks made durable.",
+                "Log blocks written and synced.",
                 current -> current.log().syncs());
         meters.counter(
                 "quorate.log.sync.seconds",
-                "Time spent in making them durable.",
+                "Time spent writing and syncing log blocks.",
                 current -> current.log().syncNanosTotal() / 1e9);
     }
 

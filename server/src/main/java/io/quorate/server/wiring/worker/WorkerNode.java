@@ -42,14 +42,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A worker: its disk, its core on one event loop, its links, its heartbeats and its front ends. */
+/** Starts and stops a worker: its data directory, event loop, peer links, heartbeats and client servers. */
 public final class WorkerNode {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerNode.class);
     private static final long HEARTBEAT_TIMEOUT_MILLIS = 1_500;
     private static final long DRAIN_NANOS = 3_000 * Now.NANOS_PER_MILLI;
     private static final long FLUSH_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
-    /** What waits for one peer may take this part of the memory for work. */
+    /** The send queue for one peer may use this fraction (1/n) of the working memory. */
     private static final int PEER_QUEUE_DIVISOR = 8;
 
     private static final Duration CLIENT_GRACE = Duration.ofMillis(500);
@@ -116,11 +116,11 @@ public final class WorkerNode {
     }
 
     /**
-     * Opens the disk, binds the ports and begins to send heartbeats. Blocks until the worker answers on its ports; call
-     * it off the event loop.
+     * Opens the data directory, binds the ports and starts sending heartbeats. Blocks until the worker is listening, so
+     * call it off the event loop.
      *
-     * @param onFailure told when the worker cannot go on
-     * @throws StartupException when a setting, the folder or a port does not allow it
+     * @param onFailure called if the worker has to stop
+     * @throws StartupException if a setting, the directory or a port is unusable
      */
     public static WorkerNode start(
             Vertx vertx, WorkerOptions options, WorkerMetering metering, Consumer<WorkerFailure> onFailure)
@@ -137,7 +137,7 @@ public final class WorkerNode {
             closeStore();
             disk.close();
         } catch (IOException | InterruptedException e) {
-            LOG.warn("The disk was not closed in order; its log makes up for that at the next start", e);
+            LOG.warn("The data directory was not closed cleanly; the next startup will recover from the log", e);
         }
     }
 
@@ -213,7 +213,7 @@ public final class WorkerNode {
         monitor.start(this::mapChanged);
         sender.start();
         redisAddress = ports.redis().map(port -> host + ":" + port);
-        LOG.info("Worker {} answers at {}, Redis clients at {}", id(), httpAddress, redisAddress.orElse("no port"));
+        LOG.info("Worker {} is listening at {} (Redis: {})", id(), httpAddress, redisAddress.orElse("disabled"));
     }
 
     private PeerIdentity peerIdentity() {
@@ -222,7 +222,7 @@ public final class WorkerNode {
                 identity.cluster(), identity.worker(), PeerRole.WORKER, identity.disk(), identity.incarnation());
     }
 
-    /** Dials the workers of a new map. */
+    /** Connects to the workers in a new partition map. */
     private void mapChanged(ClusterMap map) {
         Map<String, HostPort> peers = new TreeMap<>();
         map.workers()
@@ -233,7 +233,7 @@ public final class WorkerNode {
         }
     }
 
-    /** Takes what the controller says about this worker. */
+    /** Handles the controller's responses about this worker. */
     private final class Membership implements HeartbeatSender.Listener {
         @Override
         public void accessChanged(AccessRules rules) {
@@ -267,17 +267,17 @@ public final class WorkerNode {
     }
 
     private void fatal(Throwable cause) {
-        LOG.error("Worker {} cannot go on: what is on disk is kept; start it again", id(), cause);
+        LOG.error("Worker {} is stopping after a fatal error. Its data is preserved; restart it.", id(), cause);
         onFailure.accept(new WorkerFailure.Fatal(String.valueOf(cause.getMessage())));
     }
 
-    /** The state of the worker in numbers. Thread-safe. */
+    /** Thread-safe. */
     public WorkerStats stats() {
         ClientServers current = servers;
         return current == null ? monitor.stats() : current.with(monitor.stats());
     }
 
-    /** Whether whoever reaches it may do everything, from other machines too. Called on its event loop. */
+    /** Whether other machines have full, unauthenticated access. Call on the event loop. */
     public boolean isOpen() {
         return authenticator.isOpen();
     }
@@ -286,23 +286,23 @@ public final class WorkerNode {
         return disk.identity().worker();
     }
 
-    /** The address that clients are told. */
+    /** The HTTP address advertised to clients. */
     public String httpAddress() {
         return httpAddress;
     }
 
-    /** Host and port for Redis clients; empty when there is no such port. */
+    /** The Redis host and port, or empty if Redis is disabled. */
     public Optional<String> redisAddress() {
         return redisAddress;
     }
 
     /**
-     * Stops in order: not ready, leaderships handed over, everything flushed, ports closed. Blocks for a bounded time;
-     * call it off the event loop.
+     * Shuts down gracefully: fails readiness, transfers leadership, checkpoints and closes the ports. Blocks for a
+     * limited time, so call it off the event loop.
      */
     public void stop() {
         try {
-            LOG.info("Worker {} stops", id());
+            LOG.info("Worker {} is shutting down", id());
             loop.post(_ -> health.drain());
             HeartbeatSender sender = heartbeats;
             if (sender != null) {
@@ -313,20 +313,20 @@ public final class WorkerNode {
             closeLinks(sender);
             disk.stopped();
         } catch (IOException e) {
-            LOG.warn("The next start is taken for one after a crash", e);
+            LOG.warn("Failed to record the graceful shutdown; the next startup will treat it as a crash", e);
         } finally {
             closeDisk();
         }
-        LOG.info("Worker {} has stopped", id());
+        LOG.info("Worker {} has shut down", id());
     }
 
-    /** Ends at once, as a crash would; for tests and for parts that are about to be set aside. */
+    /** Stops immediately, without transferring leadership or checkpointing, as in a crash. */
     public void abort() {
         closeLinks(heartbeats);
         closeDisk();
     }
 
-    /** After {@link WorkerFailure.StaleDisk}: ends and sets the old disk aside, so that the next start finds an empty one. */
+    /** Stops after {@link WorkerFailure.StaleDisk} and quarantines the data, so that the next startup is empty. */
     public void quarantineDisk() throws IOException {
         closeLinks(heartbeats);
         loop.close();

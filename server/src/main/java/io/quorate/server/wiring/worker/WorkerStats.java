@@ -4,22 +4,20 @@ import io.quorate.server.http.watch.WatchMetrics;
 import io.quorate.server.log.LogStats;
 
 /**
- * The state of a worker in numbers. Made on its event loop about once a second, and read from any thread.
+ * A worker's statistics, sampled on the event loop about once a second and readable from any thread.
  *
- * @param partitionsHeld replicas here
- * @param partitionsLed those that lead
- * @param tableBytes of memory tables and read caches
- * @param idempotencyRecords idempotency keys and sessions of the replicas here
- * @param logBytes of the shared log's segments
- * @param freeBytes that the disk still has; -1 when it does not say
- * @param diskLow whether client writes that grow are refused
- * @param mapVersion of the map that it knows
- * @param clockSteppedMillis the sum of the steps of the wall clock since the start
- * @param log counts of the shared log
- * @param watches that are open
- * @param changesWatched that were written to watches
- * @param redisConnections that are open
- * @param store whether it is damaged
+ * @param partitionsHeld replicas on this worker
+ * @param partitionsLed replicas that are leaders
+ * @param tableBytes the size of memory tables and read caches
+ * @param idempotencyRecords idempotency keys and sessions in all replicas
+ * @param logBytes the size of the shared log's segments
+ * @param freeBytes free disk space, or -1 if unknown
+ * @param diskLow whether writes that add data are rejected
+ * @param mapVersion the version of the worker's partition map
+ * @param clockSteppedMillis the sum of wall-clock steps since startup
+ * @param watches open watches
+ * @param changesWatched changes sent to watches
+ * @param redisConnections open Redis connections
  */
 public record WorkerStats(
         int partitionsHeld,
@@ -36,11 +34,11 @@ public record WorkerStats(
         long changesWatched,
         int redisConnections,
         StoreStats store) {
-    /** The figures before the first look. */
+    /** The statistics before the first sample. */
     public static final WorkerStats NONE = new WorkerStats(
             0, 0, 0, 0, 0, -1, false, 0, 0, new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false), 0, 0, 0, StoreStats.NONE);
 
-    /** These figures, completed by those of the front ends and the store. */
+    /** Adds the statistics of the client servers and the store. */
     WorkerStats with(WatchMetrics watched, int connectionsOfRedis, StoreStats ofStore) {
         return new WorkerStats(
                 partitionsHeld,

@@ -15,9 +15,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log's folder in memory that forgets what was not synced when the power goes, and fails as told.
- *
- * <p>Used by one thread at a time.
+ * An in-memory log directory that loses unsynced data on a power failure and supports injected I/O errors. Used by one
+ * thread at a time.
  */
 public final class FaultyLogFiles implements LogFiles {
     private final List<Consumer<Map<String, FaultyFile>>> unsyncedNames = new ArrayList<>();
@@ -32,12 +31,12 @@ public final class FaultyLogFiles implements LogFiles {
     private boolean renamesFail;
     private @Nullable String unreadable;
 
-    /** The power goes during the operation after this many more. */
+    /** Lets this many more operations succeed, then loses power during the next. */
     public void losePowerAfter(long operationCount) {
         operationsUntilPowerLoss = operationCount;
     }
 
-    /** Changes so far, those before the power was lost included. */
+    /** The number of mutating operations so far, across power failures. */
     public long operations() {
         return operations;
     }
@@ -66,7 +65,7 @@ public final class FaultyLogFiles implements LogFiles {
         return files.values().stream().mapToLong(FaultyFile::sizeBytes).sum();
     }
 
-    /** Flips one bit of a file on the disk itself. */
+    /** Flips one bit in both the cached and the durable content of a file. */
     public void flip(String name, long offset, int bit) {
         FaultyFile file = require(name);
         file.current[(int) offset] ^= (byte) (1 << bit);
@@ -89,13 +88,13 @@ public final class FaultyLogFiles implements LogFiles {
         durableFiles.remove(name);
     }
 
-    /** Only the process ended: what was not synced is still in the machine's caches, and may be lost later. */
+    /** Simulates a process crash: unsynced data stays in the page cache and may still be lost later. */
     public void restartProcess() {
         off = false;
         operationsUntilPowerLoss = Long.MAX_VALUE;
     }
 
-    /** The power comes back: of what was not synced, writes are torn as told, and any changes of names are undone. */
+    /** Restores power. Unsynced writes are torn as specified, and unsynced directory changes are randomly undone. */
     public void powerOn(Tear tear, RandomGenerator random) {
         for (Consumer<Map<String, FaultyFile>> change : unsyncedNames) {
             if (random.nextBoolean()) {
@@ -136,7 +135,7 @@ public final class FaultyLogFiles implements LogFiles {
     public void rename(String name, String newName) throws IOException {
         requirePower();
         if (renamesFail) {
-            throw new IOException("no rename today");
+            throw new IOException("injected rename failure");
         }
         if (!files.containsKey(name)) {
             throw new NoSuchFileException(name);
@@ -158,7 +157,7 @@ public final class FaultyLogFiles implements LogFiles {
     public void sync() throws IOException {
         operation();
         if (syncsFail) {
-            throw new IOException("no sync today");
+            throw new IOException("injected sync failure");
         }
         unsyncedNames.clear();
         durableFiles = new TreeMap<>(files);
@@ -169,7 +168,7 @@ public final class FaultyLogFiles implements LogFiles {
         return tellsFreeBytes ? capacityBytes - usedBytes() : -1;
     }
 
-    /** A change counts when it was begun: whether a crash during it undoes it is decided when the power comes back. */
+    /** Applies the change immediately; {@link #powerOn} decides whether it survives a crash. */
     private void changeNames(Consumer<Map<String, FaultyFile>> change) {
         requirePower();
         change.accept(files);
@@ -252,7 +251,7 @@ public final class FaultyLogFiles implements LogFiles {
         public void sync() throws IOException {
             operation();
             if (syncsFail) {
-                throw new IOException("no sync today");
+                throw new IOException("injected sync failure");
             }
             writes.clear();
             durable = current.clone();
@@ -271,7 +270,7 @@ public final class FaultyLogFiles implements LogFiles {
     }
 
     private record Write(int position, Bytes bytes) {
-        /** What a crash makes of the content: it grows only as far as bytes survived. */
+        /** Applies the surviving bytes of this write. The file grows only as far as they reach. */
         byte[] onto(byte[] content, Tear tear) {
             byte[] result = Arrays.copyOf(content, Math.max(content.length, position + bytes.length()));
             int length = content.length;

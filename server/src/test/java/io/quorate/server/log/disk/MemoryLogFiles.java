@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A log's folder in memory, on which everything succeeds and lasts. */
+/** An in-memory log directory without faults. */
 public final class MemoryLogFiles implements LogFiles {
     private final TreeMap<String, MemoryFile> files = new TreeMap<>();
 

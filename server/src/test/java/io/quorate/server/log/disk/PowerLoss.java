@@ -1,6 +1,6 @@
 package io.quorate.server.log.disk;
 
-/** The moment at which a simulated machine stops. */
+/** Thrown when the simulated machine loses power. */
 public final class PowerLoss extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,12 +2,12 @@ package io.quorate.server.log.disk;
 
 import java.util.random.RandomGenerator;
 
-/** Which bytes of a write that was not synced are on the disk after a crash. */
+/** Selects the bytes of an unsynced write that survive a crash. */
 @FunctionalInterface
 public interface Tear {
     int SECTOR_BYTES = 512;
 
-    /** Whether byte {@code index} of a write of {@code length} bytes survived. Asked in ascending order. */
+    /** Whether byte {@code index} of a write of {@code length} bytes survived. Called in ascending order. */
     boolean survives(int index, int length);
 
     static Tear nothing() {

@@ -155,7 +155,7 @@ class FrameDecoderTest {
     @Test
     void aFrameOfANonNegotiatedVersionIsRejected() {
         decoder.handshakeDone(2, MAX_FRAME_BYTES);
-        assertThat(badReason(decode(decoder, stream()))).contains("version is 1 where 2 was agreed on");
+        assertThat(badReason(decode(decoder, stream()))).contains("version is 1, expected 2");
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file that holds a partition's idempotency keys in a JSON store. */
 class IdempotencyJournalTest {
     private static final String GOLDEN = """
             quorate-remembered 1

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot whose install was interrupted anywhere is the replica's state after the next start, or none of it is. */
+/** A snapshot install is atomic: after a crash at any step, a restart finds either the old state or the new one. */
 class JsonInstallTest {
     private static final int FILES = 5;
 
@@ -32,7 +32,7 @@ class JsonInstallTest {
     private final NavigableMap<Bytes, Record> before = new TreeMap<>();
     private final NavigableMap<Bytes, Record> after = new TreeMap<>();
 
-    /** A store in whose folder all of a snapshot is staged. */
+    /** Creates a store with a fully staged snapshot. */
     private JsonLayout staged(String name) throws Exception {
         JsonLayout layout = JsonLayout.in(directory.resolve(name));
         before.put(key("gone"), record(1, "old"));

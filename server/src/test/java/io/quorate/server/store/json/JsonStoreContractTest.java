@@ -5,7 +5,6 @@ import io.quorate.server.store.KeyValueStoreContract;
 import io.quorate.server.store.StoreSamples;
 import java.nio.file.Path;
 
-/** The store of JSON files keeps the contract. */
 class JsonStoreContractTest extends KeyValueStoreContract {
     @Override
     protected KeyValueStore open(Path directory) throws Exception {

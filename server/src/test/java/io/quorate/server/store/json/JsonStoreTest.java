@@ -42,10 +42,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people see of a JSON store, and what they may do to it. */
+/** The visible files of a JSON store, and the effects of editing them. */
 @SuppressWarnings("NullAway.Init")
 class JsonStoreTest {
-    /** The meta of partition 5 at index 1, in version 1 of its form. */
+    /** The version 1 meta record of partition 5 at index 1. */
     private static final String REPLICA_V1 = "01" + "00000005" + "00000000" + "00000000" + "01" + "0000000000000003"
             + "0000000000000002" + "0000000000000001" + "0000018bcfe56801" + "1f26e7aa";
 
@@ -198,7 +198,7 @@ class JsonStoreTest {
     void aSecondStoreOnTheDirectoryIsRejected() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
-                .withMessageContaining("in use by another process, or twice in this one");
+                .withMessageContaining("already open in this or another process");
     }
 
     @Test
@@ -211,11 +211,11 @@ class JsonStoreTest {
         Files.write(format, new byte[] {3});
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
-                .withMessageContaining("has format 3, this release reads up to format 2");
+                .withMessageContaining("has format 3, but this release reads up to format 2");
         Files.delete(format);
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
-                .withMessageContaining("its format record is missing");
+                .withMessageContaining("the format record is missing");
         Files.write(format, good);
 
         Path replica = root.resolve(".quorate/replicas/5");
@@ -224,7 +224,7 @@ class JsonStoreTest {
         Files.write(replica, meta);
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> JsonStore.open(root))
-                .withMessageContaining("damaged: the record of a replica");
+                .withMessageContaining("corrupt: invalid replica meta record");
         meta[20] ^= 1;
         Files.write(replica, meta);
         store = JsonStore.open(root);

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file that says which keys a partition has. */
 class KeyJournalTest {
     private static final String GOLDEN = "quorate-keys 1\nb4b4ef90+a\nd12ea0da+%2F\n156bb2a8-%2F\n";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Folders of keys that are no stores: which names they have, and what is read of those that others wrote. */
+/** Export and import directories: file names, and files written by other programs. */
 @SuppressWarnings("NullAway.Init")
 class RecordDirectoryTest {
     @TempDir
@@ -149,17 +149,18 @@ class RecordDirectoryTest {
         Files.createDirectory(root.resolve("inner"));
         String hashed = ".sha256-" + "0".repeat(64);
 
-        assertThat(why(directory.read("inner"))).contains("no file");
+        assertThat(why(directory.read("inner"))).contains("not a regular file");
         assertThat(why(written("a", ""))).contains("there is nothing");
         assertThat(why(written("a", "{}"))).contains("neither value nor valueBase64");
-        assertThat(why(written("a", "{\"value\": \"v\", \"lease\": 30}"))).contains("no member 'lease'", "expires");
+        assertThat(why(written("a", "{\"value\": \"v\", \"lease\": 30}")))
+                .contains("unknown member 'lease'", "expires");
         assertThat(why(written("a", "{\"value\": \"v\", \"key\": \"b\"}"))).contains("key a", "key b");
         assertThat(why(written("a", "{\"value\": NaN}"))).contains("NaN").doesNotContain("Feature");
-        assertThat(why(written("a", "{\"value\": "))).contains("not the JSON of a record");
+        assertThat(why(written("a", "{\"value\": "))).contains("invalid JSON record");
         assertThat(why(written("a", "{\"value\": \"\\ud83d\"}"))).contains("surrogate");
-        assertThat(why(written("a", "{\"valueBase64\": \"!\"}"))).contains("not the JSON of a record");
-        assertThat(why(written("a%2", "{\"value\": \"v\"}"))).contains("not in URL encoding: a%2");
-        assertThat(why(written("é", "{\"value\": \"v\"}"))).contains("not in URL encoding");
+        assertThat(why(written("a", "{\"valueBase64\": \"!\"}"))).contains("invalid JSON record");
+        assertThat(why(written("a%2", "{\"value\": \"v\"}"))).contains("invalid URL encoding: a%2");
+        assertThat(why(written("é", "{\"value\": \"v\"}"))).contains("invalid URL encoding");
         assertThat(why(written(hashed, "{\"value\": \"v\", \"key\": \"k\"}"))).contains("another key");
         assertThat(why(written(hashed, "{\"value\": \"v\"}"))).contains("another key");
     }

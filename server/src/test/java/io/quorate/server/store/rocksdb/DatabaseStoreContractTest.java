@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The store in RocksDB keeps the contract. */
 @SuppressWarnings("NullAway.Init")
 class DatabaseStoreContractTest extends KeyValueStoreContract {
     private static final int MAX_COPIES = 100;
@@ -38,7 +37,7 @@ class DatabaseStoreContractTest extends KeyValueStoreContract {
         return DatabaseStore.open(directory, memory);
     }
 
-    /** A copy during which a compaction made files or took them away is nothing that a crash leaves: it is made anew. */
+    /** Retries if a compaction created or deleted files during the copy, because no crash could leave that state. */
     static void copyQuiet(Stream<DatabaseStore> stores, Path directory, Path copy) throws IOException {
         List<DatabaseStore> all = stores.toList();
         for (int attempt = 1; ; attempt++) {
@@ -50,11 +49,9 @@ class DatabaseStoreContractTest extends KeyValueStoreContract {
                     return;
                 }
             } catch (NoSuchFileException taken) {
-                // As if it had been seen to have changed.
+                // The directory changed during the copy; retry.
             }
-            assertThat(attempt)
-                    .as("copies of %s that were not whole", directory)
-                    .isLessThan(MAX_COPIES);
+            assertThat(attempt).as("inconsistent copies of %s", directory).isLessThan(MAX_COPIES);
             StoreSamples.delete(copy);
         }
     }

@@ -44,7 +44,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
-/** What is special about the store in RocksDB. */
+/** Behaviour specific to the RocksDB store. */
 @SuppressWarnings("NullAway.Init")
 class DatabaseStoreTest {
     @TempDir
@@ -84,7 +84,7 @@ class DatabaseStoreTest {
         assertThat(content(store, 5)).isEqualTo(Map.of(key("new"), record(5, "stays")));
     }
 
-    /** How many keys the families of records hold, whoever they belong to, after a crash and a start. */
+    /** Counts the keys in all record column families, owned or not, after a crash and restart. */
     private int keysOnDisk(String copy) throws Exception {
         Rocks.awaitQuiet(store);
         StoreSamples.copy(directory.resolve("store"), directory.resolve(copy));
@@ -226,7 +226,7 @@ class DatabaseStoreTest {
     void aSecondStoreOnTheDirectoryIsRejected() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
-                .withMessageContaining("in use by another process, or twice in this one");
+                .withMessageContaining("already open in this or another process");
     }
 
     @Test
@@ -242,7 +242,7 @@ class DatabaseStoreTest {
 
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
-                .withMessageContaining("has format 3, this release reads up to format 2");
+                .withMessageContaining("has format 3, but this release reads up to format 2");
     }
 
     @Test
@@ -254,7 +254,7 @@ class DatabaseStoreTest {
         }
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("newer"), memory))
-                .withMessageContaining("has a part named versions, this release reads up to format 2");
+                .withMessageContaining("has the unknown column family versions, but this release reads up to format 2");
     }
 
     @Test
@@ -265,7 +265,7 @@ class DatabaseStoreTest {
         }
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("other"), memory))
-                .withMessageContaining("is not Quorate's");
+                .withMessageContaining("was not created by Quorate");
     }
 
     @Test
@@ -281,7 +281,7 @@ class DatabaseStoreTest {
 
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
-                .withMessageContaining("damaged: the record of a replica");
+                .withMessageContaining("corrupt: invalid replica meta record");
     }
 
     @Test
@@ -297,7 +297,7 @@ class DatabaseStoreTest {
 
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
-                .withMessageContaining("damaged: RocksDB cannot read its files");
+                .withMessageContaining("corrupt: RocksDB cannot read its files");
     }
 
     @Test

@@ -31,10 +31,10 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.RocksDB;
 
-/** A folder of the time when RocksDB had the families {@code data} and {@code meta} alone. */
+/** Compatibility with a database that has only the column families {@code data} and {@code meta}. */
 class OldRocksDirectoryTest {
     private static final String FORMAT = "01" + "a016d052";
-    /** A replica's record of version 1: partition 5, key generation 17, generation 3. */
+    /** A version 1 meta record: partition 5, key generation 17, generation 3. */
     private static final String REPLICA = "01" + "00000005" + "00000011" + "00000003" + "01" + "0000000000000009"
             + "0000000000000008" + "00000000000003e8" + "0000018bcfe56800" + "e8664ea0";
 

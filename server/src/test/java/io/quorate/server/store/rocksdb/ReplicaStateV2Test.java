@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that stores keep for ever. */
+/** Golden bytes of the store formats. */
 class ReplicaStateV2Test {
     private static final ReplicaState STATE = state(7);
     private static final String SAME_IN_BOTH = "00000005" + "00000011" + "00000003" + "01" + "0000000000000009"
@@ -94,11 +94,11 @@ class ReplicaStateV2Test {
     void aNewerFormatIsRejectedRegardlessOfItsLayout() {
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(bytes("03ffff"), Path.of("data")))
-                .withMessage("the store in data has format 3, this release reads up to format 2; nothing was changed:"
-                        + " start a release that knows it, or choose another DATA_DIR");
+                .withMessage("The store in data has format 3, but this release reads up to format 2. Nothing was"
+                        + " changed. Start a newer release, or use a different DATA_DIR.");
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(bytes("01" + "ffffffff"), Path.of("data")))
-                .withMessageContaining("damaged: its format record");
+                .withMessageContaining("corrupt: invalid format record");
         assertThatExceptionOfType(StoreOpenException.class)
                 .isThrownBy(() -> StoreFormat.check(Bytes.EMPTY, Path.of("data")));
     }

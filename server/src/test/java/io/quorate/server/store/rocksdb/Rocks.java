@@ -17,7 +17,7 @@ final class Rocks {
 
     private Rocks() {}
 
-    /** Returns when no flush or compaction runs: then the folder can be copied file by file. */
+    /** Waits until no flush or compaction is running, so that the directory can be copied file by file. */
     static void awaitQuiet(DatabaseStore store) {
         long deadline = System.nanoTime() + BOUND.toNanos();
         while (JOBS.stream().mapToLong(store::property).sum() > 0) {

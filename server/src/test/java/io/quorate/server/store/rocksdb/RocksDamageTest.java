@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a store in RocksDB makes of files that changed on the disk. */
+/** The RocksDB store with corrupt or missing files. */
 @SuppressWarnings("NullAway.Init")
 class RocksDamageTest {
     private static final int PARTITIONS = 8;

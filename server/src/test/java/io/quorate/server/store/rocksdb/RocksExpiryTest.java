@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The entries that tell in RocksDB what expires when, and those that are left behind. */
+/** The expiry index and the cleanup of its stale entries. */
 @SuppressWarnings("NullAway.Init")
 class RocksExpiryTest {
     private static final Expiries NONE = new Expiries(List.of(), Record.NEVER);
@@ -51,7 +51,7 @@ class RocksExpiryTest {
         memory.close();
     }
 
-    /** The meta of a replica whose log time is before all expiries, so that only a search removes entries. */
+    /** A meta whose log time precedes all expiries, so that only a search removes entries. */
     private static ReplicaMeta meta(long index) {
         return meta(index, 0);
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** A store out of which replicas move keeps the contract. */
+/** Runs the contract against a store in the middle of a migration. */
 @SuppressWarnings("NullAway.Init")
 class RocksStoreContractTest extends KeyValueStoreContract {
     private static RocksMemory memory;

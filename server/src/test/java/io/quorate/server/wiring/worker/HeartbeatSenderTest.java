@@ -7,7 +7,7 @@ import io.quorate.server.http.outgoing.HeartbeatClient.Reply;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a worker's log says of its heartbeats. */
+/** The log messages about failed heartbeats. */
 class HeartbeatSenderTest {
     private static String trouble(HeartbeatResponse answer) {
         return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", answer))
@@ -17,11 +17,11 @@ class HeartbeatSenderTest {
     @Test
     void aControllerThatRespondedIsNotReportedAsUnreachable() {
         assertThat(trouble(new HeartbeatResponse.NotReady("it is being registered")))
-                .isEqualTo("the controller at http://c1:8000 does not take it yet: it is being registered;"
-                        + " it keeps trying");
+                .isEqualTo("the controller at http://c1:8000 has not accepted this worker yet: it is being"
+                        + " registered; retrying");
         assertThat(trouble(new HeartbeatResponse.NotActive(Optional.empty()))).startsWith("no controller is active;");
         assertThat(HeartbeatSender.describeFailure(new Reply.Unanswered("http://c1:8000: timeout")))
                 .hasValueSatisfying(
-                        line -> assertThat(line).startsWith("no controller answers (http://c1:8000: timeout)"));
+                        line -> assertThat(line).startsWith("no controller is reachable (http://c1:8000: timeout)"));
     }
 }

@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class MessageBatcherTest {
-    /** More reports than a message may hold, as a worker with thousands of partitions has after a pause. */
+    /** More items than fit in one message, as after a pause on a worker with thousands of partitions. */
     private static final int MANY = 70_000;
 
     private static final Member SELF = new Member("w1", new UUID(0, 1));
@@ -28,7 +28,7 @@ final class MessageBatcherTest {
     private final List<Message> sent = new ArrayList<>();
     private final MessageBatcher bundles = new MessageBatcher(new Links(), _ -> {});
 
-    /** Links that keep what is sent. */
+    /** Links that record the sent messages. */
     private final class Links implements PeerLinks {
         @Override
         public void addresses(Map<String, HostPort> addresses) {}
