@@ -40,7 +40,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void everybodyMayDoEverythingUntilSecurityIsOn() {
+    void allCallersHaveAllPermissionsWhileSecurityIsOff() {
         assertThat(access.permissionsOf(Caller.ANONYMOUS, 0)).isSameAs(Permissions.ALL);
 
         access.update(RULES.with(Security.OPTIONAL));
@@ -52,7 +52,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void aRoleAllowsWhatBeginsWithItsPrefixes() {
+    void aRoleAllowsTheKeysWithItsPrefixes() {
         access.update(RULES);
 
         Permissions bob = of("bob", "h2");
@@ -69,7 +69,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void allOfAWriteHasToBeAllowed() {
+    void everyCommandOfAWriteMustBeAllowed() {
         access.update(RULES);
         Permissions ann = of("ann", "h1");
         Permissions bob = of("bob", "h2");
@@ -87,7 +87,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void aSignInEndsWithThePasswordOrTokenThatWasShown() {
+    void authenticationEndsWhenItsPasswordOrTokenIsRevoked() {
         access.update(RULES);
         assertThat(of("ann", "h1").allowsAnything()).isTrue();
         assertThat(of("ann", "d1").allowsAnything()).isTrue();
@@ -109,7 +109,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void aUserIsSignedInOnFewPages() {
+    void webSessionsPerUserAreLimited() {
         AccessRules rules = RULES;
         for (int page = 0; page <= AccessRules.MAX_WEB_SESSIONS; page++) {
             rules = rules.withWebSession("p" + page, new Token("ann", "s" + page, 1_000 + page), 0);
@@ -124,7 +124,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void rulesAreShortEnoughForEveryWorkerToBeToldAtOnce() {
+    void rulesMustFitIntoOneHeartbeatResponse() {
         assertThat(RULES.withRole("long", grants("read:" + "a".repeat(4_097))).problem())
                 .hasValueSatisfying(line -> assertThat(line).contains("at most 4096 bytes"));
         AccessRules many = RULES;
@@ -135,7 +135,7 @@ class AuthorizerTest {
     }
 
     @Test
-    void theLastWhoCanRunTheClusterStays() {
+    void theLastAdministratorCannotBeRemoved() {
         assertThat(RULES.problem()).isEmpty();
         assertThat(RULES.withoutUser("root").problem())
                 .hasValueSatisfying(line -> assertThat(line).contains("nobody could run the cluster"));
@@ -151,23 +151,23 @@ class AuthorizerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"read:", "write:a:b", "monitor", "admin"})
-    void aGrantReadsBackAsItIsWritten(String text) {
+    void aGrantRoundTripsThroughItsText(String text) {
         assertThat(Grant.parse(text)).map(Grant::text).hasValue(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "read", "monitor:", "admin:x", "Read:x", "delete:x", ":"})
-    void anythingElseIsNoGrant(String text) {
+    void anInvalidGrantIsNotParsed(String text) {
         assertThat(Grant.parse(text)).isEmpty();
     }
 
     @Test
-    void noHashIsShown() {
+    void toStringHidesHashes() {
         assertThat(RULES.toString() + new Caller("ann", "h1", "")).doesNotContain("h0", "h1", "h2", "d1");
     }
 
     @Test
-    void restoredUsersAndRolesDoNotReplaceThoseThatExist() {
+    void restoredUsersAndRolesDoNotReplaceExistingOnes() {
         AccessRules narrowed = RULES.withRole("writer", grants("read:app/"))
                 .withUser("bob", new User("h3", List.of("writer")))
                 .withoutUser("ann")

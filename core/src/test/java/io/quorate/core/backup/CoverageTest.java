@@ -26,7 +26,7 @@ class CoverageTest {
     }
 
     @Test
-    void aChainIsWhatAWalkBackFromEntryToEntryFinds() {
+    void aChainMatchesABackwardWalkOverTheEntries() {
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             Coverage coverage = new Coverage();

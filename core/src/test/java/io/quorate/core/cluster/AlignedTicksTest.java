@@ -6,14 +6,14 @@ import org.junit.jupiter.api.Test;
 
 class AlignedTicksTest {
     @Test
-    void theNextMomentIsAMultipleOfThePeriod() {
+    void theNextTickIsAMultipleOfThePeriod() {
         assertThat(AlignedTicks.untilNextMillis(0, 2_000)).isEqualTo(2_000);
         assertThat(AlignedTicks.untilNextMillis(millis(7_300), 2_000)).isEqualTo(700);
         assertThat(AlignedTicks.untilNextMillis(millis(7_999), 2_000)).isEqualTo(1);
     }
 
     @Test
-    void aTimerComesRatherLateThanEarly() {
+    void theDelayIsRoundedUp() {
         assertThat(AlignedTicks.untilNextMillis(millis(7_300) + 1, 2_000)).isEqualTo(700);
         assertThat(AlignedTicks.untilNextMillis(millis(8_000) - 1, 2_000)).isEqualTo(1);
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class IncarnationTest {
     @Test
-    void everyStartIsLaterThanTheOneBeforeWhateverIsDrawn() {
+    void eachIncarnationIsLaterThanThePreviousForAnyNonce() {
         long first = Incarnation.next(0, Incarnation.NONCES - 1);
         long second = Incarnation.next(first, 0);
 
@@ -18,7 +18,7 @@ class IncarnationTest {
     }
 
     @Test
-    void twoStartsOfOneDiskAndItsCopyDifferAndNeitherIsLater() {
+    void aDiskAndItsCopyGetDifferentIncarnationsAndNeitherIsLater() {
         long disk = Incarnation.next(7, 11);
         long copy = Incarnation.next(7, 12);
 
@@ -28,14 +28,14 @@ class IncarnationTest {
     }
 
     @Test
-    void aCountOfEarlierVersionsGoesOn() {
+    void aPlainCountFromAnEarlierReleaseIsContinued() {
         assertThat(Incarnation.starts(7)).isEqualTo(7);
         assertThat(Incarnation.starts(Incarnation.next(7, 3))).isEqualTo(8);
         assertThat(Incarnation.isLater(Incarnation.next(7, 3), 7)).isTrue();
     }
 
     @Test
-    void onlySoManyNumbersAreDrawn() {
+    void aNonceOutOfRangeIsRejected() {
         assertThatThrownBy(() -> Incarnation.next(0, Incarnation.NONCES)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Incarnation.next(0, -1)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -12,7 +12,7 @@ final class SteadyClockTest {
     }
 
     @Test
-    void slewingIsNoStepHoweverFarItGoes() {
+    void slewingIsNeverAStep() {
         for (long second = 0; second < 100; second++) {
             assertThat(read(second * 1_000, 50_000 + second * 1_100)).isZero();
         }

@@ -72,7 +72,7 @@ final class MergedScanTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void pagesTogetherAreAllKeysInOrder(long seed) {
+    void consecutivePagesReturnAllKeysInOrder(long seed) {
         Random random = new Random(seed);
         spread(1 + random.nextInt(40), 700, random);
         String prefix = List.of("", "k", "k001", "x").get(random.nextInt(4));
@@ -100,7 +100,7 @@ final class MergedScanTest {
     }
 
     @Test
-    void aPageEndsAtItsBytes() {
+    void aPageEndsAtItsByteLimit() {
         valueBytes = 1 << 20;
         spread(3, 20, new Random(1));
         MergedScan scan = new MergedScan(3, Bytes.EMPTY, Bytes.EMPTY, 1_000, ScanDetail.VALUES);
@@ -112,7 +112,7 @@ final class MergedScanTest {
     }
 
     @Test
-    void largeValuesOfManyPartitionsAreNotAllKept() {
+    void bufferingOfLargeValuesIsLimited() {
         valueBytes = 1 << 20;
         spread(40, 60, new Random(2));
         List<Bytes> found = new ArrayList<>();
@@ -130,7 +130,7 @@ final class MergedScanTest {
     }
 
     @Test
-    void whatWasGivenOutBeforeAFailureIsAPage() {
+    void keysEmittedBeforeAFailureFormAValidPage() {
         spread(2, 200, new Random(1));
         MergedScan scan = new MergedScan(2, Bytes.EMPTY, Bytes.EMPTY, 100, ScanDetail.KEYS);
         ScanOutcome.NotServed lost = new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads");
@@ -150,7 +150,7 @@ final class MergedScanTest {
     }
 
     @Test
-    void afterAFailureNothingIsAskedFor() {
+    void noRequestIsMadeAfterAFailure() {
         spread(40, 10, new Random(1));
         CountScan scan = new CountScan(40, Bytes.EMPTY);
         scan.nextRequests();

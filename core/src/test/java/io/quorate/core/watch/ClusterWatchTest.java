@@ -68,7 +68,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void beginsOnceEveryPartitionHasSaidWhereItIs() {
+    void startsOnceEveryPartitionHasReportedItsPosition() {
         append(2, 1);
         ClusterWatch watch = watch(Optional.empty());
         List<WatchRequest> requests = watch.nextRequests();
@@ -86,7 +86,7 @@ class ClusterWatchTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whoeverGoesOnWithThePositionOfAnyChangeMissesNothingAndGetsNothingTwice(long seed) {
+    void resumingFromAnyChangeYieldsNoGapsAndNoDuplicates(long seed) {
         Random random = new Random(seed);
         ClusterWatch watch = watch(Optional.empty());
         replyToAll(watch);
@@ -131,7 +131,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void aPartitionThatIsNotServedIsAskedAgain() {
+    void anUnavailablePartitionIsRetried() {
         ClusterWatch watch = watch(Optional.of(started().position()));
         WatchRequest first = watch.nextRequests().getFirst();
         watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
@@ -142,7 +142,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void aWatchThatKnowsNoPlaceYetFailsWithItsPartition() {
+    void aWatchFailsIfAPartitionFailsBeforeReportingItsPosition() {
         ClusterWatch watch = watch(Optional.empty());
         WatchRequest first = watch.nextRequests().getFirst();
         watch.onReply(first.partition(), new WatchOutcome.NotServed(Problem.NO_LEADER, "nobody leads"), true);
@@ -151,7 +151,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void aPlaceThatIsGoneEndsIt() {
+    void aCompactedPositionFailsTheWatch() {
         ClusterWatch watch = started();
         watch.nextRequests();
         watch.onReply(3, new WatchOutcome.NotServed(Problem.POSITION_GONE, "not kept"), true);
@@ -165,7 +165,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void anEmptyAnswerAtThePlaceWhereItIsKeepsThePlaceWithinTheNextEntry() {
+    void anEmptyReplyDoesNotResetThePositionWithinTheNextEntry() {
         append(1, 3);
         ClusterWatch watch = watch(Optional.of(started().position().with(1, new Revision(1, 1), 2)));
         watch.nextRequests();
@@ -174,7 +174,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void whatNobodyTakesIsBoundedAndComesLater() {
+    void undeliveredChangesAreLimitedAndArriveLater() {
         valueBytes = 300_000;
         ClusterWatch watch = started();
         for (int i = 0; i < 20; i++) {
@@ -194,7 +194,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void whatThereIsNoRoomForIsAskedForAgainLater() {
+    void changesThatCannotBeBufferedAreRequestedAgain() {
         append(1, 1);
         ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
         watch.nextRequests().forEach(request -> watch.onReply(request.partition(), reply(request), false));
@@ -205,7 +205,7 @@ class ClusterWatchTest {
     }
 
     @Test
-    void whatComesAfterTheEndIsNotKept() {
+    void repliesAfterCloseAreIgnored() {
         append(1, 1);
         ClusterWatch watch = watch(Optional.of(started().position().with(1, Revision.NONE, 0)));
         List<WatchRequest> open = watch.nextRequests();

@@ -25,7 +25,7 @@ class WatchPositionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 64, 256, 1_024})
-    void isReadFromItsText(int partitions) {
+    void aPositionRoundTripsThroughItsText(int partitions) {
         WatchScope scope = new WatchScope(CLUSTER, partitions, 0, partitions);
         WatchPosition position = position(scope, new Random(partitions), 1L << 27);
         WatchPosition read = WatchPosition.parse(position.text()).orElseThrow();
@@ -38,14 +38,14 @@ class WatchPositionTest {
     }
 
     @Test
-    void ofAsManyPartitionsAsCanBeWatchedFitsIntoAHeader() {
+    void aPositionOfTheMaximumPartitionCountFitsIntoAHeader() {
         WatchScope scope = new WatchScope(CLUSTER, 1_024, 0, 1_024);
         WatchPosition position = position(scope, new Random(1), 1L << 33);
         assertThat(position.text()).hasSizeLessThanOrEqualTo(WatchPosition.MAX_TEXT_CHARS);
     }
 
     @Test
-    void ofManyQuietPartitionsIsShort() {
+    void aPositionOfManyIdlePartitionsIsShort() {
         WatchScope scope = new WatchScope(CLUSTER, 1_024, 0, 1_024);
         WatchPosition position = WatchPosition.unknown(scope);
         for (int partition = 0; partition < scope.count(); partition++) {
@@ -55,7 +55,7 @@ class WatchPositionTest {
     }
 
     @Test
-    void keepsItsForm() {
+    void theTextFormatNeverChanges() {
         WatchScope scope = new WatchScope(CLUSTER, 4, 0, 4);
         WatchPosition position = WatchPosition.unknown(scope)
                 .with(0, new Revision(3, 300), 0)
@@ -69,7 +69,7 @@ class WatchPositionTest {
     }
 
     @Test
-    void whatWasChangedOrCutIsNone() {
+    void aModifiedOrTruncatedTextIsRejected() {
         String text = position(new WatchScope(CLUSTER, 64, 0, 64), new Random(3), 1_000)
                 .text();
         for (int i = 0; i < text.length(); i++) {
@@ -87,7 +87,7 @@ class WatchPositionTest {
     }
 
     @Test
-    void aPrefixWithATagIsOfOnePartition() {
+    void aPrefixWithAHashTagCoversOnePartition() {
         assertThat(WatchScope.of(CLUSTER, 64, Bytes.utf8("user:"))).isEqualTo(new WatchScope(CLUSTER, 64, 0, 64));
         WatchScope tagged = WatchScope.of(CLUSTER, 64, Bytes.utf8("{user7}/"));
         assertThat(tagged.count()).isEqualTo(1);

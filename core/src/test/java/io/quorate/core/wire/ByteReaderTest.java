@@ -16,7 +16,7 @@ class ByteReaderTest {
     @ParameterizedTest
     @ValueSource(
             longs = {0, 1, 127, 128, 16_383, 16_384, Integer.MAX_VALUE, 1L << 62, Long.MAX_VALUE, -1, Long.MIN_VALUE})
-    void aNumberIsReadAsItWasWritten(long value) {
+    void aNumberRoundTrips(long value) {
         ByteReader reader = written(writer -> {
             writer.varint(value);
             writer.zigzag(value);
@@ -31,7 +31,7 @@ class ByteReaderTest {
     }
 
     @Test
-    void textsFlagsAndUuidsAreReadAsTheyWereWritten() {
+    void textsFlagsAndUuidsRoundTrip() {
         UUID uuid = new UUID(-7, 9);
         ByteReader reader = written(writer -> {
             writer.text("ascii", 5);
@@ -50,7 +50,7 @@ class ByteReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "80", "8000", "ffffffffffffffffff02", "ffffffffffffffffffff01"})
-    void aNumberThatNoWriterWritesIsMalformed(String hex) {
+    void anOverlongVarintIsMalformed(String hex) {
         assertMalformed(hex, ByteReader::varint);
     }
 
@@ -76,7 +76,7 @@ class ByteReaderTest {
     }
 
     @Test
-    void aNegativeNumberWhereNoneCanBeIsMalformed() {
+    void anUnexpectedNegativeNumberIsMalformed() {
         assertMalformed("ffffffffffffffffff01", ByteReader::nonNegative);
         assertMalformed("8080808008", ByteReader::nonNegativeInt);
         assertMalformed("8080808010", ByteReader::zigzagInt);
@@ -85,7 +85,7 @@ class ByteReaderTest {
     }
 
     @Test
-    void aPartOfABufferIsReadWithoutMovingTheBuffer() {
+    void readingASliceDoesNotMoveTheBuffer() {
         ByteBuffer buffer = ByteBuffer.allocateDirect(4).put(new byte[] {9, 1, 2, 9});
         buffer.position(1).limit(3);
         ByteReader reader = new ByteReader(buffer);

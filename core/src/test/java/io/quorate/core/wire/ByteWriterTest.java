@@ -12,7 +12,7 @@ class ByteWriterTest {
     private final ByteWriter writer = new ByteWriter(2, 20);
 
     @Test
-    void itGrowsUpToItsBoundAndNoFurther() {
+    void theBufferGrowsOnlyUpToItsLimit() {
         writer.raw(Bytes.wrap(new byte[20]));
         assertThat(writer.size()).isEqualTo(20);
         assertThatThrownBy(() -> writer.u8(1)).isInstanceOf(IllegalStateException.class);
@@ -27,7 +27,7 @@ class ByteWriterTest {
     }
 
     @Test
-    void whatIsTooLongIsRefusedAsABug() {
+    void anArgumentBeyondItsLimitIsRejected() {
         assertThatThrownBy(() -> writer.bytes(Bytes.utf8("abc"), 2)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> writer.text("abc", 2)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> writer.text("éé", 3)).isInstanceOf(IllegalArgumentException.class);
@@ -47,7 +47,7 @@ class ByteWriterTest {
     }
 
     @Test
-    void itCanBeCutAndUsedAgain() {
+    void aWriterCanBeTruncatedAndReused() {
         writer.raw(Bytes.utf8("abc"));
         writer.truncate(1);
         writer.raw(Bytes.utf8("z"));

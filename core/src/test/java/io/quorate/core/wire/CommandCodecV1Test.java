@@ -18,7 +18,7 @@ class CommandCodecV1Test {
     private static final String RETIME = "05016b";
 
     @Test
-    void aWriteIsReadAsItWasWritten() {
+    void aWriteRoundTrips() {
         RandomCommands commands = new RandomCommands(new RandomValues(11));
         for (int i = 0; i < 3_000; i++) {
             WriteRequest request = commands.request();
@@ -31,7 +31,7 @@ class CommandCodecV1Test {
     }
 
     @Test
-    void equalCommandsHaveEqualEncodingsAndOthersHaveOthers() {
+    void encodingsAreEqualOnlyForEqualCommands() {
         Map<Bytes, Command> byEncoding = new HashMap<>();
         RandomCommands commands = new RandomCommands(new RandomValues(12));
         CommandSamples.commands()
@@ -60,13 +60,13 @@ class CommandCodecV1Test {
                 "0441", // too many revisions
                 "05020000" // fewer revisions than said
             })
-    void whatNoCommandSaysIsMalformed(String rest) {
+    void anInvalidConditionOrTtlIsMalformed(String rest) {
         ByteReader reader = new ByteReader(Bytes.wrap(HexFormat.of().parseHex(RETIME + rest)));
         assertThatThrownBy(() -> CommandCodecV1.readRequest(reader)).isInstanceOf(MalformedException.class);
     }
 
     @Test
-    void anIdOfAnotherLengthIsMalformed() {
+    void anIdOfTheWrongLengthIsMalformed() {
         String once = RETIME + "0101" + "01" + "0f" + "00".repeat(15) + "00".repeat(8);
         ByteReader reader = new ByteReader(Bytes.wrap(HexFormat.of().parseHex(once)));
         assertThatThrownBy(() -> CommandCodecV1.readRequest(reader))

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryCodecV1Test {
     @Test
-    void anEntryOfAnotherRevisionThanItsRecordIsRefusedAsABug() {
+    void aRecordWhoseRevisionDiffersFromItsEntryIsRejected() {
         Record record = new Record(Value.json("x"), new Revision(1, 1), 0, Record.NEVER, "");
         Entry entry = new Entry(1, 2, 1, 0, 1, List.of(new Change.Put(Bytes.utf8("k"), record)));
         assertThatThrownBy(() -> LogRecordCodecV1.encode(new LogRecord.EntryWritten(0, entry)))
@@ -30,7 +30,7 @@ class EntryCodecV1Test {
     }
 
     @Test
-    void aPutCostsFewBytesBesideKeyAndValue() {
+    void aPutHasLittleOverhead() {
         Value value = Value.raw(Bytes.wrap(new byte[100]), Value.OCTET_STREAM);
         Record record = new Record(value, Samples.REVISION, Samples.TIME, Record.NEVER, "");
         Bytes key = Bytes.wrap(new byte[16]);
@@ -38,7 +38,7 @@ class EntryCodecV1Test {
     }
 
     @Test
-    void aLeaderIsSpelledOutOnceInABatch() {
+    void aLeaderIsWrittenInFullOncePerBatch() {
         List<Replication.Request> requests = new ArrayList<>();
         for (int partition = 0; partition < 64; partition++) {
             requests.add(new Replication.Append(partition, 7, Samples.W1, new LogPosition(7, 100), 100, List.of()));
@@ -60,7 +60,7 @@ class EntryCodecV1Test {
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, Samples.TIME - 1, Samples.TIME, Samples.TIME + 1, Long.MAX_VALUE})
-    void aRecordKeepsATimeAtAnyDistanceFromLogTime(long modifiedMillis) {
+    void aModificationTimeAtAnyDistanceFromLogTimeRoundTrips(long modifiedMillis) {
         Record record = new Record(Value.json("x"), Samples.REVISION, modifiedMillis, Samples.TIME, "eu-west");
         Entry entry = entry(List.of(new Change.Put(Bytes.utf8("k"), record)));
         ByteWriter writer = new ByteWriter();

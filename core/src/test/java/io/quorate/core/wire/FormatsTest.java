@@ -30,7 +30,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    <T> void whatWasEncodedIsDecodedAsItWas(Format<T> format) {
+    <T> void everyValueRoundTrips(Format<T> format) {
         format.samples().values().forEach(sample -> assertRoundTrip(format, sample));
         RandomValues values = new RandomValues(SEED);
         for (int i = 0; i < 3_000; i++) {
@@ -52,7 +52,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    void bytesAfterAnEncodingAreMalformed(Format<?> format) {
+    void trailingBytesAreMalformed(Format<?> format) {
         for (Bytes encoding : format.encodings(SEED, 300)) {
             byte[] longer = new byte[encoding.length() + 1];
             encoding.copyTo(longer, 0);
@@ -62,7 +62,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    void anUnknownVersionIsMalformedAndNamed(Format<?> format) {
+    void anUnknownVersionIsReported(Format<?> format) {
         for (Bytes encoding : format.encodings(SEED, 3)) {
             byte[] newer = encoding.toArray();
             newer[0] = 9;
@@ -75,7 +75,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    <T> void randomBytesAreMalformedOrMeanSomethingAndAllocateLittle(Format<T> format) {
+    <T> void randomBytesAreRejectedOrRoundTripWithBoundedAllocation(Format<T> format) {
         Random random = new Random(SEED);
         for (int i = 0; i < 5_000; i++) {
             byte[] bytes = new byte[random.nextInt(200)];
@@ -90,7 +90,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @MethodSource("families")
-    <T> void damagedEncodingsAreMalformedOrMeanSomethingAndAllocateLittle(Format<T> format) {
+    <T> void corruptEncodingsAreRejectedOrRoundTripWithBoundedAllocation(Format<T> format) {
         Random random = new Random(SEED);
         for (Bytes encoding : format.encodings(SEED, 200)) {
             for (int i = 0; i < 10; i++) {

@@ -33,7 +33,7 @@ final class ItemResultsV1Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "02030003032d343201", "0108", "01030003032d3432", "0101ff", "01030003", GOLDEN + "00"})
-    void damageIsNoticed(String hex) {
+    void corruptionIsDetected(String hex) {
         assertThatThrownBy(() -> ItemResultsV1.decode(bytes(hex))).isInstanceOf(MalformedException.class);
     }
 }

@@ -18,7 +18,7 @@ class KeyRecordsV1Test {
     private static final int FIRST_SPACE_AT = 5;
 
     @Test
-    void aSnapshotInPiecesGivesAllPairsInTheirOrder() {
+    void aChunkedSnapshotYieldsAllPairsInOrder() {
         List<KeyRecord> pairs = pairs(1_000);
         List<Bytes> chunks = chunks(pairs, 2_000);
         List<KeyRecord> read = new ArrayList<>();
@@ -28,13 +28,13 @@ class KeyRecordsV1Test {
     }
 
     @Test
-    void aPairLargerThanAPieceHasAPieceOfItsOwn() {
+    void anOversizedPairGetsItsOwnChunk() {
         List<KeyRecord> pairs = List.of(pair("small", 10), pair("large", 5_000), pair("other", 10));
         assertThat(chunks(pairs, 1_000)).hasSize(3);
     }
 
     @Test
-    void aPairThatIsLeftOutLeavesNoTrace() {
+    void aRejectedPairLeavesTheChunkUnchanged() {
         KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
         KeyRecord first = pair("first", 10);
         assertThat(packer.add(first.space(), first.key(), first.record(), 61)).isTrue();
@@ -61,7 +61,7 @@ class KeyRecordsV1Test {
     }
 
     @Test
-    void anEmptyPieceHasNoPairs() {
+    void anEmptyChunkHasNoPairs() {
         KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
         assertThat(packer.isEmpty()).isTrue();
         assertThat(KeyRecordsV1.read(packer.finishChunk())).isExhausted();

@@ -65,13 +65,13 @@ class SampleCoverageTest {
 
     @ParameterizedTest
     @MethodSource("sealedTypes")
-    void everyKindIsAmongTheSamplesAndAmongTheRandomOnes(Class<?> sealed) {
+    void everyVariantHasAFixedAndARandomSample(Class<?> sealed) {
         assertThat(SAMPLED).contains(sealed.getPermittedSubclasses());
         assertThat(RANDOM).contains(sealed.getPermittedSubclasses());
     }
 
     @Test
-    void everySealedTypeThatIsFoundOnTheWayIsChecked() {
+    void everySealedTypeInTheSamplesIsChecked() {
         Set<Class<?>> found = new HashSet<>();
         for (Class<?> type : SAMPLED) {
             Arrays.stream(type.getInterfaces()).filter(Class::isSealed).forEach(found::add);

@@ -99,7 +99,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void newLeadersAndControllersGoOnWithoutAGapOrAFullCopy() {
+    void failoverCausesNeitherAGapNorAFullBackup() {
         cluster.run(20).restartWorker();
         cluster.run(20).failover();
         cluster.run(20);
@@ -109,7 +109,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void anHourWithoutTheTargetCostsNoMoment() {
+    void anHourLongTargetOutageLosesNoRestorePoint() {
         cluster.run(10).storage.away = true;
         assertThat(cluster.run(3_600).rounds.problems()).containsExactly("worker w1: the target does not answer");
         cluster.storage.away = false;
@@ -120,7 +120,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aFullSpoolLeavesAGapAndAFullCopyFollows() {
+    void aFullSpoolLeavesAGapAndTriggersAFullBackup() {
         cluster = new BackedUpCluster(directory, 1, 3_000);
         cluster.run(10).storage.away = true;
         assertThat(cluster.run(40).spool.bytes()).isLessThanOrEqualTo(3_000);
@@ -134,7 +134,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aTimeMeansTheLastMarkThatHadEnded() {
+    void aTimeSelectsTheLastRestorePointCompletedByThen() {
         cluster.run(70);
         Instant first = spans().getFirst().first().time();
         assertThat(at(first.plusMillis(62_999)).time()).isEqualTo(first.plusSeconds(62));
@@ -145,7 +145,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aTimeThatAClockShowedTwiceNeedsItsSpan() {
+    void anAmbiguousTimeRequiresASpan() {
         cluster.run(40).wallMillis -= 20_000;
         Instant twice = Instant.ofEpochMilli(cluster.wallMillis + 10_000);
         cluster.run(40);
@@ -183,7 +183,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void anOlderFullCopyStandsInForADamagedOneAndIsNotPruned() {
+    void anOlderFullBackupReplacesACorruptOneAndIsNotPruned() {
         cluster.run(260);
         String damaged = damageTheNewestCopy();
         assertThat(verified().lost()).singleElement().asString().contains(damaged, "is damaged");
@@ -204,7 +204,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void pruningKeepsWhatWasAskedForWhileTheBackupGoesOn() {
+    void pruningHonorsTheRetentionPeriodWhileTheBackupRuns() {
         Instant kept = Instant.ofEpochMilli(cluster.run(500).wallMillis).minusSeconds(120);
         String brokenOff = "copies/1000000000000-0123456789abcdef.0";
         String onItsWay = Archive.newName(Archive.INCREMENTS);
@@ -222,7 +222,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aTargetServesOneClusterAndItsController() {
+    void aTargetBelongsToOneClusterAndItsController() {
         cluster.run(2).archive.checkToken(cluster.label().token());
         assertThatThrownBy(() -> cluster.archive.checkToken(99)).hasMessageContaining("the same folder");
         assertThatThrownBy(() -> cluster.archive.claim(new Archive.Label(new UUID(1, 1), 0, AccessRules.NONE)))
@@ -231,7 +231,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aClusterOnCopiedFoldersDoesNotWriteIntoWhatTheOriginalWentOnWith() {
+    void aClonedClusterCannotWriteToATargetThatTheOriginalStillUses() {
         cluster.failover();
         List<Long> knownToTheCopy = List.of(cluster.run(2).label().token());
         cluster.archive.continuing(knownToTheCopy);
@@ -241,7 +241,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aFullCopyThatIsGivenUpLeavesNothing() {
+    void anAbortedFullBackupLeavesNoFiles() {
         Record large = new Record(Value.json("x".repeat(1 << 20)), Revision.NONE, 0, Record.NEVER, "");
         AtomicInteger chunks = new AtomicInteger();
         var pairs = Collections.nCopies(3, new KeyRecordsV1.KeyRecord(Space.KEYS, Bytes.utf8("k"), large));
@@ -256,7 +256,7 @@ class BackupFaultsTest {
     }
 
     @Test
-    void aKeysHistoryHasEveryValueThatAMarkSaw() {
+    void aKeyHistoryIncludesTheValueAtEveryRestorePoint() {
         Bytes key = Bytes.utf8("k7");
         List<Record> seen = cluster.run(150).states.values().stream()
                 .flatMap(List::stream)

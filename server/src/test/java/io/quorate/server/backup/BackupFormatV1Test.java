@@ -21,7 +21,7 @@ class BackupFormatV1Test {
     private static final Path STORED = Path.of("src/test/resources/backup-v1").toAbsolutePath();
 
     @Test
-    void aBackupOfVersionOneIsRestoredForEver() {
+    void aVersionOneBackupStaysRestorable() {
         Archive archive = Archive.at(
                 STORED.toString(), new BackupSecrets(Optional.of(STORED.resolve("key.txt")), Optional.empty()));
         Catalog catalog = new Catalog(archive, Catalog.Check.READS_BACK);
@@ -43,7 +43,7 @@ class BackupFormatV1Test {
     }
 
     @Test
-    void everyChangedByteEveryCutAndAnotherNameAreNoticed() {
+    void corruptionTruncationAndRenamingAreDetected() {
         for (BackupFormatV1 format : List.of(PLAIN, ENCRYPTED)) {
             Bytes file = format.seal("a", CONTENT.toArray());
             assertThat(format.open("a", file)).isEqualTo(CONTENT);
@@ -59,7 +59,7 @@ class BackupFormatV1Test {
     }
 
     @Test
-    void onlyItsKeyOpensAFile() {
+    void onlyTheRightKeyDecryptsAFile() {
         Bytes file = ENCRYPTED.seal("a", CONTENT.toArray());
         assertThat(new String(file.toArray(), StandardCharsets.ISO_8859_1)).doesNotContain("secret");
         assertThat(ENCRYPTED.seal("a", CONTENT.toArray())).isNotEqualTo(file);
@@ -72,7 +72,7 @@ class BackupFormatV1Test {
     }
 
     @Test
-    void aNewerFormatIsRefusedAndNotTakenForDamage() {
+    void aNewerFormatIsNotReportedAsCorruption() {
         assertThatThrownBy(() -> PLAIN.open("a", forged(PLAIN.seal("a", CONTENT.toArray()), 4)))
                 .isExactlyInstanceOf(BackupException.class)
                 .hasMessageContaining("has format 2");

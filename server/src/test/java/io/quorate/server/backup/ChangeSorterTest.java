@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangeSorterTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2_000, Long.MAX_VALUE})
-    void theLastChangeOfEachKeyComesInOrderHoweverLittleMemoryThereIs(long memoryBytes, @TempDir Path directory) {
+    void theLastChangeOfEachKeyIsSortedUnderAnyMemoryLimit(long memoryBytes, @TempDir Path directory) {
         Random random = new Random(1);
         List<ChangeSorter.Item> items = new ArrayList<>();
         SortedMap<String, ChangeSorter.Item> last = new TreeMap<>();

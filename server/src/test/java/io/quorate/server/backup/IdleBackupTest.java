@@ -62,7 +62,7 @@ class IdleBackupTest {
     }
 
     @Test
-    void aDeferredTimeIsRefusedUntilAFlush() {
+    void aDeferredRestorePointIsUnavailableUntilAFlush() {
         long deferredMillis = cluster.idle(55).wallMillis;
         assertThatThrownBy(() -> at(deferredMillis)).hasMessageContaining("an idle cluster");
 
@@ -76,7 +76,7 @@ class IdleBackupTest {
     }
 
     @Test
-    void deferredRestorePointsAreNoLagUnlessTheTargetFails() {
+    void deferredRestorePointsCountAsLagOnlyIfTheTargetFails() {
         assertThat(ageSeconds(cluster.idle(55).rounds.newest())).isEqualTo(25);
         assertThat(ageSeconds(cluster.rounds.current())).isZero();
 
@@ -86,7 +86,7 @@ class IdleBackupTest {
     }
 
     @Test
-    void restorePointsThatAControllerTookWithItLeaveNoGapIfNothingChanged() {
+    void restorePointsLostInAFailoverLeaveNoGapIfNothingChanged() {
         long lostMillis = cluster.idle(55).wallMillis;
         RestorePoint idle = cluster.rounds.newest().orElseThrow();
 
@@ -98,7 +98,7 @@ class IdleBackupTest {
     }
 
     @Test
-    void theyLeaveAGapIfSomethingChanged() {
+    void restorePointsLostInAFailoverLeaveAGapIfSomethingChanged() {
         long lostMillis = cluster.idle(55).wallMillis;
 
         cluster.failover();

@@ -33,7 +33,7 @@ class S3ProfileTest {
                 "[default]\nendpoint_url = https://wrong.test\nservices = own\n[services own]\n"
                         + "sts =\n  endpoint_url = https://wrong.test\ns3 =\n  endpoint_url = https://right.test"
             })
-    void theEndpointForS3IsChosenWhateverTheEnvironmentSays(String text) throws IOException {
+    void theS3EndpointInTheFileOverridesTheEnvironment(String text) throws IOException {
         assertThat(profile(text).endpoint(Map.of("AWS_ENDPOINT_URL_S3", "https://wrong.test")))
                 .map(S3Profile.Endpoint::host)
                 .contains("right.test");
@@ -48,14 +48,14 @@ class S3ProfileTest {
                 "region=eu-west-1\nAWS_ENDPOINT_URL_STS=https://wrong.test\nuse_fips_endpoint=false",
                 "dynamodb =\n  endpoint_url = https://wrong.test\nregion = eu-west-1"
             })
-    void aRegionAloneChoosesAmazon(String text) throws IOException {
+    void aRegionAloneSelectsAws(String text) throws IOException {
         assertThat(profile(text).region()).contains("eu-west-1");
         assertThat(profile(text).endpoint(Map.of())).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"})
-    void anEndpointInTheEnvironmentIsNeitherObeyedNorIgnored(String name) {
+    void anEndpointSetOnlyInTheEnvironmentIsRejected(String name) {
         assertThatThrownBy(() -> profile("region=eu-west-1").endpoint(Map.of(name, "https://other.test")))
                 .hasMessageContainingAll("the environment has " + name, "add endpoint_url");
     }
@@ -74,7 +74,7 @@ class S3ProfileTest {
                 "endpoint_url=http://my_store.test\naddressing_style=virtual",
                 "endpoint_url=http://ann:secret@127.0.0.1:9"
             })
-    void aFileThatNamesNoServerIsRefused(String text) {
+    void aFileThatNamesNoServerIsRejected(String text) {
         assertThatThrownBy(() -> profile(text).endpoint(Map.of()))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("endpoint_url")
@@ -90,7 +90,7 @@ class S3ProfileTest {
     }
 
     @Test
-    void theSdkTakesNoEndpointFromItsOwnConfiguration() throws IOException {
+    void theSdkIgnoresEndpointsInItsOwnConfiguration() throws IOException {
         Path config = Files.writeString(directory.resolve("config"), "[default]\nendpoint_url = https://wrong.test\n");
         System.setProperty("aws.configFile", config.toString());
         try (S3Client client = S3Clients.of(profile("AWS_DEFAULT_REGION=eu-west-1"), 1)) {
@@ -102,12 +102,12 @@ class S3ProfileTest {
     }
 
     @Test
-    void twoProfilesAreRefused() {
+    void twoProfilesAreRejected() {
         assertThatThrownBy(() -> profile("[a]\nregion=one\n[b]\nregion=two")).hasMessageContaining("sets region twice");
     }
 
     @Test
-    void aCaBundleThatCannotBeUsedIsNamed() throws IOException {
+    void anUnusableCaBundleIsReported() throws IOException {
         assertThatThrownBy(profile("ca_bundle = \"no such.pem\"")::trust)
                 .hasMessageContainingAll("cannot read ca_bundle no such.pem", "no such file");
         assertThatThrownBy(profile("ca_bundle = s3")::trust).hasMessageContaining("holds no certificate");

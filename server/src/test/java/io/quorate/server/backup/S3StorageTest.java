@@ -83,7 +83,7 @@ class S3StorageTest {
 
     @ParameterizedTest
     @CsvSource({"3, 500, InternalError", "1, 503, SlowDown", "1, 429, TooManyRequests"})
-    void aFullCopySurvivesTransientErrors(int attempts, int status, String code) throws IOException {
+    void aFullBackupSurvivesTransientErrors(int attempts, int status, String code) throws IOException {
         failAtFirst(attempts, status, code);
         Archive archive = archive();
 
@@ -116,7 +116,7 @@ class S3StorageTest {
     }
 
     @Test
-    void aFailedCleanupDoesNotHideWhyACopyFailed() {
+    void aFailedCleanupDoesNotHideWhyAFullBackupFailed() {
         server.failures = request -> request.method().equals("PUT")
                 ? Failure.of(400, "QuotaExceeded", "The bucket is full.")
                 : Failure.of(403, "AccessDenied", "Deleting is not allowed.");
@@ -156,7 +156,7 @@ class S3StorageTest {
                 "Unknown bucket | (400): Unknown bucket",
                 "'' | (400)"
             })
-    void anErrorHasTheServersExplanation(String body, String ending) {
+    void anErrorIncludesTheServerMessage(String body, String ending) {
         server.failures = _ -> Optional.of(new Failure(400, body));
 
         assertThatThrownBy(() -> storage().put("increments/1-1", CONTENT))

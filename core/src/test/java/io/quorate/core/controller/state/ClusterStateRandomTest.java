@@ -20,7 +20,7 @@ class ClusterStateRandomTest {
     private final Map<List<Long>, ElectedLeader> leaders = new HashMap<>();
 
     @Test
-    void noOrderOfRecordsBreaksARule() {
+    void invariantsHoldForAnyOrderOfRecords() {
         for (int seed = 0; seed < SEEDS; seed++) {
             leaders.clear();
             play(seed);

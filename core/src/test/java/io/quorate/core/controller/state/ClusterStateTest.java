@@ -42,7 +42,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aCommandDecidedInAnotherEpochIsVoid() {
+    void aCommandProposedInAnotherEpochHasNoEffect() {
         MetadataCommand command = new MetadataCommand(3, List.of(started(0, 1, ABC)));
 
         assertThat(state.apply(command, 4).isEmpty()).isTrue();
@@ -51,7 +51,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aTermStartsOnlyAfterTheOneThatItWasDecidedOn() {
+    void aTermStartsOnlyIfItsPreviousTermIsCurrent() {
         apply(started(0, 1, ABC));
 
         assertThat(apply(started(0, 2, ABD)).isEmpty()).isTrue();
@@ -70,7 +70,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aLeaderIsElectedOnlyWhileItsTermIsTheGreatest() {
+    void aLeaderIsElectedOnlyInTheCurrentTerm() {
         apply(started(0, 1, ABC));
         apply(started(1, 2, ABC));
 
@@ -99,7 +99,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aTermWithoutLeaderLeavesNothingBehind() {
+    void aTermWithoutALeaderIsNotRetained() {
         apply(started(0, 1, ABC));
         apply(elected(1, A));
         apply(established(1));
@@ -112,7 +112,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void everyTermWithALeaderIsKeptUntilALaterOneIsEstablished() {
+    void everyTermWithALeaderIsRetainedUntilALaterOneIsEstablished() {
         apply(started(0, 1, ABC));
         apply(elected(1, A));
         apply(established(1));
@@ -135,7 +135,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aLateEstablishedIsIgnored() {
+    void aLateEstablishmentIsIgnored() {
         apply(started(0, 1, ABC));
         apply(elected(1, A));
         apply(started(1, 2, ABD));
@@ -171,7 +171,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void anElectionInTheMiddleOfAMoveGoesOnWithIt() {
+    void aMoveSurvivesAnElection() {
         apply(started(0, 1, ABC));
         apply(learnersChanged(1, Optional.of(ABD), D));
 
@@ -182,7 +182,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void aTermBackWithTheOldConfigurationEndsTheMove() {
+    void aTermWithTheOldConfigurationAbortsTheMove() {
         moveToD();
 
         apply(started(2, 3, ABC));
@@ -208,7 +208,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void settingsThatCannotBeAreIgnored() {
+    void invalidSettingsAreIgnored() {
         assertThat(apply(new SettingsChanged(2, 3)).isEmpty()).isTrue();
         assertThat(apply(new SettingsChanged(0, 0)).isEmpty()).isTrue();
         apply(new SettingsChanged(5, 3));
@@ -216,7 +216,7 @@ class ClusterStateTest {
     }
 
     @Test
-    void theMapsVersionGrowsOnlyWithTheMap() {
+    void theMapVersionIncreasesOnlyWhenTheMapChanges() {
         long before = state.mapVersion();
         apply(registered(A, 1));
         assertThat(state.mapVersion()).isEqualTo(before + 1);

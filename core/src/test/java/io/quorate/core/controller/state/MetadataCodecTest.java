@@ -202,7 +202,7 @@ class MetadataCodecTest {
     }
 
     @Test
-    void aDamagedCommandIsRefusedWhateverTheDamage() {
+    void anyCorruptionOfACommandIsDetected() {
         byte[] good = MetadataCodec.encode(COMMAND).toArray();
         Random random = new Random(1);
         for (int i = 0; i < 2_000; i++) {
@@ -218,7 +218,7 @@ class MetadataCodecTest {
     }
 
     @Test
-    void aNewerFormatIsNamed() {
+    void aNewerFormatVersionIsReported() {
         byte[] newer = MetadataCodec.encode(COMMAND).toArray();
         newer[0] = FeatureLevel.CURRENT + 2;
 
@@ -228,7 +228,7 @@ class MetadataCodecTest {
     }
 
     @Test
-    void aStateIsNotTakenForACommand() {
+    void aStateIsNotDecodedAsACommand() {
         assertThatThrownBy(() -> MetadataCodec.decodeCommand(MetadataCodec.encode(new ClusterState())))
                 .isInstanceOf(MalformedException.class);
     }
