@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Users, what they may do, and how they show who they are. Secrets are kept as hashes alone.
+ * The users, roles and tokens of a cluster. Passwords and tokens are stored only as hashes.
  *
- * @param version grows with every change; 0 before the first
- * @param roles by name what each allows
+ * @param version increases with every change; 0 before the first
+ * @param roles the grants of each role, by role name
  * @param users by name
- * @param tokens by id
+ * @param tokens by ID
  */
 public record AccessRules(
         long version,
@@ -25,37 +25,37 @@ public record AccessRules(
         SortedMap<String, List<Grant>> roles,
         SortedMap<String, User> users,
         SortedMap<String, Token> tokens) {
-    /** The role that there is from the beginning. It allows everything. */
+    /** The built-in role, which has all grants. */
     public static final String ADMIN = "admin";
 
-    /** What it allows, and what everybody may do who need not sign in. */
+    /** The grants of the admin role, and of anonymous callers unless authentication is required. */
     public static final List<Grant> ALL_GRANTS =
             List.of(new Grant(Kind.WRITE, ""), new Grant(Kind.MONITOR, ""), new Grant(Kind.ADMIN, ""));
 
-    /** The rules of a cluster for which nobody has made any. */
+    /** The initial rules: security is off. */
     public static final AccessRules NONE = new AccessRules(
             0, Security.OFF, new TreeMap<>(Map.of(ADMIN, ALL_GRANTS)), new TreeMap<>(), new TreeMap<>());
 
     /**
-     * What a process of a cluster with security goes by until it hears the rules: nobody may do anything. No cluster has
-     * this version, so they are always told.
+     * Denies everything. A node of a secured cluster uses these rules until it receives the real ones. No cluster has
+     * this version, so the controller always sends its rules.
      */
     public static final AccessRules UNKNOWN =
             new AccessRules(Long.MAX_VALUE, Security.REQUIRED, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
-    /** The most roles, the most users and the most tokens. */
+    /** The maximum number of roles, of users and of tokens. */
     public static final int MAX_ENTRIES = 1_000;
 
-    /** The most grants of a role, and the most roles of a user. */
+    /** The maximum number of grants in a role, and of roles of a user. */
     public static final int MAX_LIST_LENGTH = 100;
 
-    /** The most characters of all grants and of all users' roles: every worker gets them in one answer. */
+    /** The maximum total length of all grants and role assignments, which must fit into one heartbeat response. */
     public static final int MAX_CHARS = 1 << 18;
 
-    /** The most pages on which a user is signed in; one more ends the oldest. */
+    /** The maximum number of web UI sessions per user. A further login evicts the oldest session. */
     public static final int MAX_WEB_SESSIONS = 8;
 
-    /** How the ids of tokens begin that the page got when somebody signed in. */
+    /** The ID prefix of the tokens that are issued for web UI logins. */
     private static final String WEB_SESSION_PREFIX = "page-";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
@@ -66,11 +66,7 @@ public record AccessRules(
         tokens = Collections.unmodifiableSortedMap(new TreeMap<>(tokens));
     }
 
-    /**
-     * Somebody who may sign in.
-     *
-     * @param password its hash; empty for a user without one
-     */
+    /** @param password the password hash; empty if the user has no password */
     public record User(String password, List<String> roles) {
         public User {
             roles = List.copyOf(roles);
@@ -84,10 +80,9 @@ public record AccessRules(
     }
 
     /**
-     * What a program or a page shows in place of a password.
+     * A bearer token.
      *
-     * @param hash of the token
-     * @param endsMillis when it ends, in milliseconds since 1970
+     * @param endsMillis the expiry time, in milliseconds since the Unix epoch
      */
     public record Token(String user, String hash, long endsMillis) {
         /** Keeps the hash out of logs. */
@@ -97,7 +92,7 @@ public record AccessRules(
         }
     }
 
-    /** Whether a user, a role or a token can have that name. */
+    /** Whether the text is a valid name for a user, role or token. */
     public static boolean isName(String text) {
         return NAME.matcher(text).matches();
     }
@@ -106,12 +101,12 @@ public record AccessRules(
         return rules(other, roles, users, tokens);
     }
 
-    /** The same without what shows who somebody is, for those who need not know it. */
+    /** Returns these rules without users and tokens, for nodes that must not receive credentials. */
     public AccessRules withoutSecrets() {
         return rules(security, roles, new TreeMap<>(), new TreeMap<>());
     }
 
-    /** Adds the role or replaces it. */
+    /** Adds or replaces a role. */
     public AccessRules withRole(String name, List<Grant> grants) {
         SortedMap<String, List<Grant>> updated = new TreeMap<>(roles);
         updated.put(name, List.copyOf(grants));
@@ -124,7 +119,7 @@ public record AccessRules(
         return rules(security, updated, users, tokens);
     }
 
-    /** Adds the user or replaces it. Another password signs the user out of all pages. */
+    /** Adds or replaces a user. A password change ends the user's web UI sessions. */
     public AccessRules withUser(String name, User user) {
         SortedMap<String, User> updated = new TreeMap<>(users);
         User before = updated.put(name, user);
@@ -136,8 +131,8 @@ public record AccessRules(
     }
 
     /**
-     * Adds the roles and users of other rules that these lack. Those that exist stay as they are, so nobody is locked out
-     * and no grant that was withdrawn from a role returns.
+     * Adds the roles and users of {@code other} that are missing here. Existing ones are unchanged, so no user is
+     * locked out and no revoked grant returns.
      */
     public AccessRules withUsersOf(AccessRules other) {
         SortedMap<String, List<Grant>> allRoles = new TreeMap<>(other.roles);
@@ -147,7 +142,7 @@ public record AccessRules(
         return rules(security, allRoles, allUsers, tokens);
     }
 
-    /** Removes the user with all their tokens. */
+    /** Removes a user and the user's tokens. */
     public AccessRules withoutUser(String name) {
         SortedMap<String, User> updated = new TreeMap<>(users);
         updated.remove(name);
@@ -156,7 +151,7 @@ public record AccessRules(
         return rules(security, roles, updated, remaining);
     }
 
-    /** Adds the token, and leaves those out that have ended. */
+    /** Adds a token and removes expired ones. */
     public AccessRules withToken(String id, Token token, long nowMillis) {
         SortedMap<String, Token> updated = new TreeMap<>(tokens);
         updated.values().removeIf(each -> each.endsMillis() <= nowMillis);
@@ -164,7 +159,6 @@ public record AccessRules(
         return rules(security, roles, users, updated);
     }
 
-    /** Adds a token for the page. */
     public AccessRules withWebSession(String id, Token token, long nowMillis) {
         AccessRules updated = this;
         List<String> sessions = webSessionsOf(token.user());
@@ -174,7 +168,6 @@ public record AccessRules(
         return updated.withToken(WEB_SESSION_PREFIX + id, token, nowMillis);
     }
 
-    /** Ends the page's token with that hash. */
     public AccessRules withoutWebSession(String hash) {
         SortedMap<String, Token> updated = new TreeMap<>(tokens);
         updated.entrySet()
@@ -183,7 +176,7 @@ public record AccessRules(
         return rules(security, roles, users, updated);
     }
 
-    /** The ids of the tokens that pages have for the user, the one that ends first before the others. */
+    /** Returns the token IDs of the user's web UI sessions, in order of expiry. */
     private List<String> webSessionsOf(String user) {
         return tokens.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(WEB_SESSION_PREFIX)
@@ -207,38 +200,40 @@ public record AccessRules(
         return new AccessRules(version, otherSecurity, otherRoles, otherUsers, otherTokens);
     }
 
-    /** These rules as the ones that follow others. */
+    /** Returns these rules with the version that follows that of the given rules. */
     public AccessRules succeeding(AccessRules updated) {
         return new AccessRules(updated.version + 1, security, roles, users, tokens);
     }
 
-    /** Why a cluster cannot have these rules, in one line; empty when it can. */
+    /** Returns why these rules are invalid, or empty if they are valid. */
     public Optional<String> problem() {
         if (roles.size() > MAX_ENTRIES || users.size() > MAX_ENTRIES || tokens.size() > MAX_ENTRIES) {
-            return Optional.of("there are at most " + MAX_ENTRIES + " roles, users and tokens: delete some first");
+            return Optional.of("the limit of " + MAX_ENTRIES + " roles, users or tokens is reached: delete some first");
         }
         if (roles.values().stream().flatMap(List::stream).anyMatch(Grant::isTooLong)) {
             return Optional.of(
-                    "no key is as long as what a grant names: it has at most " + Limits.MAX_KEY_BYTES + " bytes");
+                    "the key prefix of a grant exceeds the maximum key length of " + Limits.MAX_KEY_BYTES + " bytes");
         }
         if (chars() > MAX_CHARS) {
-            return Optional.of("all roles and all that users have of them come to more than " + MAX_CHARS
-                    + " characters: use fewer or shorter ones");
+            return Optional.of("grants and role assignments exceed " + MAX_CHARS
+                    + " characters in total: use fewer or shorter ones");
         }
         for (Map.Entry<String, User> user : users.entrySet()) {
             for (String role : user.getValue().roles()) {
                 if (!roles.containsKey(role)) {
-                    return Optional.of("there is no role " + role + ", which " + user.getKey() + " has or is to have");
+                    return Optional.of(
+                            "role '%s' of user '%s' would not exist: create it with 'quorate role set %1$s ...', or remove it from the user"
+                                    .formatted(role, user.getKey()));
                 }
             }
         }
         return security == Security.REQUIRED && !hasAdministrator()
-                ? Optional.of("nobody could run the cluster any more: it needs a user with a password and a role that"
-                        + " allows admin")
+                ? Optional.of("no administrator would remain: at least one user needs a password and a role with the"
+                        + " admin grant")
                 : Optional.empty();
     }
 
-    /** Whether somebody can sign in with a password who may do everything that the cluster needs. */
+    /** Whether some user has both a password and the admin grant. */
     public boolean hasAdministrator() {
         return users.values().stream().anyMatch(this::isAdministrator);
     }
@@ -263,7 +258,7 @@ public record AccessRules(
         return new Permissions(grants(user));
     }
 
-    /** All that the roles of a user allow. */
+    /** Returns the grants of all of the user's roles. */
     public List<Grant> grants(User user) {
         return user.roles().stream()
                 .flatMap(role -> roles.getOrDefault(role, List.of()).stream())

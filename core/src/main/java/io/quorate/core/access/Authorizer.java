@@ -4,7 +4,7 @@ import io.quorate.core.access.AccessRules.User;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What callers may do by the rules of the moment. Not thread-safe. */
+/** Resolves the permissions of callers under the current access rules. Not thread-safe. */
 public final class Authorizer {
     private final Map<String, Permissions> permissionsByUser = new TreeMap<>();
     private AccessRules rules = AccessRules.NONE;
@@ -13,7 +13,7 @@ public final class Authorizer {
         return rules;
     }
 
-    /** Takes over other rules; they count at once, also for those who have signed in. */
+    /** Replaces the rules. The change applies immediately, including to callers that are already authenticated. */
     public void update(AccessRules next) {
         if (!next.equals(rules)) {
             rules = next;
@@ -21,7 +21,7 @@ public final class Authorizer {
         }
     }
 
-    /** @param nowMillis since 1970, for tokens that end */
+    /** @param nowMillis the wall-clock time against which token expiry is checked */
     public Permissions permissionsOf(Caller caller, long nowMillis) {
         if (rules.security() == Security.OFF || (rules.security() == Security.OPTIONAL && caller.isAnonymous())) {
             return Permissions.ALL;
@@ -32,7 +32,7 @@ public final class Authorizer {
                 : permissionsByUser.computeIfAbsent(caller.user(), _ -> rules.permissions(user));
     }
 
-    /** Whether the user still has what was shown when they signed in. */
+    /** Whether the password or token with which the caller authenticated is still valid. */
     private boolean hasValidCredential(Caller caller, User user, long nowMillis) {
         return caller.credentialHash().isEmpty()
                 || caller.credentialHash().equals(user.password())

@@ -4,13 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * What somebody shows to say who they are.
+ * The credentials that a client presents.
  *
- * @param user empty if a token alone was shown, which says whose it is
+ * @param user empty if only a token was presented
  * @param secret a password or a token
  */
 public record Credentials(String user, String secret) {
-    /** Whether they are the same; it takes as long wherever the secrets differ. */
     public boolean constantTimeEquals(Credentials other) {
         return user.equals(other.user) && MessageDigest.isEqual(utf8(secret), utf8(other.secret));
     }

@@ -2,13 +2,9 @@ package io.quorate.core.access;
 
 import io.quorate.api.Problem;
 
-/**
- * Why somebody may not do what they ask for.
- *
- * @param detail a sentence for them
- */
+/** The error for a request that fails authentication or authorization. */
 public record Denial(Problem problem, String detail) {
-    /** Before a process has heard the rules, and when it has not heard of them for long, nobody may do anything. */
+    /** A node denies all requests before it has received the access rules, and after its cached rules expire. */
     public static final Denial NO_RULES = new Denial(
             Problem.NOT_READY,
             "This node has no current access rules, because it reaches no active controller. If this persists,"

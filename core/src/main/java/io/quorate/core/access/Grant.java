@@ -6,18 +6,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One thing that a role allows, written {@code read:app/}, {@code write:app/}, {@code monitor} or {@code admin}.
+ * One permission of a role, written as {@code read:app/}, {@code write:app/}, {@code monitor} or {@code admin}.
  *
- * @param prefix what the keys begin with, empty for all of them; empty if the grant is not about keys
+ * @param prefix the key prefix of a read or write grant, empty for all keys; always empty for other kinds
  */
 public record Grant(Kind kind, String prefix) {
-    /** What is allowed. */
     public enum Kind {
         /** Reading, listing, counting and watching keys. */
         READ,
-        /** Changing keys, and all that {@link #READ} allows. */
+        /** Writing keys; includes {@link #READ}. */
         WRITE,
-        /** Seeing metrics and how the cluster stands. */
+        /** Reading metrics and cluster status. */
         MONITOR,
         /** Changing settings, users and roles, and deleting all keys at once. */
         ADMIN;
@@ -27,7 +26,7 @@ public record Grant(Kind kind, String prefix) {
         }
     }
 
-    /** Reads a grant off its text. */
+    /** Parses the format of {@link #text}. */
     public static Optional<Grant> parse(String text) {
         int colon = text.indexOf(':');
         String word = colon < 0 ? text : text.substring(0, colon);
@@ -39,12 +38,11 @@ public record Grant(Kind kind, String prefix) {
         return Optional.empty();
     }
 
-    /** Whether no key could begin like that. */
+    /** Whether the prefix is longer than any key. */
     boolean isTooLong() {
         return Bytes.utf8(prefix).length() > Limits.MAX_KEY_BYTES;
     }
 
-    /** The grant as people write it. */
     public String text() {
         String word = kind.name().toLowerCase(Locale.ROOT);
         return kind.hasPrefix() ? word + ':' + prefix : word;

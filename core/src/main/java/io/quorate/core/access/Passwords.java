@@ -3,16 +3,16 @@ package io.quorate.core.access;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Which passwords can be set. */
+/** Password validation. */
 public final class Passwords {
-    /** The longest password, in bytes of UTF-8: bcrypt ignores the rest. */
+    /** The maximum length in UTF-8 bytes; bcrypt ignores the rest. */
     public static final int MAX_BYTES = 72;
 
     private static final int REPLACEMENT = 0xFFFD;
 
     private Passwords() {}
 
-    /** Why this password cannot be set, as a sentence; empty if it can. */
+    /** Returns a sentence that explains why the password is invalid, or empty if it is valid. */
     public static Optional<String> problem(String password) {
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
         if (isGarbled(password)) {
@@ -20,11 +20,11 @@ public final class Passwords {
                     + " with the wrong encoding. Provide it in UTF-8.");
         }
         return bytes == 0 || bytes > MAX_BYTES
-                ? Optional.of("A password has 1 to " + MAX_BYTES + " bytes.")
+                ? Optional.of("A password must be 1 to " + MAX_BYTES + " bytes long.")
                 : Optional.empty();
     }
 
-    /** Whether the password shows signs of a wrong decoding. Every byte that is not UTF-8 matches a U+FFFD in it. */
+    /** Whether the password appears to be wrongly decoded. Any invalid UTF-8 byte would match a U+FFFD in it. */
     public static boolean isGarbled(String password) {
         return password.codePoints()
                 .anyMatch(code -> code == REPLACEMENT || code == 0 || Character.getType(code) == Character.SURROGATE);

@@ -6,9 +6,8 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
 import java.util.List;
 
-/** All that somebody may do. */
+/** The effective permissions of a caller. */
 public final class Permissions {
-    /** Those of a cluster without security. */
     public static final Permissions ALL = new Permissions(AccessRules.ALL_GRANTS);
 
     public static final Permissions NONE = new Permissions(List.of());
@@ -32,22 +31,21 @@ public final class Permissions {
                 .toList();
     }
 
-    /** Whether there is anything that they allow. */
     public boolean allowsAnything() {
         return !canWrite.isEmpty() || !canRead.isEmpty() || monitor || admin;
     }
 
-    /** Whether every key that begins with the prefix may be read; a whole key is a prefix, too. */
+    /** Whether all keys with this prefix may be read. A complete key is a prefix too. */
     public boolean canRead(Bytes prefix) {
         return canWrite(prefix) || matchesAny(prefix, canRead);
     }
 
-    /** Whether every key that begins with the prefix may be changed. */
+    /** Whether all keys with this prefix may be written. */
     public boolean canWrite(Bytes prefix) {
         return matchesAny(prefix, canWrite);
     }
 
-    /** Whether everything in the request is allowed. */
+    /** Whether every command of the request is allowed. */
     public boolean canWrite(WriteRequest request) {
         for (Command command : request.commands()) {
             boolean allowed = switch (command) {

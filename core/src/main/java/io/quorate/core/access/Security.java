@@ -1,11 +1,11 @@
 package io.quorate.core.access;
 
-/** Whether the cluster asks who somebody is. */
+/** Whether clients must authenticate. */
 public enum Security {
-    /** Everybody may do everything. */
+    /** All clients have all permissions. */
     OFF,
-    /** Who signs in may do what their roles allow, and everybody else everything. */
+    /** Authenticated clients have the permissions of their roles. Anonymous clients have all permissions. */
     OPTIONAL,
-    /** Nobody may do anything without signing in. */
+    /** Anonymous clients have no permissions. */
     REQUIRED
 }

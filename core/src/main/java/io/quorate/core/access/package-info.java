@@ -1,8 +1,6 @@
 /**
- * Who may do what.
- *
- * <p>{@link io.quorate.core.access.AccessRules} are what people decide. {@link io.quorate.core.access.Authorizer} answers by
- * them what a {@link io.quorate.core.access.Caller} may do.
+ * Role-based access control. Administrators define {@link io.quorate.core.access.AccessRules}, from which the {@link
+ * io.quorate.core.access.Authorizer} derives the permissions of a {@link io.quorate.core.access.Caller}.
  */
 @NullMarked
 package io.quorate.core.access;

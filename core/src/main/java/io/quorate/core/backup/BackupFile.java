@@ -5,17 +5,17 @@ import io.quorate.core.log.ClockOffset;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Data that a worker has stored in the target. It counts once the catalog has it, which is never before it is whole. */
+/** Data that a worker has stored in the backup target. It is added to the catalog only after it is complete. */
 public sealed interface BackupFile {
     String name();
 
-    /** Its size in the target. */
+    /** The size in the target. */
     long bytes();
 
-    /** The names under which the target has it. */
+    /** The names of the files in the target that hold the data. */
     List<String> fileNames();
 
-    /** What the leaders on one worker committed in about a second. */
+    /** An incremental backup: the entries that the leaders on one worker committed in about a second. */
     record Increment(String name, long bytes, List<EntryRange> ranges) implements BackupFile {
         public Increment {
             ranges = List.copyOf(ranges);
@@ -28,11 +28,11 @@ public sealed interface BackupFile {
     }
 
     /**
-     * The state of a partition after one entry.
+     * A full backup of one partition: its state after the entry at {@code position}.
      *
-     * @param logTimeMillis of that entry
-     * @param clockOffset of that entry
-     * @param takenMillis when the copy was finished, by its worker's clock
+     * @param logTimeMillis the log time of that entry
+     * @param clockOffset the clock offset of that entry
+     * @param takenMillis when the backup finished, by the worker's clock
      */
     record FullCopy(
             String name,
@@ -56,7 +56,6 @@ public sealed interface BackupFile {
             this(name, bytes, partCount, partition, position, logTimeMillis, ClockOffset.NONE, takenMillis);
         }
 
-        /** This copy with another clock offset. */
         public FullCopy with(ClockOffset offset) {
             return new FullCopy(name, bytes, partCount, partition, position, logTimeMillis, offset, takenMillis);
         }

@@ -1,11 +1,11 @@
 package io.quorate.core.backup;
 
 /**
- * Where and how a cluster backs itself up.
+ * The configuration of a continuous backup.
  *
- * @param target a folder or an S3 address; never a secret
- * @param everyMillis how old a partition's full copy may get
- * @param bytesPerSecond how fast each worker reads for full copies
- * @param startedMillis when it was asked for; full copies from before then do not count
+ * @param target a directory or an S3 URL; never contains credentials
+ * @param everyMillis the maximum age of a partition's full backup
+ * @param bytesPerSecond the limit on each worker's read rate for full backups
+ * @param startedMillis when the backup was started; older full backups are ignored
  */
 public record BackupPlan(String target, long everyMillis, long bytesPerSecond, long startedMillis) {}

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the controllers have decided about backups.
+ * The backup metadata in the controllers' replicated state.
  *
- * @param version grows by one with every change
- * @param plan present while the cluster backs itself up
- * @param restore the last one into this cluster
- * @param tokens of the last controllers that wrote to a target, the newest first; each is decided before it is used
+ * @param version increases by one with every change
+ * @param plan present while a continuous backup is running
+ * @param restore the most recent restore into this cluster
+ * @param tokens the writer tokens of recent active controllers, newest first; each is committed before it is used
  */
 public record BackupState(long version, Optional<BackupPlan> plan, Optional<Restore> restore, List<Long> tokens) {
     public static final int MAX_TOKENS = 256;
 
-    /** The level from which on a cluster has backups. */
+    /** The feature level that backups require. */
     public static final int LEVEL = 3;
 
     public static final BackupState NONE = new BackupState(0, Optional.empty(), Optional.empty(), List.of());
@@ -38,16 +38,16 @@ public record BackupState(long version, Optional<BackupPlan> plan, Optional<Rest
                         .toList());
     }
 
-    /** Whether a restore keeps all partitions without a leader. */
+    /** Whether a restore is keeping all partitions leaderless. */
     public boolean isFencing() {
         return restore.filter(Restore::isFencing).isPresent();
     }
 
-    /** After a salvage, whose terms overtake that of a restore under way. */
+    /** Rejects a restore in progress, because the terms that a salvage starts supersede the restore's term. */
     public BackupState afterSalvage() {
         return restore.filter(last -> !last.isFinished())
-                .map(last ->
-                        withRestore(last.rejected("the cluster was salvaged meanwhile, so it may have only some keys")))
+                .map(last -> withRestore(
+                        last.rejected("the cluster was salvaged during the restore, so some keys may be missing")))
                 .orElse(this);
     }
 }

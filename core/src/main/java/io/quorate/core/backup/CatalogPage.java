@@ -3,7 +3,7 @@ package io.quorate.core.backup;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A page of a backup's catalog, or what is to be added to one. */
+/** A page of the backup catalog, or an addition to one. */
 public record CatalogPage(List<BackupFile> files, List<RestorePoint> restorePoints) {
     public static final CatalogPage EMPTY = new CatalogPage(List.of(), List.of());
 

@@ -12,13 +12,14 @@ import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Which states of the partitions the files of a backup lead to. Files may come in any order, overlap and leave gaps.
+ * Tracks which partition states can be restored from the files of a backup. Files may arrive in any order, overlap and
+ * leave gaps.
  *
- * <p>A position names one entry for ever, and each entry names the one before it. So a chain is found backwards, and
- * never strays into entries that a recovery has given up. Not thread-safe.
+ * <p>A log position identifies one entry permanently, and each entry refers to its predecessor. Chains are therefore
+ * built backwards, and never include entries that a recovery discarded. Not thread-safe.
  */
 public final class Coverage {
-    /** A full copy, and the entries that lead from it to a position, by term. */
+    /** A full backup, and the entry ranges (by term) that lead from it to a position. */
     public record Chain(FullCopy copy, Map<Long, EntryRange> ranges) {
         public boolean contains(LogPosition position) {
             EntryRange own = ranges.get(position.term());
@@ -31,7 +32,7 @@ public final class Coverage {
         }
     }
 
-    /** @param ranges by first entry; no two of a term touch */
+    /** @param ranges by first entry; adjacent or overlapping ranges of a term are merged */
     private record Partition(
             NavigableMap<LogPosition, FullCopy> copies, NavigableMap<LogPosition, EntryRange> ranges) {}
 
@@ -75,7 +76,7 @@ public final class Coverage {
                 .filter(range -> range.contains(position));
     }
 
-    /** The shortest way to the state after that entry; empty if the files have a gap before it. */
+    /** Returns the shortest chain to the state after {@code end}, or empty if there is a gap before it. */
     public Optional<Chain> chainTo(int partition, LogPosition end) {
         Partition files = of(partition);
         Map<Long, EntryRange> ranges = new TreeMap<>();
@@ -95,14 +96,14 @@ public final class Coverage {
         return Optional.of(new Chain(files.copies().get(at), ranges));
     }
 
-    /** Whether every partition can be restored to the mark. */
+    /** Whether every partition can be restored to the restore point. */
     public boolean reaches(RestorePoint point) {
         return IntStream.range(0, point.ends().size())
                 .allMatch(partition ->
                         chainTo(partition, point.ends().get(partition)).isPresent());
     }
 
-    /** Forgets what came before a full copy. */
+    /** Discards the full backups and ranges that precede the given full backup. */
     public void discardBefore(FullCopy copy) {
         Partition files = of(copy.partition());
         files.copies().headMap(copy.position()).clear();

@@ -3,9 +3,9 @@ package io.quorate.core.backup;
 import io.quorate.core.cluster.LogPosition;
 
 /**
- * Committed entries of one partition and one term, without a gap.
+ * A contiguous range of committed entries of one partition and one term.
  *
- * @param after the entry before the first, which may be of an earlier term
+ * @param after the entry before the first one; may be of an earlier term
  */
 public record EntryRange(int partition, LogPosition after, LogPosition last) {
     public LogPosition first() {
@@ -16,7 +16,7 @@ public record EntryRange(int partition, LogPosition after, LogPosition last) {
         return position.term() == last.term() && position.index() > after.index() && position.index() <= last.index();
     }
 
-    /** These entries, ending at another one of their term. */
+    /** Returns this range with another end in the same term. */
     public EntryRange upTo(LogPosition end) {
         return new EntryRange(partition, after, end);
     }

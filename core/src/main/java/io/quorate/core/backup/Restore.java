@@ -6,38 +6,38 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The restore of a mark into a cluster without keys.
+ * A restore into an empty cluster.
  *
- * @param position the entry as which every replica installs its state; its term also tells one restore from another
- * @param rejection why it was refused; otherwise empty
+ * @param position the log position at which every replica installs its state; its term also identifies the restore
+ * @param rejection why the restore was rejected; otherwise empty
  */
 public record Restore(
         String target, RestorePoint.Location restorePoint, LogPosition position, Stage stage, String rejection) {
-    /** A cluster with so many entries in a partition is not new. */
+    /** Added to terms and indices so that they exceed any that a new cluster can have reached. */
     private static final long POSITION_MARGIN = 1_000_000;
 
-    /** How far a restore is. The order is part of the stored form. */
+    /** The stages of a restore, in order. */
     public enum Stage {
-        /** Workers check that they read the target and have no keys, while the cluster serves. */
+        /** Workers check that they can read the target and hold no keys. The cluster still serves requests. */
         CHECKING,
-        /** Nobody leads. Workers check again, as a write may have been acknowledged since. */
+        /** All partitions are fenced. Workers check again, because a write may have been acknowledged meanwhile. */
         FENCING,
-        /** Workers replace their states. There is no way back. */
+        /** Workers replace the state of their replicas. This cannot be undone. */
         INSTALLING,
         DONE,
-        /** No key was replaced, unless the refusal says so. */
+        /** No key was replaced, unless {@code rejection} says otherwise. */
         REFUSED
     }
 
     /**
-     * A restore that has not begun.
+     * Creates a restore.
      *
-     * <p>Its term is the time in microseconds. No cluster goes through terms that fast, so it exceeds every term of the
-     * old cluster and of earlier restores, whichever backups they took. If the clock is behind the backup's own term,
-     * the time is added to that term instead, which still tells restores of one backup apart.
+     * <p>Its term is the wall-clock time in microseconds. No cluster uses up terms that fast, so it exceeds every term
+     * of the source cluster and of earlier restores, whichever backups they used. If the clock is behind the backup's
+     * own term, the time is added to that term instead, which still distinguishes restores of the same backup.
      *
-     * @param term the greatest term of the new cluster
-     * @param before its last restore; one that is still installing is taken over
+     * @param term the highest term of the new cluster
+     * @param before the cluster's previous restore; if that is still installing, this one takes over at that stage
      */
     public static Restore of(
             String target,
@@ -63,12 +63,12 @@ public record Restore(
         return stage == Stage.DONE || stage == Stage.REFUSED;
     }
 
-    /** Whether all partitions are in its term, without a leader. */
+    /** Whether all partitions are held leaderless in the restore's term. */
     public boolean isFencing() {
         return stage == Stage.FENCING || stage == Stage.INSTALLING;
     }
 
-    /** This restore after every replica is through with its stage. */
+    /** Returns this restore in its next stage, for use once every replica has completed the current one. */
     public Restore advanced() {
         Stage next = switch (stage) {
             case CHECKING -> Stage.FENCING;

@@ -4,16 +4,16 @@ import io.quorate.core.cluster.LogPosition;
 import java.util.List;
 
 /**
- * A moment to which a cluster can be restored. It has every write that was acknowledged before it began, and none that
- * was begun after it ended. Both times are by the active controller's clock, in milliseconds since 1970.
+ * A point in time to which a cluster can be restored. It contains every write acknowledged before {@code startedMillis}
+ * and no write issued after {@code endedMillis}. Both are wall-clock times of the active controller.
  *
- * @param ends the last committed entry of each partition, told by a leader that proved that it led
+ * @param ends the last committed entry of each partition, reported by a leader that confirmed its leadership
  */
 public record RestorePoint(long startedMillis, long endedMillis, List<LogPosition> ends) {
     public RestorePoint {
         ends = List.copyOf(ends);
     }
 
-    /** Where a mark stands in the catalog: on which page, and as which of its marks. */
+    /** The catalog page of a restore point, and its index on that page. */
     public record Location(String page, int number) {}
 }

@@ -1,20 +1,16 @@
 package io.quorate.core.cluster;
 
 /**
- * Moments that all processes of a machine share: the multiples of a period on its monotonic clock.
+ * Aligns periodic timers to multiples of their period on the monotonic clock, which all processes of a machine share.
  *
- * <p>What an idle process costs its machine depends on how often it wakes up. Whatever has to be done every second or
- * two is therefore done on a beat: everything due then needs only one wake-up, and messages between processes find
- * their receivers awake.
+ * <p>The CPU cost of an idle process depends on how often it wakes up. With aligned timers, all periodic work needs a
+ * single wake-up, and messages between processes arrive while the receiver is awake.
  */
 public final class AlignedTicks {
     private AlignedTicks() {}
 
     /**
-     * The time until the next moment, rounded up so that a timer does not fire too early.
-     *
-     * @param periodMillis the time between two moments, at least 1
-     * @return 1 to {@code periodMillis}
+     * Returns the time until the next tick, from 1 to {@code periodMillis}, rounded up so that no timer fires early.
      */
     public static long untilNextMillis(long monotonicNanos, long periodMillis) {
         long period = periodMillis * Now.NANOS_PER_MILLI;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The replicas of a partition in one term, and how many of them a write needs.
+ * The replicas of a partition in one term, and the write quorum.
  *
- * @param members the replicas, the preferred primary first
- * @param writeQuorum W: 1 to the number of members
+ * @param members the replicas, with the preferred leader first
+ * @param writeQuorum W, from 1 to the number of members
  */
 public record Configuration(List<Member> members, int writeQuorum) {
     public Configuration {
@@ -16,21 +16,21 @@ public record Configuration(List<Member> members, int writeQuorum) {
             throw new IllegalArgumentException("write quorum " + writeQuorum + " of " + members.size() + " replicas");
         }
         if (members.stream().distinct().count() != members.size()) {
-            throw new IllegalArgumentException("a member twice: " + members);
+            throw new IllegalArgumentException("duplicate member in " + members);
         }
     }
 
-    /** F = N − W + 1: any F members meet any W. */
+    /** Returns F = N − W + 1, so that any F members intersect any write quorum. */
     public int fenceQuorum() {
         return members.size() - writeQuorum + 1;
     }
 
-    /** Whether the member, on exactly this disk, belongs to the configuration. */
+    /** Whether the worker is a member with exactly this disk. */
     public boolean contains(Member member) {
         return members.contains(member);
     }
 
-    /** The member on that worker, whatever its disk. */
+    /** Returns the member on that worker, regardless of its disk. */
     public Optional<Member> memberOf(String worker) {
         return members.stream().filter(member -> member.worker().equals(worker)).findFirst();
     }

@@ -1,41 +1,38 @@
 package io.quorate.core.cluster;
 
 /**
- * Identifies one start of a worker from one disk, by how often it was started and a number drawn for this start.
+ * An incarnation identifies one startup of a worker from one disk. It combines a startup count with a random nonce.
  *
- * <p>The count exposes an old copy of a disk, which was started less often. The drawn number exposes a copy that was
- * started as often as the disk itself, and would otherwise be taken for the process that registered.
+ * <p>The count exposes a stale disk (a copy of the data directory) that was started less often than the original. The
+ * nonce exposes a copy that was started equally often, which would otherwise pass for the registered process.
  */
 public final class Incarnation {
     private static final int NONCE_BITS = 20;
 
-    /** How many different numbers can be drawn. */
+    /** The number of distinct nonces. */
     public static final int NONCES = 1 << NONCE_BITS;
 
     private Incarnation() {}
 
     /**
-     * The incarnation of the next start.
+     * Returns the incarnation of the next startup.
      *
-     * @param previous the incarnation of the last start from this disk, 0 if there was none
-     * @param nonce an unpredictable number, from 0 to below {@link #NONCES}
+     * @param previous the disk's last incarnation; 0 if there was none
+     * @param nonce a random number from 0 to {@link #NONCES} − 1
      */
     public static long next(long previous, int nonce) {
         if (nonce < 0 || nonce >= NONCES) {
-            throw new IllegalArgumentException("drawn: " + nonce);
+            throw new IllegalArgumentException("nonce out of range: " + nonce);
         }
         return (starts(previous) + 1) << NONCE_BITS | nonce;
     }
 
-    /**
-     * How often the disk has been started, including this start. A small incarnation is a plain count, for which
-     * nothing was drawn.
-     */
+    /** Returns the startup count, including this startup. A small incarnation is a plain count without a nonce. */
     public static long starts(long incarnation) {
         return incarnation < NONCES ? incarnation : incarnation >>> NONCE_BITS;
     }
 
-    /** Whether a start certainly came after another one from the same disk. */
+    /** Whether an incarnation is certainly later than another one of the same disk. */
     public static boolean isLater(long incarnation, long other) {
         return starts(incarnation) > starts(other);
     }

@@ -3,11 +3,11 @@ package io.quorate.core.cluster;
 import java.util.Comparator;
 
 /**
- * A position in a log. Positions are compared by term first, then by index, which also says which of two logs is
- * greater.
+ * A position in a log. Positions are ordered by term, then by index; the log that ends at the greater position is the
+ * more up to date.
  *
- * @param term the term of the entry, 0 before the first
- * @param index its index, from 1; 0 before the first
+ * @param term the entry's term; 0 before the first entry
+ * @param index the entry's index, from 1; 0 before the first entry
  */
 public record LogPosition(long term, long index) implements Comparable<LogPosition> {
     /** The position before the first entry. */

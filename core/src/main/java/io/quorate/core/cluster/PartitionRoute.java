@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the map says about one partition.
+ * One partition's entry in the partition map.
  *
- * @param partition its number
- * @param term the term that was started last
- * @param leader the leader elected in {@code term}, if there is one
- * @param establishedTerm the greatest term whose leader is known to have committed its barrier; 0 for none
+ * @param term the latest term started
+ * @param leader the leader elected in {@code term}, if any
+ * @param establishedTerm the highest term whose leader is known to have committed its barrier; 0 if none
  * @param configuration the replicas of {@code term}
- * @param learners the replicas that are being filled
+ * @param learners the replicas that are catching up to become members
  */
 public record PartitionRoute(
         int partition,

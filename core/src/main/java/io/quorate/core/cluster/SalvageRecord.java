@@ -3,11 +3,11 @@ package io.quorate.core.cluster;
 import java.util.List;
 
 /**
- * The lasting note that a person had the cluster go on after a loss that it could not heal.
+ * The durable record of a salvage: an unsafe recovery that an operator ran after a loss beyond automatic repair.
  *
- * @param atMillis when, on the wall clock
- * @param lostWorkers the workers whose disks were given up
- * @param partitions those that may have lost acknowledged writes
+ * @param atMillis the wall-clock time of the salvage
+ * @param lostWorkers the workers whose disks were abandoned
+ * @param partitions the partitions that may have lost acknowledged writes
  */
 public record SalvageRecord(Kind kind, long atMillis, List<String> lostWorkers, List<Integer> partitions) {
     public SalvageRecord {
@@ -17,9 +17,9 @@ public record SalvageRecord(Kind kind, long atMillis, List<String> lostWorkers, 
 
     /** What was lost. */
     public enum Kind {
-        /** So many replicas of some partitions that no fence could complete. */
+        /** So many replicas of some partitions that no fence quorum remained. */
         REPLICAS,
-        /** The majority of the controllers. */
+        /** A majority of the controllers. */
         CONTROLLERS
     }
 }

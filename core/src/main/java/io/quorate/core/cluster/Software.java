@@ -1,21 +1,20 @@
 package io.quorate.core.cluster;
 
 /**
- * What a process runs.
+ * The software that a node runs.
  *
- * @param version its release, for people
- * @param level its {@link FeatureLevel}
- * @param certified whether it has a certificate that shows other processes who it is
+ * @param version the release number, for display
+ * @param level the node's {@link FeatureLevel}
+ * @param certified whether the node has a certificate for mTLS with other nodes
  */
 public record Software(String version, int level, boolean certified) {
-    /** Software of a process without a certificate. */
     public Software(String version, int level) {
         this(version, level, false);
     }
 
-    /** Stands for the software of a process that was not heard. */
+    /** Placeholder for a node that has not reported. */
     public static final Software UNKNOWN = new Software("", FeatureLevel.FIRST);
 
-    /** The first release, which does not report what it is. */
+    /** The first release, which does not report its version. */
     public static final Software FIRST_RELEASE = new Software("0.1.0", FeatureLevel.FIRST);
 }

@@ -2,9 +2,9 @@ package io.quorate.core.cluster;
 
 /**
  * How far a worker's disk has advanced. Neither number ever decreases on one disk, so a disk that starts below a
- * watermark that it once reported is an old copy, such as a restored volume snapshot.
+ * watermark that it once reported is stale, such as a restored volume snapshot.
  *
- * <p>Both numbers advance only after a controller has registered the running process. Restarting a copy therefore
+ * <p>Both numbers advance only after a controller has registered the running process. Restarting a stale disk therefore
  * never makes it look newer.
  *
  * @param confirmed the last {@link Incarnation} whose registration a controller confirmed; 0 if there was none
@@ -16,16 +16,15 @@ public record Watermark(long confirmed, long sequence) {
 
     public Watermark {
         if (confirmed < 0 || sequence < 0) {
-            throw new IllegalArgumentException("a watermark is not negative: " + confirmed + ", " + sequence);
+            throw new IllegalArgumentException("negative watermark: " + confirmed + ", " + sequence);
         }
     }
 
-    /** Whether a disk with this watermark lacks something that the other one covers. */
+    /** Whether either number is lower than in the other watermark. */
     public boolean isBehind(Watermark other) {
         return confirmed < other.confirmed || sequence < other.sequence;
     }
 
-    /** The lowest watermark that covers both. */
     public Watermark max(Watermark other) {
         return new Watermark(Math.max(confirmed, other.confirmed), Math.max(sequence, other.sequence));
     }

@@ -1,15 +1,14 @@
 package io.quorate.core.cluster;
 
-/** A zone such as {@code eu/rack-1} lies in the region before its first slash. */
+/** Zone names. The part before the first slash is the region: {@code eu/rack-1} is in {@code eu}. */
 public final class Zones {
     private Zones() {}
 
-    /** Empty for a zone that names none. */
+    /** Returns the zone's region, or an empty string if it has none. */
     public static String region(String zone) {
         return zone.substring(0, Math.max(0, zone.indexOf('/')));
     }
 
-    /** Whether the zone is that zone, or lies in that region. */
     public static boolean isIn(String zone, String zoneOrRegion) {
         return zone.equals(zoneOrRegion) || zone.startsWith(zoneOrRegion + "/");
     }

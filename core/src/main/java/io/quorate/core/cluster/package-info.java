@@ -1,4 +1,4 @@
-/** What both controllers and workers know of the cluster: members, configurations, log positions and the map. */
+/** Cluster types shared by controllers and workers: members, configurations, log positions and the partition map. */
 @NullMarked
 package io.quorate.core.cluster;
 

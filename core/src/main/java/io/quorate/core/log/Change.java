@@ -4,11 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import java.util.Optional;
 
-/**
- * What an entry does to a partition. It has only effects and no conditions, so that replicas apply it without reading.
- */
+/** One effect of a log entry. Changes are unconditional, so replicas apply them without reading. */
 public sealed interface Change {
-    /** The client's key that it concerns, if any. */
+    /** Returns the client key that this change affects, if any. */
     default Optional<Bytes> clientKey() {
         return switch (this) {
             case Put put -> Optional.of(put.key());
@@ -19,48 +17,42 @@ public sealed interface Change {
     }
 
     /**
-     * Gives the key this record. An entry changes a key at most once.
+     * Sets a key. An entry changes a key at most once.
      *
      * @param key 1 to {@link io.quorate.api.Limits#MAX_KEY_BYTES} bytes
      * @param record its revision is the entry's (term, index)
      */
     record Put(Bytes key, Record record) implements Change {}
 
-    /** Removes the key. */
     record Delete(Bytes key) implements Change {}
 
-    /** Removes all clients' keys. The entry changes no other key. */
+    /** Removes all client keys. The same entry changes no other key. */
     record Clear() implements Change {}
 
-    /** Removes a record that has expired. */
+    /** Removes an expired record. */
     record Expire(Space space, Bytes key) implements Change {}
 
     /**
-     * Remembers the outcome of a write that its client may repeat, as the answer to repetitions, or opens a session.
+     * Stores the outcome of an idempotent write so that retries return it, or opens a session.
      *
-     * @param id one of {@link IdempotencyIds}, which does not exist yet
-     * @param record its value is the outcome or the session's state; it expires when it need not be kept any longer
+     * @param id one of the {@link IdempotencyIds}; must not exist yet
+     * @param record holds the outcome or the session state, and expires at the end of the retention period
      */
     record RecordOutcome(Bytes id, Record record) implements Change {}
 
     /**
-     * Updates a session in which something was written.
+     * Updates an existing session after a write.
      *
-     * @param id of the session, which exists
-     * @param record its value is the session's state; it expires when the session ends without a further write
+     * @param record holds the session state, and expires when the session times out
      */
     record RenewSession(Bytes id, Record record) implements Change {}
 
-    /** Changes nothing but log time, so that records that have expired by it are gone on every replica. */
+    /** Only advances log time, so that records expire on every replica. */
     record Time() implements Change {}
 
     /** The first entry of a term. Once it is committed, the leader serves. */
     record Barrier() implements Change {}
 
-    /**
-     * Makes the replicas that take part in a comparison take a digest of their state right after this entry.
-     *
-     * @param comparison identifies the comparison
-     */
+    /** Makes the replicas that take part in the consistency check {@code comparison} digest their state here. */
     record Checksum(long comparison) implements Change {}
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of a partition's log.
  *
- * <p>An entry can keep its encoding, because the disk and all followers get the same bytes. Entries are equal whether
- * or not they keep it. Thread-safe.
+ * <p>An entry may cache its encoding, because the disk and all followers receive the same bytes. The cache does not
+ * affect equality. Thread-safe.
  */
 public final class Entry {
     private final LogPosition position;
@@ -22,13 +22,13 @@ public final class Entry {
     private @Nullable Bytes encoding;
 
     /**
-     * @param term the term of the leader that made it
-     * @param index its place in the log, from 1 without gaps
-     * @param previousTerm the term of the entry before it, 0 for the first
-     * @param logTimeMillis in milliseconds since 1970; never less than the previous entry's
-     * @param clockOffset how far that time was ahead of the leader's wall clock
-     * @param commitIndex the last index that the leader knew to be committed when it made the entry
-     * @param changes in the order in which they apply
+     * @param term the term of the leader that created the entry
+     * @param index the position in the log, from 1 without gaps
+     * @param previousTerm the term of the preceding entry; 0 for the first
+     * @param logTimeMillis milliseconds since the Unix epoch; never less than in the preceding entry
+     * @param clockOffset log time minus the leader's wall clock
+     * @param commitIndex the leader's commit index when it created the entry
+     * @param changes in the order in which they are applied
      */
     public Entry(
             long term,
@@ -46,7 +46,6 @@ public final class Entry {
         this.changes = List.copyOf(changes);
     }
 
-    /** An entry without a clock offset. */
     public Entry(long term, long index, long previousTerm, long logTimeMillis, long commitIndex, List<Change> changes) {
         this(term, index, previousTerm, logTimeMillis, ClockOffset.NONE, commitIndex, changes);
     }
@@ -63,7 +62,6 @@ public final class Entry {
         return previousTerm;
     }
 
-    /** Its log time, in milliseconds since 1970; never less than the previous entry's. */
     public long logTimeMillis() {
         return logTimeMillis;
     }
@@ -84,12 +82,12 @@ public final class Entry {
         return position;
     }
 
-    /** The entry's encoding, if it is kept; null otherwise. */
+    /** Returns the cached encoding, or null if there is none. */
     public @Nullable Bytes encoding() {
         return encoding;
     }
 
-    /** Keeps the entry's encoding, of which there is only one form. */
+    /** An entry has exactly one encoding, so concurrent calls are harmless. */
     public void cacheEncoding(Bytes encoded) {
         encoding = encoded;
     }

@@ -9,21 +9,19 @@ import io.quorate.api.WriteName;
 import java.nio.ByteBuffer;
 
 /**
- * The ids in {@link Space#IDEMPOTENCY}. The id of an idempotency key is its digest, of 16 bytes. The id of a session is
- * {@code 'S'}, followed by the term and index at which it was opened, together 17 bytes.
+ * The keys of {@link Space#IDEMPOTENCY}. The ID of an idempotency key is its 16-byte digest. The ID of a session has 17
+ * bytes: {@code 'S'}, then the term and index at which the session was opened.
  */
 public final class IdempotencyIds {
     private static final byte SESSION = 'S';
 
-    /** The length of a session's id, in bytes. */
     private static final int SESSION_BYTES = 1 + 2 * Long.BYTES;
 
-    /** The length of the longest id, in bytes. */
     public static final int MAX_BYTES = SESSION_BYTES;
 
     private IdempotencyIds() {}
 
-    /** The id under which the outcome of a write with this name is remembered. */
+    /** Returns the ID under which the outcome of the write is stored. */
     public static Bytes of(WriteName name) {
         return switch (name) {
             case IdempotencyKey key -> key.id();
@@ -31,7 +29,6 @@ public final class IdempotencyIds {
         };
     }
 
-    /** The id of the session that was opened at this revision. */
     public static Bytes ofSession(Revision opened) {
         return Bytes.wrap(ByteBuffer.allocate(SESSION_BYTES)
                 .put(SESSION)
@@ -40,12 +37,11 @@ public final class IdempotencyIds {
                 .array());
     }
 
-    /** Whether this is the id of a {@link Session}. */
+    /** Whether this is the ID of a {@link Session}. */
     public static boolean isOfSession(Bytes id) {
         return id.length() == SESSION_BYTES && id.at(0) == SESSION;
     }
 
-    /** Whether this is an id of either kind. */
     public static boolean isValid(Bytes id) {
         return id.length() == IdempotencyKey.ID_BYTES || isOfSession(id);
     }

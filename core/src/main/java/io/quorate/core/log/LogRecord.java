@@ -2,27 +2,25 @@ package io.quorate.core.log;
 
 import io.quorate.core.cluster.LogPosition;
 
-/**
- * A record that a worker writes to its shared log. Recovery reads the records in the order in which they were written.
- */
+/** A record in a worker's shared log. Recovery replays the records in the order in which they were written. */
 public sealed interface LogRecord {
     int partition();
 
     /**
-     * An entry. It replaces an entry of another term at the same index, and discards all that followed that one. An
-     * entry of the same term at the same index repeats it and changes nothing.
+     * An entry. If the index already holds an entry of another term, that entry and all later ones are discarded. If it
+     * holds one of the same term, this is a duplicate and has no effect.
      */
     record EntryWritten(int partition, Entry entry) implements LogRecord {}
 
-    /** The replica's term was raised. Nothing of an older term is acknowledged, granted or served from here on. */
+    /** The replica's term was raised. From here on it acknowledges, grants and serves nothing in older terms. */
     record TermRaised(int partition, long term) implements LogRecord {}
 
-    /** An empty replica was created on the controller's order. */
+    /** An empty replica was created by a controller's directive. */
     record ReplicaCreated(int partition, long term, int generation) implements LogRecord {}
 
-    /** The replica was deleted; its term is kept. */
+    /** The replica was deleted; its term is retained. */
     record ReplicaDropped(int partition, long term, int generation) implements LogRecord {}
 
-    /** A snapshot became the replica's state, so entries written before this record are void. */
+    /** A snapshot replaced the replica's state, so entries written before this record are obsolete. */
     record BaseSet(int partition, int generation, LogPosition base) implements LogRecord {}
 }

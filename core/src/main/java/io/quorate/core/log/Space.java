@@ -1,10 +1,10 @@
 package io.quorate.core.log;
 
-/** The parts of a partition's state, each with keys of its own. */
+/** The key spaces of a partition. */
 public enum Space {
     /** The records that clients store. */
     KEYS(1),
-    /** Idempotency keys with the outcomes of their writes, and sessions; see {@link IdempotencyIds}. */
+    /** Idempotency records and sessions; see {@link IdempotencyIds}. */
     IDEMPOTENCY(2);
 
     private final int code;
@@ -13,10 +13,7 @@ public enum Space {
         this.code = code;
     }
 
-    /**
-     * The space's number on disk and on the wire, 1 to 127. It never changes, and ascends in the order of the
-     * constants.
-     */
+    /** Returns the stored code, 1 to 127. Codes never change, and ascend in declaration order. */
     public int code() {
         return code;
     }

@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** What the active controller and the workers tell each other of a backup or a restore. Each is said every second. */
+/** Messages between the active controller and the workers about a backup or restore. Each is repeated every second. */
 public sealed interface BackupMessage {
     /**
-     * Controller → worker: back up what you lead, and say where it ends.
+     * Controller → worker: back up the partitions that you lead, and report their commit positions.
      *
-     * @param token drawn by the controller, which also writes it into the target: who finds it there sees the same target
+     * @param token a random number that the controller also writes to the target, by which a worker verifies that it
+     *     sees the same target
      * @param requestedNanos the controller's monotonic clock
-     * @param covered up to where the target has the worker's partitions, so that a new leader knows where to go on
-     * @param toCopy partitions that need a full copy
-     * @param catalogued files that the worker may forget
-     * @param labelled whether the token is in the target yet
+     * @param covered how far the target covers the worker's partitions, so that a new leader knows where to resume
+     * @param toCopy the partitions that need a full backup
+     * @param catalogued the files that the worker no longer needs to retain
+     * @param labelled whether the token has been written to the target
      */
     record Round(
             BackupPlan plan,
@@ -30,29 +31,29 @@ public sealed interface BackupMessage {
             boolean labelled)
             implements BackupMessage {}
 
-    /** Worker → controller: the last committed entries of partitions whose leaders have led since the round was asked. */
+    /** Worker → controller: the commit positions of partitions whose leadership was confirmed after the request. */
     record CommitPositions(long token, long requestedNanos, Map<Integer, LogPosition> ends) implements BackupMessage {}
 
     /**
-     * Worker → controller: what it has stored.
+     * Worker → controller: upload progress.
      *
-     * @param files whole in the target, and not known to be in the catalog
-     * @param catchingUp whether more than the last seconds wait in its spool
-     * @param problem why it cannot store anything; otherwise empty
+     * @param files complete in the target, but not yet known to be in the catalog
+     * @param catchingUp whether the spool holds more than the last few seconds
+     * @param problem why uploads fail; otherwise empty
      */
     record Stored(long token, List<BackupFile> files, long spooledBytes, boolean catchingUp, String problem)
             implements BackupMessage {}
 
-    /** Controller → worker, and back as the answer: there is no backup. */
+    /** Controller → worker, and echoed as the reply: no backup is running. */
     record Stopped() implements BackupMessage {}
 
-    /** Controller → worker: do the restore's stage for these partitions. */
+    /** Controller → worker: perform the current stage of the restore for these partitions. */
     record RestoreRequest(Restore restore, List<Integer> partitions) implements BackupMessage {}
 
     /**
-     * Worker → controller: the partitions for which that is done.
+     * Worker → controller: the partitions that have completed the stage.
      *
-     * @param problem what is in the way of the others; otherwise empty
+     * @param problem what blocks the other partitions; otherwise empty
      */
     record RestoreProgress(Restore restore, UUID disk, List<Integer> done, String problem) implements BackupMessage {}
 }

@@ -14,18 +14,16 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import java.util.stream.Collectors;
 
-/** What a client asks of a partition's leader. */
+/** A client's request to a partition's leader. */
 public sealed interface ClientRequest {
-    /** The partition that the request concerns. */
     int partition(Partitioning partitioning);
 
-    /** Whether somebody with these rights may ask for it. */
     boolean isAllowedBy(Permissions permissions);
 
-    /** What it asks for in words, with keys and without values. */
+    /** Describes the request for the audit log, with keys but without values. */
     String describe();
 
-    /** The answer to a request that is refused and is in no log. */
+    /** Returns the reply for a request that was rejected without being appended to any log. */
     ClientReply rejected(Problem problem, String detail);
 
     /** Whether all of its keys are in {@link #partition}. */
@@ -33,7 +31,7 @@ public sealed interface ClientRequest {
         return true;
     }
 
-    /** Whether it may be handed to another leader even if the first one may have taken it. */
+    /** Whether the request may be sent to another leader even if the first one may have accepted it. */
     default boolean isRetryable() {
         return true;
     }
@@ -42,7 +40,6 @@ public sealed interface ClientRequest {
         return key.asUtf8().orElseGet(key::toString);
     }
 
-    /** A write; answered by {@link ClientReply.Written}. */
     record Write(WriteRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -82,7 +79,7 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** A read of a key. A leader answers it as a linearizable read even if the client asked for less. */
+    /** A leader serves a read as linearizable even if the client requested weaker consistency. */
     record Read(ReadRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -105,7 +102,7 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** A linearizable scan of some of a partition's keys. */
+    /** A linearizable scan of one partition. */
     record Scan(ScanRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {
@@ -128,7 +125,7 @@ public sealed interface ClientRequest {
         }
     }
 
-    /** A wait for changes of some of a partition's keys. */
+    /** A long poll for changes in one partition. */
     record Watch(WatchRequest request) implements ClientRequest {
         @Override
         public int partition(Partitioning partitioning) {

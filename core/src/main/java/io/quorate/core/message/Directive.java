@@ -4,35 +4,34 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.Member;
 import java.util.List;
 
-/** A controller's order to a worker about one partition. Every order may be repeated. */
+/** A controller's instruction to a worker about one partition. Directives are idempotent. */
 public sealed interface Directive {
     int partition();
 
     /**
-     * Create an empty replica unless there is one.
+     * Create an empty replica unless one exists.
      *
-     * @param term the current term, persisted as the replica's floor
-     * @param disk the worker and its disk; on any other disk the order is ignored
+     * @param term the current term, persisted as the replica's minimum term
+     * @param disk the intended member; a worker with another disk ignores the directive
      */
     record Create(int partition, long term, Member disk) implements Directive {}
 
-    /** Delete the replica, unless its term is greater than {@code term}. Its term is kept. */
+    /** Delete the replica, unless its term is higher than {@code term}. Its term is retained. */
     record Drop(int partition, long term) implements Directive {}
 
     /**
-     * Persist the term, and stop leading, acknowledging, granting and serving in older ones. Wait until the lease that
-     * was granted has run out, then answer with the end of the log on disk.
+     * Persist the term, and stop leading, acknowledging, granting leases and serving in older terms. Wait until any
+     * granted lease has expired, then reply with the last durable log position.
      *
-     * @param releasedTerm the leaders of terms up to this one have given up their leases, which need not be waited for;
-     *     0 for none
+     * @param releasedTerm leaders of terms up to this one have released their leases, so no wait is needed; 0 if none
      */
     record Fence(int partition, long term, long releasedTerm) implements Directive {}
 
     /**
-     * Lead the partition. The order is accepted once, by the named incarnation, and only while the replica's term is
-     * exactly {@code term}.
+     * Become the leader. The directive is accepted only once, only by the given incarnation, and only while the
+     * replica's term is exactly {@code term}.
      *
-     * @param learners the replicas to feed besides the members
+     * @param learners the replicas to replicate to in addition to the members
      */
     record Lead(int partition, long term, Configuration configuration, List<Member> learners, long incarnation)
             implements Directive {
@@ -41,7 +40,7 @@ public sealed interface Directive {
         }
     }
 
-    /** Feed exactly these learners, if the worker leads the partition in exactly this term. */
+    /** Replicate to exactly these learners, if the worker is the leader in exactly this term. */
     record SetLearners(int partition, long term, List<Member> learners) implements Directive {
         public SetLearners {
             learners = List.copyOf(learners);

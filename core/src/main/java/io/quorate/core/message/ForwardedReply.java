@@ -1,17 +1,15 @@
 package io.quorate.core.message;
 
-/** The answer to a forwarded request. */
+/** The reply to a {@link ForwardedRequest}. */
 public sealed interface ForwardedReply {
-    /** The request's ticket at the worker that forwarded it. */
     long requestId();
 
-    /** The leader's answer. */
     record Replied(long requestId, ClientReply reply) implements ForwardedReply {}
 
     /**
-     * The worker does not lead the partition, and the request is in no log.
+     * The worker is not the partition's leader and has not appended the request to any log.
      *
-     * @param term the greatest term that the worker knows
+     * @param term the highest term known to the worker
      */
     record NotLeader(long requestId, long term) implements ForwardedReply {}
 }

@@ -1,11 +1,11 @@
 package io.quorate.core.message;
 
 /**
- * A client's request on its way from the worker that took it to the partition's leader.
+ * A client request that a gateway forwards to the partition's leader.
  *
- * @param requestId identifies the request at the worker that forwards it
- * @param remainingMillis how long the client still waits
- * @param mapVersion the version of the map that named the leader
+ * @param requestId identifies the request at the gateway
+ * @param remainingMillis the time until the client's deadline
+ * @param mapVersion the version of the partition map by which the request was routed
  */
 public record ForwardedRequest(
         long requestId, int partition, long remainingMillis, long mapVersion, ClientRequest request) {}

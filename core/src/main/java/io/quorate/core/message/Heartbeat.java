@@ -9,30 +9,25 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a worker tells the controller every HEARTBEAT_INTERVAL, and at once when something is wrong.
+ * A worker's report to the controller, sent every HEARTBEAT_INTERVAL and immediately after a failure. The component
+ * names are JSON member names, here and in the nested records, so they must not change.
  *
- * @param worker the worker's id
- * @param cluster the cluster named on its disk; empty for a new disk
- * @param disk the disk's UUID
- * @param incarnation raised and synced at each start, from 1
- * @param address where the worker is reached
- * @param zone placement keeps replicas in different zones; may be empty
- * @param draining whether the worker is about to stop and gives its leaderships away
- * @param writeQuorum the value of WRITE_QUORUM, if it was set on this worker
+ * @param cluster the cluster UUID stored on the worker's disk; empty for a new disk
+ * @param incarnation increased and synced at every startup; at least 1
+ * @param zone placement spreads replicas across zones; may be empty
+ * @param draining whether the worker is shutting down and transferring its leaderships
+ * @param writeQuorum WRITE_QUORUM, if it is set on this worker
  * @param wallMillis the worker's wall clock
- * @param mapVersion the version of the worker's map
- * @param quietMillis how long beyond HEARTBEAT_INTERVAL the worker stays silent unless it has news; 0 while it works
- * @param sequence counts this incarnation's heartbeats, from 1
- * @param full whether {@code reports} has every partition held, so that one that is missing is not held
- * @param reports partitions that changed since the last heartbeat that was answered
- * @param unreachable workers whose peer port refuses connections
- * @param stalled partitions whose leader here has not reached its quorum for a second
- * @param software what the worker runs
- * @param stopped the last incarnation of this disk that stopped in order, so that nothing runs as it any more; 0 if
- *     none did
- * @param diskLow whether the disk is nearly full, so that the worker refuses writes that add data
- * @param accessVersion the version of the worker's rules of access
- * @param watermark how far the disk has advanced
+ * @param mapVersion the version of the worker's partition map
+ * @param quietMillis how long beyond HEARTBEAT_INTERVAL an idle worker may delay its next heartbeat; 0 while busy
+ * @param sequence numbers the heartbeats of this incarnation, from 1
+ * @param full whether {@code reports} lists every replica on the worker
+ * @param reports the replicas that changed since the last acknowledged heartbeat
+ * @param unreachable the workers whose peer port refuses connections
+ * @param stalled the partitions led by this worker that have not reached their quorum for a second
+ * @param stopped the disk's last incarnation that shut down gracefully, and so cannot still be running; 0 if none
+ * @param diskLow whether the disk is nearly full, so that the worker rejects writes that add data
+ * @param accessVersion the version of the worker's access rules
  */
 public record Heartbeat(
         String worker,
@@ -62,7 +57,6 @@ public record Heartbeat(
         stalled = List.copyOf(stalled);
     }
 
-    /** The worker on the disk that it reports. */
     public Member member() {
         return new Member(worker, disk);
     }

@@ -5,16 +5,14 @@ import io.quorate.core.cluster.ClusterMap;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The controller's answer to a heartbeat. */
+/** The controller's response to a heartbeat. The component and constant names appear in JSON and must not change. */
 public sealed interface HeartbeatResponse {
     /**
-     * The heartbeat was heard.
-     *
-     * @param cluster the cluster's UUID, for a disk that has none yet
-     * @param sequence of the heartbeat that is answered
-     * @param fullReportWanted whether the next heartbeat has to report every partition
-     * @param map present if the worker's map is old
-     * @param access present if the worker's rules of access are old
+     * @param cluster the cluster's UUID, which a new disk stores
+     * @param sequence the sequence number of the heartbeat
+     * @param fullReportWanted whether the next heartbeat must report every replica
+     * @param map present if the worker's partition map is outdated
+     * @param access present if the worker's access rules are outdated
      * @param level the cluster's feature level
      */
     record Accepted(
@@ -26,28 +24,26 @@ public sealed interface HeartbeatResponse {
             int level)
             implements HeartbeatResponse {}
 
-    /** Another controller is active, at this address if it is known. */
+    /** Another controller is active; its address is included if known. */
     record NotActive(Optional<String> activeController) implements HeartbeatResponse {}
 
-    /** The cluster is not ready to register the worker, which should try again. */
+    /** The cluster cannot register the worker yet. The worker should retry. */
     record NotReady(String reason) implements HeartbeatResponse {}
 
     /**
-     * The worker is refused for good.
+     * The worker is rejected permanently.
      *
-     * @param kind the reason
-     * @param detail one line for the person who runs the worker
+     * @param detail one line for the operator
      */
     record Rejected(Kind kind, String detail) implements HeartbeatResponse {
-        /** Why a heartbeat is refused. */
         public enum Kind {
-            /** The disk belongs to another cluster, or to one that this controller does not know. */
+            /** The disk belongs to another cluster, or to one that is unknown to this controller. */
             OTHER_CLUSTER,
-            /** Another worker with this id is alive. */
+            /** Another worker with this ID is alive. */
             DUPLICATE_ID,
-            /** The disk is an old copy, because its incarnation was seen before. The worker needs a new disk UUID. */
+            /** The disk is stale, because its incarnation was seen before. The worker needs a new disk UUID. */
             OLD_COPY,
-            /** WRITE_QUORUM contradicts the cluster's setting. */
+            /** WRITE_QUORUM conflicts with the cluster's setting. */
             OTHER_SETTINGS
         }
     }

@@ -3,78 +3,71 @@ package io.quorate.core.message;
 import io.quorate.core.cluster.ClusterMap;
 import java.util.List;
 
-/** A message on a link between two processes. It may be lost, delayed or repeated. */
+/**
+ * A message between two nodes. It may be lost, delayed or duplicated. Replies travel on the connection that the
+ * controller or the leader opened.
+ */
 public sealed interface Message {
-    /** Controller → worker: orders for many partitions, carried out in this order. */
+    /** Controller → worker: directives for any number of partitions, executed in order. */
     record Directives(List<Directive> directives) implements Message {
         public Directives {
             directives = List.copyOf(directives);
         }
     }
 
-    /** Worker → controller, on the link that the controller dialled: the answers to orders. */
+    /** Worker → controller. */
     record DirectiveReplies(List<DirectiveReply> replies) implements Message {
         public DirectiveReplies {
             replies = List.copyOf(replies);
         }
     }
 
-    /** Controller → worker: the map changed. A worker keeps the map with the greatest version. */
+    /** Controller → worker: a new partition map. A worker uses the map with the highest version. */
     record MapChanged(ClusterMap map) implements Message {}
 
     /**
-     * Worker → controller, on the link that the controller dialled: the heartbeat of a worker without news. Everything
-     * else is as in its last {@link Heartbeat}.
-     *
-     * @param sequence continues the count of the other heartbeats
-     * @param wallMillis the worker's wall clock
-     * @param mapVersion the version of the worker's map
-     * @param quietMillis as in {@link Heartbeat}
+     * Worker → controller: a short heartbeat from a worker whose state is unchanged since its last {@link Heartbeat}.
+     * The components are as in {@link Heartbeat}, and both share one sequence.
      */
     record IdleHeartbeat(long sequence, long wallMillis, long mapVersion, long quietMillis) implements Message {}
 
     /**
-     * Controller → worker: a heartbeat was heard.
+     * Controller → worker: acknowledges a heartbeat.
      *
-     * @param sequence of that heartbeat
-     * @param idleAllowed whether {@link IdleHeartbeat} will do next time; otherwise the worker has to report everything
+     * @param idleAllowed whether the next heartbeat may be an {@link IdleHeartbeat}; otherwise a full report is due
      */
     record HeartbeatAck(long sequence, boolean idleAllowed) implements Message {}
 
-    /**
-     * Controller → worker: where the controllers are reached.
-     *
-     * @param addresses their HTTP addresses, the sender's first
-     */
+    /** Controller → worker: the HTTP addresses of all controllers, the sender's first. */
     record Controllers(List<String> addresses) implements Message {
         public Controllers {
             addresses = List.copyOf(addresses);
         }
     }
 
-    /** Leader → follower or learner: requests of {@link Replication}. */
+    /** Leader → follower or learner. */
     record ReplicationRequests(List<Replication.Request> requests) implements Message {
         public ReplicationRequests {
             requests = List.copyOf(requests);
         }
     }
 
-    /** Follower or learner → leader, on the link that the leader dialled: the replies. */
+    /** Follower or learner → leader. */
     record ReplicationReplies(List<Replication.Reply> replies) implements Message {
         public ReplicationReplies {
             replies = List.copyOf(replies);
         }
     }
 
-    /** Worker → leader: a client's request that another worker took. */
+    /** Gateway → leader: an anonymous client's request. */
     record Forward(ForwardedRequest request) implements Message {}
 
-    /** The same for a user who has signed in at the worker that forwards it. */
+    /** Gateway → leader: the request of a user whom the gateway has authenticated. */
     record ForwardAsUser(String user, ForwardedRequest request) implements Message {}
 
-    /** Leader → the worker that forwarded the request: the reply. */
+    /** Leader → gateway. */
     record ForwardReply(ForwardedReply reply) implements Message {}
 
-    /** Between the active controller and a worker, on the link that the controller dialled. */
+    /** Between the active controller and a worker. */
     record Backup(BackupMessage content) implements Message {}
 }

@@ -5,16 +5,13 @@ import io.quorate.core.cluster.Member;
 import java.util.List;
 
 /**
- * The state of a replica, as its worker reports it with a heartbeat.
+ * The state of a replica, as reported in a heartbeat.
  *
- * @param role its present role
- * @param established whether it leads and has committed its term's barrier
+ * @param established whether the replica is the leader and has committed its term's barrier
  * @param last the end of its log
- * @param commitIndex the last index that it knows to be committed
- * @param appliedIndex the last index that it has applied
- * @param sizeBytes estimate of the bytes in the store and on their way there
- * @param damaged whether part of its state does not read back and waits to be replaced by the leader's
- * @param peers what a leader knows of the other replicas; empty for other roles
+ * @param sizeBytes the estimated size in the store, including unflushed data
+ * @param damaged whether part of its state is unreadable and must be replaced by the leader's
+ * @param peers a leader's view of the other replicas; empty for other roles
  */
 public record PartitionReport(
         int partition,
@@ -31,24 +28,20 @@ public record PartitionReport(
         peers = List.copyOf(peers);
     }
 
-    /** The role of a replica. */
     public enum Role {
-        /** The replica leads its term. */
         LEADER,
-        /** The replica follows the leader of its term. */
         FOLLOWER,
-        /** The replica is fenced, or has not heard from a leader of its term. */
+        /** The replica is fenced, or has received nothing from a leader of its term. */
         FENCED
     }
 
     /**
-     * What a leader knows of one other replica.
+     * A leader's view of another replica.
      *
-     * @param member the other replica
-     * @param matchIndex the last index on its disk, as acknowledged in this term; -1 before the first acknowledgement
-     * @param learner whether it is a learner, which counts nowhere yet
-     * @param snapshotPercent progress of a snapshot transfer, 0 to 100; -1 if there is none
-     * @param close whether it could become a member without delaying writes
+     * @param matchIndex the last durable index that the replica acknowledged in this term; -1 before the first
+     * @param learner whether it is a learner, which counts toward no quorum
+     * @param snapshotPercent the progress of a snapshot transfer, 0 to 100; -1 if there is none
+     * @param close whether it is caught up enough to become a member without delaying writes
      */
     public record PeerProgress(Member member, long matchIndex, boolean learner, int snapshotPercent, boolean close) {}
 }

@@ -8,37 +8,36 @@ import io.quorate.core.log.Entry;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The messages of replication, each about one partition in one term. */
+/** The messages of the replication protocol. Each concerns one partition in one term. */
 public final class Replication {
     private Replication() {}
 
-    /** A request, from a leader to a follower or learner unless the message says otherwise. */
+    /** A request from a leader to a follower or learner, unless noted otherwise. */
     public sealed interface Request {
         int partition();
 
         /** The leader's term. */
         long term();
 
-        /** The leader and its disk. */
         Member leader();
     }
 
-    /** The reply to a request, from a follower or learner to its leader unless the message says otherwise. */
+    /** A reply from a follower or learner to its leader, unless noted otherwise. */
     public sealed interface Reply {
         int partition();
 
-        /** The term in which the reply counts. */
+        /** The term for which the reply is valid. */
         long term();
 
-        /** The replica that replies, and its disk. */
         Member from();
     }
 
     /**
-     * Entries that follow {@code previous}. Without entries it probes the log, or announces the commit index.
+     * Entries that follow {@code previous}, like Raft's AppendEntries. An empty append probes the log or announces the
+     * commit index.
      *
-     * @param commitIndex the last committed index, possibly beyond these entries
-     * @param logTimeMillis the leader's log time when it sent this; empty below feature level 4
+     * @param commitIndex the leader's commit index, possibly beyond these entries
+     * @param logTimeMillis the leader's log time at sending; empty below feature level 4
      */
     public record Append(
             int partition,
@@ -53,60 +52,47 @@ public final class Replication {
             entries = List.copyOf(entries);
         }
 
-        /** An append without the leader's log time. */
         public Append(
                 int partition, long term, Member leader, LogPosition previous, long commitIndex, List<Entry> entries) {
             this(partition, term, leader, previous, commitIndex, entries, OptionalLong.empty());
         }
     }
 
-    /** Asks what becomes of the entry at that index, which is sent next. */
+    /** Requests timings for the entry at {@code index}, which is sent next. */
     public record Trace(int partition, long term, Member leader, long index) implements Request {}
 
-    /**
-     * What became of the entry at that index.
-     *
-     * @param onDiskNanos the time from its arrival until it was on disk
-     * @param appliedNanos the time from its arrival until it was applied
-     */
+    /** The time from the arrival of a traced entry until it was durable, and until it was applied. */
     public record Traced(int partition, long term, Member from, long index, long onDiskNanos, long appliedNanos)
             implements Reply {}
 
-    /** Everything up to {@code index} was confirmed or written by Appends of this term, and is on this disk. */
+    /** The log matches the leader's up to {@code index}, as established by appends of this term, and is durable. */
     public record Appended(int partition, long term, Member from, long index, long appliedIndex) implements Reply {}
 
-    /**
-     * The log does not have the previous position. The leader continues after {@code hint}, the last index that may
-     * match.
-     */
+    /** The log does not contain {@code previous}. The leader resumes after {@code hint}, the last possible match. */
     public record Mismatch(int partition, long term, Member from, long hint) implements Reply {}
 
-    /** The replica's term, {@code term}, is greater than the leader's. */
+    /** The replica's term, {@code term}, is higher than the leader's. */
     public record Deposed(int partition, long term, Member from) implements Reply {}
 
     /** The worker has no replica of the partition. */
     public record NoReplica(int partition, long term, Member from) implements Reply {}
 
-    /**
-     * Asks for a lease. {@code sentNanos} is on the leader's monotonic clock; it comes back with the reply and means
-     * nothing to anybody else.
-     */
+    /** Requests a lease. {@code sentNanos} is a reading of the leader's monotonic clock, which the reply echoes. */
     public record LeaseRequest(int partition, long term, Member leader, long sentNanos) implements Request {}
 
-    /** Promises to answer no fence until the lease has run out, clock drift included. */
+    /** Promises not to reply to a fence until the lease has expired, allowing for clock drift. */
     public record LeaseGranted(int partition, long term, Member from, long sentNanos) implements Reply {}
 
     /**
-     * A piece of a snapshot.
+     * One chunk of a snapshot.
      *
      * @param transfer identifies the transfer within the term
-     * @param position the log position of the state
+     * @param position the log position of the snapshot
      * @param logTimeMillis the log time at that position
      * @param clockOffset the clock offset at that position
-     * @param idempotencyRecords how many idempotency keys and sessions are in the state
-     * @param sequence the number of the piece, from 0 without gaps
-     * @param forced whether the receiver asked for the snapshot to repair itself, and takes it although it holds the
-     *     position
+     * @param idempotencyRecords the number of idempotency keys and sessions in the snapshot
+     * @param sequence the chunk number, from 0 without gaps
+     * @param forced whether the receiver requested the snapshot as a repair, and installs it even if it is up to date
      */
     public record SnapshotChunk(
             int partition,
@@ -123,19 +109,19 @@ public final class Replication {
             Bytes data)
             implements Request {}
 
-    /** The pieces up to {@code sequence} have been taken; -1 asks for the transfer from its beginning. */
+    /** Acknowledges the chunks up to {@code sequence}; -1 requests a restart of the transfer. */
     public record SnapshotAck(int partition, long term, Member from, long transfer, int sequence) implements Reply {}
 
-    /** Asks the leader to append a checksum entry for a comparison. A follower sends this on its own link. */
+    /** Follower → leader, on the follower's own connection: append a checksum entry for a consistency check. */
     public record ChecksumRequest(int partition, long term, Member leader, long comparison) implements Request {}
 
-    /** The leader's digest for a comparison. */
+    /** Leader → follower: the leader's digest for a consistency check. */
     public record ChecksumReply(int partition, long term, Member from, long comparison, long index, long digest)
             implements Reply {}
 
     /**
-     * Asks the leader for a snapshot of at least this index, because the replica's state differs or is damaged. A
-     * follower sends this on its own link.
+     * Follower → leader, on the follower's own connection: send a snapshot at or after this index, because the
+     * follower's state has diverged or is corrupt.
      */
     public record RepairRequest(int partition, long term, Member leader, long atLeastIndex) implements Request {}
 }

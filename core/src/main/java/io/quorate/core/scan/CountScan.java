@@ -11,7 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts the keys of all partitions that begin with a prefix. Not thread-safe. */
+/** Counts the keys with a prefix across all partitions. Not thread-safe. */
 public final class CountScan implements PartitionScans {
     private record Step(int partition, Bytes from) {}
 
@@ -23,16 +23,11 @@ public final class CountScan implements PartitionScans {
     private long expiring;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
 
-    /** @param partitions how many the cluster has */
     public CountScan(int partitions, Bytes prefix) {
         this(partitions, prefix, ScanDetail.COUNT);
     }
 
-    /**
-     * Counts the keys, and if wanted those that expire.
-     *
-     * @param detail {@link ScanDetail#KEYS} to learn how many expire as well, for which all keys are sent here
-     */
+    /** @param detail {@link ScanDetail#KEYS} also counts the keys with a TTL, at the cost of transferring all keys */
     public CountScan(int partitions, Bytes prefix, ScanDetail detail) {
         this.prefix = prefix;
         this.detail = detail;
@@ -76,17 +71,16 @@ public final class CountScan implements PartitionScans {
         return failure.isPresent() || (inFlight == 0 && pending.isEmpty());
     }
 
-    /** How many keys there are; valid only if the scan ended without a failure. */
+    /** Returns the number of keys; valid only if the scan finished without a failure. */
     public long count() {
         return count;
     }
 
-    /** How many of the keys expire, if that was asked for. */
+    /** Returns the number of keys with a TTL, if requested. */
     public long expiring() {
         return expiring;
     }
 
-    /** Why the scan ended early; empty if it did not. */
     public Optional<ScanOutcome.NotServed> failure() {
         return failure;
     }

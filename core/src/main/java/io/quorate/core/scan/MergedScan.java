@@ -13,20 +13,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One page of the keys of all partitions, ascending, merged from pages of each. A key is given out once it is known
- * that no partition has a lesser one.
+ * Produces one page of keys in ascending order by a k-way merge of pages from all partitions. A key is emitted once no
+ * partition can have a smaller one.
  *
- * <p>Whether it ends early or not, it has given out all keys up to the last one, so the next page begins after that.
- * Each partition shows one moment, but not all of them the same one. Not thread-safe.
+ * <p>Even after a failure, all keys up to the last emitted one have been emitted, so the next page can start after it.
+ * Each partition is read at one point in time, but not all at the same one. Not thread-safe.
  */
 public final class MergedScan implements PartitionScans {
-    /** How many pages are asked for at once. */
     static final int MAX_IN_FLIGHT = 8;
 
     /** A page ends when its keys and values reach this many bytes; the last record may exceed it. */
     static final int MAX_BYTES = 4 << 20;
 
-    /** If more than this is buffered, the records that are needed last are dropped, and asked for again later. */
+    /** Above this limit, the buffered records that are needed last are evicted and requested again later. */
     private static final int MAX_BUFFERED_BYTES = 16 << 20;
 
     private static final int RECORD_BYTES = 128;
@@ -37,7 +36,9 @@ public final class MergedScan implements PartitionScans {
         private final int partition;
         private final Deque<KeyedRecord> buffered = new ArrayDeque<>();
         private Optional<Bytes> next;
-        /** Whether the buffered records were dropped. It is still known that there is no key before {@link #next}. */
+        /**
+         * Whether the buffered records were evicted. The partition is still known to have no key before {@link #next}.
+         */
         private boolean isEvicted;
 
         Cursor(int partition, Bytes from) {
@@ -53,27 +54,25 @@ public final class MergedScan implements PartitionScans {
     private final int requestBytes;
     private final Cursor[] cursors;
     private final Deque<Cursor> pending = new ArrayDeque<>();
-    /** The parts whose first key is known, by that key. */
+    /** The cursors whose first key is known, by that key. */
     private final TreeMap<Bytes, Cursor> heads = new TreeMap<>();
 
-    /** The parts that have their first key buffered; the last one is needed last. */
+    /** The cursors that have their first key buffered, by that key. The last one is evicted first. */
     private final TreeMap<Bytes, Cursor> evictable = new TreeMap<>();
 
     private final List<KeyedRecord> records = new ArrayList<>();
     private long bytes;
     private long bufferedBytes;
     private int inFlight;
-    /** How many parts have neither a known first key nor a known end. */
+    /** The number of cursors with neither a known first key nor a known end. Keys are emitted only while this is 0. */
     private int unknown;
 
     private boolean finished;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
 
     /**
-     * @param partitions how many the cluster has
-     * @param from the keys are not less than it
-     * @param limit the most keys
-     * @param detail other than {@link ScanDetail#COUNT}
+     * @param from the inclusive lower bound of the keys
+     * @param detail anything but {@link ScanDetail#COUNT}
      */
     public MergedScan(int partitions, Bytes prefix, Bytes from, int limit, ScanDetail detail) {
         this.prefix = prefix;
@@ -161,7 +160,7 @@ public final class MergedScan implements PartitionScans {
         finished = records.size() >= limit || bytes >= MAX_BYTES;
     }
 
-    /** Notes the part's first key or its end, or asks for more if neither is known. */
+    /** Records the cursor's first key or its end, or schedules another request if neither is known. */
     private void updateHead(Cursor cursor) {
         if (!cursor.buffered.isEmpty()) {
             Bytes first = cursor.buffered.getFirst().key();
@@ -180,17 +179,16 @@ public final class MergedScan implements PartitionScans {
         return finished;
     }
 
-    /** Estimate of the bytes that are kept to be given out later. */
     long bufferedBytes() {
         return bufferedBytes;
     }
 
-    /** The records that were given out, ascending. */
+    /** Returns the emitted records in key order. */
     public List<KeyedRecord> records() {
         return records;
     }
 
-    /** The first key that the next page may have; empty when this one is the last. */
+    /** Returns the lower bound of the next page, or empty if this page is the last. */
     public Optional<Bytes> next() {
         boolean last = failure.isEmpty() && unknown == 0 && heads.isEmpty();
         return last || records.isEmpty()
@@ -198,7 +196,6 @@ public final class MergedScan implements PartitionScans {
                 : Optional.of(records.getLast().key().successor());
     }
 
-    /** Why the scan ended early; empty if it did not. */
     public Optional<ScanOutcome.NotServed> failure() {
         return failure;
     }

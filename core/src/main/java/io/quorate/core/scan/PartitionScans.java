@@ -4,17 +4,13 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import java.util.List;
 
-/** Puts a result together from scans of partitions; used by one thread. */
+/** Combines scans of single partitions into one result. Not thread-safe. */
 public interface PartitionScans {
-    /** The requests to send now; {@link #onReply} takes the answer to each. */
+    /** Returns the requests to send now. Pass each reply to {@link #onReply}. */
     List<ScanRequest> nextRequests();
 
-    /** Takes the answer to a request. */
     void onReply(int partition, ScanOutcome outcome);
 
-    /**
-     * Whether the result is complete or was given up. Nothing more is asked for then, and further answers change
-     * nothing.
-     */
+    /** Whether the scan has completed or failed. It then makes no more requests and ignores further replies. */
     boolean isFinished();
 }

@@ -1,4 +1,4 @@
-/** Scans over many partitions, put together from the pages of each. */
+/** Scans across partitions, merged from the pages of each partition. */
 @NullMarked
 package io.quorate.core.scan;
 

@@ -11,24 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The changes of a cluster's keys, put together from those of its partitions. Changes of one partition, and so of one
- * key, come in the order of the log. There is no particular order among partitions.
+ * Merges the change streams of a cluster's partitions into one watch. Changes of one partition, and therefore of one
+ * key, are delivered in log order. There is no order across partitions.
  *
- * <p>The {@link #position} covers exactly what was given out, so whoever continues from there misses nothing and gets
- * nothing twice. While too much waits to be taken, what arrives is dropped and asked for again. Used by one thread.
+ * <p>The {@link #position} covers exactly the delivered changes, so a client that resumes from it sees no gaps and no
+ * duplicates. While the buffer is full, replies are dropped and requested again later. Not thread-safe.
  */
 public final class ClusterWatch {
-    /** If more than this waits to be taken, nothing further is kept. */
     static final int MAX_BUFFERED_BYTES = 1 << 20;
 
     private static final int MIN_REQUEST_BYTES = 16 << 10;
     private static final int MAX_REQUEST_BYTES = 256 << 10;
 
-    /**
-     * A change, and the position of the watch once the change was taken.
-     *
-     * @param partition of the key
-     */
+    /** A change, and the watch position just after it. */
     public record Delivery(KeyChange change, int partition, WatchPosition position) {}
 
     private record Reply(int partition, WatchOutcome.Changes changes, long bytes) {}
@@ -49,8 +44,8 @@ public final class ClusterWatch {
     private long bufferedBytes;
 
     /**
-     * @param from where to continue; empty to begin where each partition is now
-     * @param waitMillis how long a partition waits for a change before it answers that there was none
+     * @param from the position to resume from; empty to start at the current end of each partition
+     * @param waitMillis the long-poll timeout of each request
      */
     public ClusterWatch(WatchScope scope, Bytes prefix, Optional<WatchPosition> from, int waitMillis) {
         this.scope = scope;
@@ -65,7 +60,7 @@ public final class ClusterWatch {
         }
     }
 
-    /** The requests to send now; {@link #onReply} takes the answer to each. */
+    /** Returns the requests to send now. Pass each reply to {@link #onReply}. */
     public List<WatchRequest> nextRequests() {
         List<WatchRequest> requests = new ArrayList<>();
         while (!closed && failure.isEmpty() && bufferedBytes < MAX_BUFFERED_BYTES && !pending.isEmpty()) {
@@ -85,11 +80,7 @@ public final class ClusterWatch {
         return started[partition - scope.first()];
     }
 
-    /**
-     * Takes the answer to a request.
-     *
-     * @param mayBuffer whether there is room for changes that nobody takes at once; otherwise they are asked for again
-     */
+    /** @param mayBuffer whether memory is available for the changes; otherwise they are requested again later */
     public void onReply(int partition, WatchOutcome outcome, boolean mayBuffer) {
         if (closed) {
             return;
@@ -136,7 +127,6 @@ public final class ClusterWatch {
         }
     }
 
-    /** The next change, if there is one. */
     public Optional<Delivery> next() {
         if (buffered.isEmpty()) {
             return Optional.empty();
@@ -156,41 +146,36 @@ public final class ClusterWatch {
         return Optional.of(new Delivery(change, reply.partition(), position));
     }
 
-    /** Asks the partitions again that did not answer. */
+    /** Schedules new requests for the partitions whose last request failed. */
     public void retry() {
         pending.addAll(notServed);
         notServed.clear();
     }
 
-    /**
-     * Whether every partition has said where it begins or continues, so that whatever is written from now on is given
-     * out.
-     */
+    /** Whether every partition's start position is known, so that all later writes will be delivered. */
     public boolean hasStarted() {
         return notStarted == 0;
     }
 
-    /** The position of the watch; everything before it was given out. */
     public WatchPosition position() {
         return position;
     }
 
-    /** Whether all changes of the last entry seen of the partition were given out. */
+    /** Whether all changes of the partition's last delivered entry have been delivered. */
     public boolean isAtEntryBoundary(int partition) {
         return position.items(partition) == 0;
     }
 
-    /** How many partitions did not answer when they were last asked. */
+    /** Returns the number of partitions whose last request failed. */
     public int notServed() {
         return notServed.size();
     }
 
-    /** Estimate of the bytes of changes that wait to be taken. */
     public long bufferedBytes() {
         return bufferedBytes;
     }
 
-    /** Ends the watch. What is kept is dropped, and answers that are still to come change nothing. */
+    /** Drops the buffered changes. Later replies are ignored. */
     public void close() {
         closed = true;
         buffered.clear();
@@ -199,7 +184,6 @@ public final class ClusterWatch {
         notServed.clear();
     }
 
-    /** Why the watch cannot continue; empty if it can. */
     public Optional<WatchOutcome.NotServed> failure() {
         return failure;
     }

@@ -15,14 +15,14 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * How far a watch has got: for each of its partitions, the last entry of which something was given out, and how many of
- * that entry's changes if not all. Immutable.
+ * The position of a watch: for each partition, the last entry from which a change was delivered and, if the entry was
+ * delivered only in part, the number of its delivered changes. Immutable.
  *
- * <p>The text is URL-safe Base64 of version, form, cluster, partitions, the entries' indices and then their terms, each
- * as the difference from the one before, the positions within entries, and a CRC32C. Long contents are deflated.
+ * <p>The text is URL-safe Base64 of a version byte, a compression byte, the body (deflated if it is long), and
+ * the CRC32C of all these.
  */
 public final class WatchPosition {
-    /** The length of the longest text that is read. */
+    /** The maximum length that {@link #parse} accepts. */
     public static final int MAX_TEXT_CHARS = 14_000;
 
     private static final int VERSION = 1;
@@ -46,34 +46,29 @@ public final class WatchPosition {
         this.items = items;
     }
 
-    /** The position of a watch whose partitions have not said yet where they begin. */
+    /** Returns the position of a watch whose partitions have not yet reported their start positions. */
     static WatchPosition unknown(WatchScope scope) {
         long[] indices = new long[scope.count()];
         Arrays.fill(indices, UNKNOWN);
         return new WatchPosition(scope, indices, new long[scope.count()], new int[scope.count()]);
     }
 
-    /** The partitions that the position covers. */
     public WatchScope scope() {
         return scope;
     }
 
-    /** The last entry of the partition of which something was seen; empty if that is not known. */
+    /** Returns the partition's last entry that was at least partly delivered, or empty if it is not yet known. */
     public Optional<Revision> after(int partition) {
         int at = partition - scope.first();
         return indices[at] == UNKNOWN ? Optional.empty() : Optional.of(new Revision(terms[at], indices[at]));
     }
 
-    /** How many changes of that entry were seen; 0 for all. */
+    /** Returns how many changes of that entry were delivered; 0 means all. */
     int items(int partition) {
         return items[partition - scope.first()];
     }
 
-    /**
-     * This position, with one partition seen up to that entry.
-     *
-     * @param deliveredItems how many of the entry's changes were seen; 0 for all
-     */
+    /** Returns this position with one partition advanced to the entry, with items as in {@link #items}. */
     WatchPosition with(int partition, Revision entry, int deliveredItems) {
         int at = partition - scope.first();
         long[] newIndices = indices.clone();
@@ -85,7 +80,7 @@ public final class WatchPosition {
         return new WatchPosition(scope, newIndices, newTerms, newItems);
     }
 
-    /** The text that a client gives back to continue from here. */
+    /** Returns the token with which a client resumes from this position. */
     public String text() {
         byte[] body = body();
         boolean isLong = body.length >= DEFLATE_FROM_BYTES;
@@ -136,7 +131,7 @@ public final class WatchPosition {
         return numbers;
     }
 
-    /** The position that the text stands for; empty if it is not one. */
+    /** Parses the result of {@link #text}. Returns empty if the text is malformed. */
     public static Optional<WatchPosition> parse(String text) {
         if (text.length() > MAX_TEXT_CHARS) {
             return Optional.empty();
@@ -197,7 +192,7 @@ public final class WatchPosition {
             byte[] target = new byte[MAX_BODY_BYTES];
             int length = inflater.inflate(target);
             if (!inflater.finished()) {
-                throw new DataFormatException("longer than any position");
+                throw new DataFormatException("position is too long");
             }
             return Arrays.copyOf(target, length);
         }

@@ -6,12 +6,9 @@ import java.util.OptionalInt;
 import java.util.UUID;
 
 /**
- * The partitions that a watch covers.
+ * The partitions that a watch covers: {@code count} partitions from {@code first} on.
  *
- * @param cluster the cluster's UUID
- * @param partitions how many the cluster has
- * @param first the first one watched
- * @param count how many are watched
+ * @param partitions the number of partitions in the cluster
  */
 public record WatchScope(UUID cluster, int partitions, int first, int count) {
     public WatchScope {
@@ -21,7 +18,7 @@ public record WatchScope(UUID cluster, int partitions, int first, int count) {
         }
     }
 
-    /** All partitions that may have a key with the prefix. */
+    /** Returns the scope of all partitions that can hold a key with the prefix. */
     public static WatchScope of(UUID cluster, int partitions, Bytes prefix) {
         OptionalInt only = new Partitioning(partitions).ofAll(prefix);
         return only.isPresent()

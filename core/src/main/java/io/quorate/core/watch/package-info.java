@@ -1,4 +1,4 @@
-/** Watches over many partitions, put together from the changes of each, and the positions from which they continue. */
+/** Watches across partitions, and the positions from which they resume. */
 @NullMarked
 package io.quorate.core.watch;
 

@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Reads what a {@link ByteWriter} wrote.
+ * Reads the primitives that {@link ByteWriter} writes.
  *
- * <p>If the bytes are damaged it throws {@link MalformedException} and nothing else. It allocates nothing for a length
- * or a count before it has checked that this many bytes are there. Not thread-safe.
+ * <p>Malformed input causes a {@link MalformedException} and no other exception. Lengths and counts are checked against
+ * the remaining input before anything is allocated. Not thread-safe.
  */
 public final class ByteReader {
     private static final int UUID_BYTES = 16;
@@ -20,44 +20,39 @@ public final class ByteReader {
 
     private final ByteBuffer buffer;
 
-    /** Reads the bytes from the first to the last. */
     public ByteReader(Bytes bytes) {
         this.buffer = bytes.asBuffer();
     }
 
-    /** Reads from the buffer's position to its limit, and leaves the buffer's own position as it is. */
+    /** Reads from the buffer's position to its limit without moving that position. */
     public ByteReader(ByteBuffer buffer) {
         this.buffer = buffer.slice();
     }
 
-    /** One byte, 0 to 255. */
     public int u8() {
         require(1);
         return buffer.get() & 0xFF;
     }
 
-    /** One byte that is 0 or 1. */
     public boolean flag() {
         int value = u8();
         if (value > 1) {
-            throw malformed("a flag of " + value);
+            throw malformed("invalid flag " + value);
         }
         return value == 1;
     }
 
-    /** Four bytes. */
     public int fixed32() {
         require(Integer.BYTES);
         return buffer.getInt();
     }
 
-    /** Eight bytes. */
     public long fixed64() {
         require(Long.BYTES);
         return buffer.getLong();
     }
 
-    /** An unsigned LEB128 number of 64 bits in its shortest form. */
+    /** Reads an unsigned 64-bit LEB128 number, which must be in its shortest form. */
     public long varint() {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
@@ -70,56 +65,52 @@ public final class ByteReader {
                 return value;
             }
         }
-        throw malformed("a number in a form that is never written");
+        throw malformed("overlong varint");
     }
 
-    /** A number written with {@link ByteWriter#zigzag}. */
     public long zigzag() {
         long value = varint();
         return (value >>> 1) ^ -(value & 1);
     }
 
-    /** A number of 32 bits written with {@link ByteWriter#zigzag}. */
     public int zigzagInt() {
         long value = zigzag();
         if (value != (int) value) {
-            throw malformed("the number " + value + " is too large here");
+            throw malformed("number " + value + " is out of range");
         }
         return (int) value;
     }
 
-    /** A number from 0 to {@link Long#MAX_VALUE}. */
     public long nonNegative() {
         return notNegative(varint());
     }
 
-    /** A number from 0 to {@link Long#MAX_VALUE} that was written with {@link ByteWriter#below}. */
+    /** Reads a non-negative number written by {@link ByteWriter#below}. */
     public long below(long upper) {
         return notNegative(upper - zigzag());
     }
 
-    /** A number from 0 to {@link Integer#MAX_VALUE}. */
     public int nonNegativeInt() {
         long value = varint();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw malformed("the number " + Long.toUnsignedString(value) + " is too large here");
+            throw malformed("number " + Long.toUnsignedString(value) + " is out of range");
         }
         return (int) value;
     }
 
-    /** The number of elements that follow. Each has at least {@code minBytesEach} bytes, which is at least 1. */
+    /** Reads the number of elements that follow, each of which takes at least {@code minBytesEach} (≥ 1) bytes. */
     public int count(int max, int minBytesEach) {
         long count = varint();
         if (count < 0 || count > max) {
-            throw malformed("a count of " + Long.toUnsignedString(count) + ", at most " + max + " are allowed");
+            throw malformed("count " + Long.toUnsignedString(count) + " exceeds the limit of " + max);
         }
         if (count * minBytesEach > buffer.remaining()) {
-            throw malformed("a count of " + count + " with " + buffer.remaining() + " bytes left");
+            throw malformed("count " + count + " with only " + buffer.remaining() + " bytes left");
         }
         return (int) count;
     }
 
-    /** A count, then that many elements as {@code element} reads them, each of at least {@code minBytesEach} bytes. */
+    /** Reads a count, then that many elements. */
     public <T> List<T> list(int max, int minBytesEach, Function<ByteReader, T> element) {
         int count = count(max, minBytesEach);
         List<T> elements = new ArrayList<>(count);
@@ -129,95 +120,80 @@ public final class ByteReader {
         return elements;
     }
 
-    /** A length, then that many bytes. */
     public Bytes bytes(int max) {
         return Bytes.wrap(array(max));
     }
 
-    /** A length, then that many bytes of well-formed UTF-8. */
     public String text(int maxBytes) {
         byte[] array = array(maxBytes);
         if (array.length == 0) {
             return "";
         }
         String text = new String(array, StandardCharsets.UTF_8);
-        // Decoding replaces what is not well-formed. The strict decoder is slower, and asked only if that may have
-        // happened.
+        // Lenient decoding replaces invalid bytes. The slower strict decoder runs only if that may have happened.
         if (text.indexOf(REPLACEMENT) >= 0 && Bytes.wrap(array).asUtf8().isEmpty()) {
-            throw malformed("a text that is not UTF-8");
+            throw malformed("invalid UTF-8");
         }
         return text;
     }
 
-    /** Sixteen bytes. */
     public UUID uuid() {
         require(UUID_BYTES);
         return new UUID(buffer.getLong(), buffer.getLong());
     }
 
-    /**
-     * The format version at the beginning of an encoding.
-     *
-     * @param what is encoded, for the message
-     * @param known the only version that the caller reads
-     */
     public void version(String what, int known) {
         version(what, known, known);
     }
 
     /**
-     * The format version at the beginning of an encoding.
+     * Reads a format version byte and checks that it is from {@code first} to {@code last}.
      *
-     * @param what is encoded, for the message
-     * @param first the oldest version that the caller reads
-     * @param last the newest one
+     * @param what names the format in the error message
      */
     public int version(String what, int first, int last) {
         int version = u8();
         if (version < first || version > last) {
             throw new MalformedException(
-                    what + " has the unknown format version " + version + "; this release reads version " + last);
+                    what + " has unknown format version " + version + "; this release reads version " + last);
         }
         return version;
     }
 
-    /** How many bytes have been read. */
     int position() {
         return buffer.position();
     }
 
-    /** A copy of what has been read from that position on. */
+    /** Returns a copy of the bytes read since that position. */
     Bytes since(int position) {
         byte[] array = new byte[buffer.position() - position];
         buffer.get(position, array);
         return Bytes.wrap(array);
     }
 
-    /** How many bytes are left. */
     public int remaining() {
         return buffer.remaining();
     }
 
-    /** Checks that nothing is left. */
+    /** Checks that the input is exhausted. */
     public void end() {
         if (buffer.hasRemaining()) {
-            throw malformed(buffer.remaining() + " bytes too many");
+            throw malformed(buffer.remaining() + " trailing bytes");
         }
     }
 
-    /** The exception to throw for damage found here. */
+    /** Returns an exception that reports the current position. */
     public MalformedException malformed(String what) {
-        return new MalformedException("at byte " + buffer.position() + " of " + buffer.limit() + ": " + what);
+        return new MalformedException(what + " at byte " + buffer.position() + " of " + buffer.limit());
     }
 
-    /** The exception to throw for an unknown code. */
     public MalformedException unknown(String what, int code) {
-        return malformed("the unknown " + what + " " + code);
+        return malformed("unknown " + what + " " + code);
     }
 
     private long notNegative(long value) {
         if (value < 0) {
-            throw malformed("a negative number where none is allowed");
+            throw malformed("unexpected negative number");
         }
         return value;
     }
@@ -231,7 +207,7 @@ public final class ByteReader {
 
     private void require(int bytes) {
         if (buffer.remaining() < bytes) {
-            throw malformed("cut off: " + bytes + " more bytes are needed");
+            throw malformed("truncated input (" + bytes + " more bytes needed)");
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
- * A buffer for encodings, which grows as needed up to a limit.
+ * A growable, size-limited buffer for encoding. Fixed-width numbers are big-endian.
  *
- * <p>Numbers of fixed width are big-endian. A write beyond the limit throws {@link IllegalStateException}, an argument
- * out of bounds {@link IllegalArgumentException}; both are bugs of the caller. Not thread-safe.
+ * <p>Writing beyond the limit throws {@link IllegalStateException}, and an out-of-range argument throws {@link
+ * IllegalArgumentException}; both indicate a bug in the caller. Not thread-safe.
  */
 public final class ByteWriter {
     /** {@link #clear} frees a buffer that has grown beyond this. */
@@ -29,57 +29,50 @@ public final class ByteWriter {
     private byte[] buffer;
     private int size;
 
-    /** An empty writer that takes up to {@link WireLimits#MAX_ENCODED_BYTES}. */
+    /** Creates a writer limited to {@link WireLimits#MAX_ENCODED_BYTES}. */
     public ByteWriter() {
         this(INITIAL_BYTES, WireLimits.MAX_ENCODED_BYTES);
     }
 
-    /**
-     * @param initialBytes how much is allocated at first
-     * @param maxBytes the most that can be written
-     */
     public ByteWriter(int initialBytes, int maxBytes) {
         if (initialBytes < 0 || maxBytes < 0) {
-            throw new IllegalArgumentException("a negative size: " + initialBytes + ", " + maxBytes);
+            throw new IllegalArgumentException("negative size: " + initialBytes + ", " + maxBytes);
         }
         this.maxBytes = maxBytes;
         this.buffer = new byte[Math.min(initialBytes, maxBytes)];
     }
 
-    /** One byte: the lowest eight bits. */
+    /** Writes the lowest eight bits. */
     public void u8(int value) {
         reserve(1);
         buffer[size++] = (byte) value;
     }
 
-    /** One byte, 1 for true. */
+    /** Writes one byte, 0 or 1. */
     public void flag(boolean value) {
         u8(value ? 1 : 0);
     }
 
-    /** Four bytes. */
     public void fixed32(int value) {
         reserve(Integer.BYTES);
         INT.set(buffer, size, value);
         size += Integer.BYTES;
     }
 
-    /** Eight bytes. */
     public void fixed64(long value) {
         reserve(Long.BYTES);
         LONG.set(buffer, size, value);
         size += Long.BYTES;
     }
 
-    /** Overwrites four bytes that were already written at {@code position}. */
     public void fixed32At(int position, int value) {
         if (position < 0 || position > size - Integer.BYTES) {
-            throw new IllegalArgumentException("four bytes at " + position + " of " + size);
+            throw new IllegalArgumentException("position " + position + " is out of range for " + size + " bytes");
         }
         INT.set(buffer, position, value);
     }
 
-    /** Seven bits a byte, lowest first (unsigned LEB128): 1 to 10 bytes, few for small numbers. */
+    /** Writes unsigned LEB128: seven bits per byte, lowest first, in 1 to 10 bytes. */
     public void varint(long value) {
         if ((value & ~0x7FL) == 0) {
             u8((int) value);
@@ -96,36 +89,36 @@ public final class ByteWriter {
         size = at;
     }
 
-    /** A varint that is short for numbers near 0 on both sides. */
+    /** Writes a signed number as a varint that is short near zero. */
     public void zigzag(long value) {
         varint((value << 1) ^ (value >> 63));
     }
 
-    /** A varint of a number that is never negative. */
+    /** Writes a varint and rejects negative values. */
     public void nonNegative(long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("a negative number where none is allowed: " + value);
+            throw new IllegalArgumentException("unexpected negative number " + value);
         }
         varint(value);
     }
 
-    /** How far a number that is never negative is below another one; short if they are close. */
+    /** Writes a non-negative value as the zigzag of {@code upper - value}, which is short if the two are close. */
     public void below(long upper, long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("a negative number where none is allowed: " + value);
+            throw new IllegalArgumentException("unexpected negative number " + value);
         }
         zigzag(upper - value);
     }
 
-    /** The number of elements that follow. */
+    /** Writes the number of elements that follow as a varint. */
     public void count(int count, int max) {
         if (count < 0 || count > max) {
-            throw new IllegalArgumentException(count + " where at most " + max + " are allowed");
+            throw new IllegalArgumentException(count + " exceeds the limit of " + max);
         }
         varint(count);
     }
 
-    /** A count, then each element as {@code element} writes it. */
+    /** Writes the count, then each element. */
     public <T> void list(Collection<T> elements, int max, BiConsumer<ByteWriter, T> element) {
         count(elements.size(), max);
         for (T each : elements) {
@@ -133,20 +126,20 @@ public final class ByteWriter {
         }
     }
 
-    /** The length, then the bytes. */
+    /** Writes the length, then the bytes. */
     public void bytes(Bytes bytes, int max) {
         count(bytes.length(), max);
         raw(bytes);
     }
 
-    /** The bytes without their length. */
+    /** Writes the bytes without a length. */
     public void raw(Bytes bytes) {
         reserve(bytes.length());
         bytes.copyTo(buffer, size);
         size += bytes.length();
     }
 
-    /** The length in bytes, then the text in UTF-8; what UTF-8 cannot hold becomes a question mark. */
+    /** Writes the length in bytes, then the text in UTF-8. An unpaired surrogate becomes a question mark. */
     public void text(String text, int maxBytes) {
         int start = size;
         int length = text.length();
@@ -163,26 +156,22 @@ public final class ByteWriter {
         }
     }
 
-    /** Sixteen bytes. */
     public void uuid(UUID uuid) {
         fixed64(uuid.getMostSignificantBits());
         fixed64(uuid.getLeastSignificantBits());
     }
 
-    /** How many bytes have been written. */
     public int size() {
         return size;
     }
 
-    /** Discards what was written after the first {@code size} bytes. */
     public void truncate(int size) {
         if (size < 0 || size > this.size) {
-            throw new IllegalArgumentException("cannot cut " + this.size + " bytes to " + size);
+            throw new IllegalArgumentException("cannot truncate " + this.size + " bytes to " + size);
         }
         this.size = size;
     }
 
-    /** Discards everything, so that the writer can be used again. */
     public void clear() {
         size = 0;
         if (buffer.length > RETAINED_BYTES) {
@@ -190,32 +179,29 @@ public final class ByteWriter {
         }
     }
 
-    /** A copy of what was written. */
+    /** Returns a copy of the written bytes. */
     public Bytes toBytes() {
         return Bytes.copyOf(buffer, 0, size);
     }
 
-    /** What was written, without a copy if it fills the buffer exactly. The writer must not be used afterwards. */
+    /** Returns the written bytes, without copying if they fill the buffer. The writer must not be used afterwards. */
     public Bytes finish() {
         return size == buffer.length ? Bytes.wrap(buffer) : toBytes();
     }
 
-    /** A copy of what was written from that position on. */
     Bytes toBytes(int from) {
         return Bytes.copyOf(buffer, from, size - from);
     }
 
-    /** A copy of what was written. */
     public byte[] toArray() {
         return Arrays.copyOf(buffer, size);
     }
 
-    /** What was written, read-only and without a copy. It is valid until the next call that writes or clears. */
+    /** Returns a read-only view of the written bytes, valid until the next write or {@link #clear}. */
     public ByteBuffer asBuffer() {
         return ByteBuffer.wrap(buffer, 0, size).asReadOnlyBuffer();
     }
 
-    /** Copies what was written to the buffer's position. */
     public void putTo(ByteBuffer target) {
         target.put(buffer, 0, size);
     }
@@ -233,7 +219,7 @@ public final class ByteWriter {
     private void grow(int bytes) {
         if (bytes > maxBytes - size) {
             throw new IllegalStateException(
-                    "an encoding of " + ((long) size + bytes) + " bytes, where " + maxBytes + " are allowed");
+                    "encoding of " + ((long) size + bytes) + " bytes exceeds the limit of " + maxBytes);
         }
         long doubled = Math.max(2L * buffer.length, INITIAL_BYTES);
         buffer = Arrays.copyOf(buffer, (int) Math.min(maxBytes, Math.max(doubled, (long) size + bytes)));

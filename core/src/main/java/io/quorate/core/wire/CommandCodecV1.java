@@ -16,7 +16,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The forms of clients' writes: commands with their conditions and lifetimes, and the names that make them repeatable.
+ * Encodes client writes. This is on the hot path, so it is written by hand.
+ * <pre>
+ * write       = (command | MULTI count command...) idempotency
+ * command     = kind:u8 key condition body
+ * body        = PUT: value ttl | ADD: zigzag | EXPIRE: ttl | REPLICATE: time:zigzag origin:text value | others: empty
+ * condition   = kind:u8, then for ANY_OF and NONE_OF: count revision...
+ * ttl         = kind:u8, then for FOR and UNTIL: millis
+ * idempotency = NOT_IDEMPOTENT | IDEMPOTENCY_KEY id:bytes fingerprint:fixed64
+ *             | SESSION_SEQUENCE partition opened:revision lowest (sequence - lowest) fingerprint:fixed64
+ * </pre>
  */
 public final class CommandCodecV1 {
     private static final int PUT = 1;
@@ -49,14 +58,13 @@ public final class CommandCodecV1 {
 
     private CommandCodecV1() {}
 
-    /** The encoding of a write's commands. Equal commands have equal encodings. */
+    /** Encodes the commands of a write. Equal commands have equal encodings. */
     public static Bytes encode(List<Command> commands) {
         ByteWriter writer = new ByteWriter();
         write(writer, commands);
         return writer.toBytes();
     }
 
-    /** The encoding of a write of one command. */
     public static Bytes encode(Command command) {
         return encode(List.of(command));
     }
@@ -99,11 +107,11 @@ public final class CommandCodecV1 {
             case NOT_IDEMPOTENT -> Optional.empty();
             case IDEMPOTENCY_KEY -> Optional.of(readIdempotencyKey(reader));
             case SESSION_SEQUENCE -> Optional.of(readSessionSequence(reader));
-            default -> throw reader.unknown("kind of name", kind);
+            default -> throw reader.unknown("idempotency kind", kind);
         };
         boolean isPartitionWide = commands.stream().anyMatch(WriteRequest::isOfWholePartition);
         if (isPartitionWide && (commands.size() > 1 || name.isPresent())) {
-            throw reader.malformed("a command for a whole partition that is not alone in its write");
+            throw reader.malformed("partition-wide command in a multi-command or idempotent write");
         }
         return new WriteRequest(commands, name);
     }
@@ -114,7 +122,7 @@ public final class CommandCodecV1 {
         long lowest = reader.nonNegative();
         long sequence = lowest + reader.nonNegative();
         if (partition >= Limits.MAX_PARTITIONS || !SessionSequence.isValid(sequence, lowest)) {
-            throw reader.malformed("a write of number " + sequence + " in a session of partition " + partition);
+            throw reader.malformed("invalid session write (sequence " + sequence + ", partition " + partition + ")");
         }
         return new SessionSequence(new Session(partition, opened), sequence, lowest, reader.fixed64());
     }
@@ -122,7 +130,7 @@ public final class CommandCodecV1 {
     private static IdempotencyKey readIdempotencyKey(ByteReader reader) {
         Bytes id = reader.bytes(IdempotencyKey.ID_BYTES);
         if (id.length() != IdempotencyKey.ID_BYTES) {
-            throw reader.malformed("an id of " + id.length() + " bytes");
+            throw reader.malformed("invalid ID length " + id.length());
         }
         return new IdempotencyKey(id, reader.fixed64());
     }
@@ -168,7 +176,7 @@ public final class CommandCodecV1 {
         }
         int count = reader.count(WriteRequest.MAX_COMMANDS, MIN_COMMAND_BYTES);
         if (count < 2) {
-            throw reader.malformed("a list of " + count + " commands");
+            throw reader.malformed("invalid command count " + count);
         }
         List<Command> commands = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -192,7 +200,7 @@ public final class CommandCodecV1 {
             case GET -> new Command.Get(key, condition);
             case OPEN_SESSION -> new Command.OpenSession(key);
             case CLEAR -> new Command.Clear(key);
-            default -> throw reader.unknown("kind of command", kind);
+            default -> throw reader.unknown("command kind", kind);
         };
     }
 
@@ -226,7 +234,7 @@ public final class CommandCodecV1 {
             case ABSENT -> new Condition.Absent();
             case ANY_OF -> new Condition.AnyOf(readRevisions(reader));
             case NONE_OF -> new Condition.NoneOf(readRevisions(reader));
-            default -> throw reader.unknown("kind of condition", kind);
+            default -> throw reader.unknown("condition kind", kind);
         };
     }
 
@@ -261,13 +269,13 @@ public final class CommandCodecV1 {
             case KEEP -> new Lifetime.Keep();
             case FOR -> new Lifetime.For(checked(reader, reader.nonNegative(), 1, Lifetime.MAX_MILLIS));
             case UNTIL -> new Lifetime.Until(checked(reader, reader.nonNegative(), 0, io.quorate.api.Record.NEVER - 1));
-            default -> throw reader.unknown("kind of lifetime", kind);
+            default -> throw reader.unknown("TTL kind", kind);
         };
     }
 
     private static long checked(ByteReader reader, long number, long min, long max) {
         if (number < min || number > max) {
-            throw reader.malformed("a lifetime of " + number);
+            throw reader.malformed("invalid TTL " + number);
         }
         return number;
     }

@@ -12,14 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The form of an entry, the same in the log and in an append.
+ * Encodes a log entry, identically in the shared log and in an append. This is on the hot path, so it is written by
+ * hand.
+ * <pre>
+ * entry  = term index (term - previousTerm):zigzag logTime:zigzag (index - commitIndex):zigzag count change...
+ * change = PUT key body | DELETE key | EXPIRE space:u8 key | RECORD_OUTCOME id:bytes body | RENEW_SESSION id:bytes body
+ *        | CHECKSUM comparison | BARRIER | TIME | CLEAR
+ * </pre>
  *
- * <p>It has term, index, the previous term and commit index as distances from these two, log time, and changes. A put
- * leaves out its record's revision, which is the entry's (term, index), and has its modified time as the distance from
- * log time. From feature level 4 on, a clock offset other than zero precedes the changes and is counted as one of them.
+ * <p>A body is a {@linkplain RecordCodecV1 record} without its version and revision, and with its modification time
+ * relative to log time. From feature level 4 on, a non-zero clock offset precedes the changes as {@code CLOCK_OFFSET
+ * zigzag} and is included in the count.
  */
 public final class EntryCodecV1 {
-    /** The length of the shortest entry, in bytes. */
     static final int MIN_BYTES = 6;
 
     private static final int PUT = 1;
@@ -39,12 +44,12 @@ public final class EntryCodecV1 {
     private static final int MAX_CHANGE_BYTES = 5 * MAX_VARINT_BYTES;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
-    /** An entry keeps an encoding of up to this many bytes; a longer one is made as quickly as it is copied. */
+    /** Longer encodings are not cached, because encoding them again is as fast as copying them. */
     private static final int MAX_CACHED_BYTES = 4 << 10;
 
     private EntryCodecV1() {}
 
-    /** At least the length of the entry's encoding, and not much more; for batches that must stay below a limit. */
+    /** Returns a tight upper bound of the entry's encoded length, for batches that must stay below a limit. */
     public static long upperBoundBytes(Entry entry) {
         Bytes cached = entry.encoding();
         if (cached != null) {
@@ -66,7 +71,6 @@ public final class EntryCodecV1 {
         return bytes;
     }
 
-    /** Appends the entry's encoding, which marks its own end. */
     public static void write(ByteWriter writer, Entry entry) {
         Bytes cached = entry.encoding();
         if (cached != null) {
@@ -98,7 +102,6 @@ public final class EntryCodecV1 {
         }
     }
 
-    /** Reads one encoding and leaves what follows it. Throws {@link MalformedException}. */
     public static Entry read(ByteReader reader) {
         int start = reader.position();
         Entry entry = readFields(reader);
@@ -173,7 +176,7 @@ public final class EntryCodecV1 {
     private static Bytes readId(ByteReader reader) {
         Bytes id = reader.bytes(IdempotencyIds.MAX_BYTES);
         if (!IdempotencyIds.isValid(id)) {
-            throw reader.malformed("an id of " + id.length() + " bytes");
+            throw reader.malformed("invalid ID length " + id.length());
         }
         return id;
     }
@@ -192,7 +195,7 @@ public final class EntryCodecV1 {
             case BARRIER -> new Change.Barrier();
             case CLEAR -> new Change.Clear();
             case CHECKSUM -> new Change.Checksum(reader.varint());
-            default -> throw reader.unknown("kind of change", kind);
+            default -> throw reader.unknown("change kind", kind);
         };
     }
 
@@ -200,7 +203,7 @@ public final class EntryCodecV1 {
         Revision revision = record.revision();
         if (revision.term() != entry.term() || revision.index() != entry.index()) {
             throw new IllegalArgumentException(
-                    "a record of revision " + revision + " in entry " + entry.term() + "-" + entry.index());
+                    "record with revision " + revision + " in entry " + entry.term() + "-" + entry.index());
         }
     }
 

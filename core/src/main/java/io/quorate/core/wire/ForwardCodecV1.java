@@ -14,7 +14,14 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
 
-/** The forms of forwarded requests with their commands, and of the replies. */
+/**
+ * Encodes forwarded requests and their replies. This is on the hot path, so it is written by hand.
+ * <pre>
+ * request = kind:u8 requestId partition remainingMillis:zigzag mapVersion body
+ * body    = WRITE: write | WRITE_WITH_OPTIONS: acks explain:flag write | READ, READ_LOCAL: key | SCAN: scan | WATCH: watch
+ * reply   = kind:u8 requestId (NOT_LEADER: term | others: outcome)
+ * </pre>
+ */
 final class ForwardCodecV1 {
     private static final int WRITE = 1;
     private static final int READ = 2;
@@ -80,7 +87,7 @@ final class ForwardCodecV1 {
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
             case SCAN -> new ClientRequest.Scan(ScanCodecV1.readRequest(reader, partition));
             case WATCH -> new ClientRequest.Watch(WatchCodecV1.readRequest(reader, partition));
-            default -> throw reader.unknown("kind of forwarded request", kind);
+            default -> throw reader.unknown("forwarded request kind", kind);
         };
     }
 
@@ -130,7 +137,7 @@ final class ForwardCodecV1 {
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
             case SCANNED -> new ClientReply.Scanned(ScanCodecV1.readOutcome(reader));
             case WATCHED -> new ClientReply.Watched(WatchCodecV1.readOutcome(reader));
-            default -> throw reader.unknown("kind of forwarded reply", kind);
+            default -> throw reader.unknown("forwarded reply kind", kind);
         };
     }
 

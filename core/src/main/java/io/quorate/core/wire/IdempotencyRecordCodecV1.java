@@ -5,11 +5,12 @@ import io.quorate.api.Revision;
 import io.quorate.core.log.IdempotencyRecord;
 import java.util.Optional;
 
-/** Version 1 of the form of a remembered outcome: version, fingerprint (8 bytes), flags, revision, command, result. */
+/**
+ * Encodes an {@link IdempotencyRecord}: {@code version:u8 fingerprint:fixed64 flags:u8 revision [item] [result:bytes]}.
+ */
 public final class IdempotencyRecordCodecV1 {
     static final int VERSION = 1;
 
-    /** The length of the longest result that is kept, in bytes. */
     static final int MAX_RESULT_BYTES = WireLimits.MAX_VALUE_BYTES;
 
     private static final int APPLIED = 1;
@@ -20,7 +21,6 @@ public final class IdempotencyRecordCodecV1 {
 
     private IdempotencyRecordCodecV1() {}
 
-    /** The outcome's encoding. */
     public static Bytes encode(IdempotencyRecord outcome) {
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
@@ -37,14 +37,13 @@ public final class IdempotencyRecordCodecV1 {
         return writer.toBytes();
     }
 
-    /** Decodes an outcome. Throws {@link MalformedException}. */
     public static IdempotencyRecord decode(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
-        reader.version("a remembered outcome", VERSION);
+        reader.version("an idempotency record", VERSION);
         long fingerprint = reader.fixed64();
         int flags = reader.u8();
         if ((flags & ~(APPLIED | EXISTED | HAS_RESULT | NOT_AN_INTEGER | HAS_ITEM)) != 0) {
-            throw reader.unknown("flags of a remembered outcome", flags);
+            throw reader.unknown("idempotency record flags", flags);
         }
         Revision revision = OutcomeCodecV1.readRevision(reader);
         int item = (flags & HAS_ITEM) == 0 ? 0 : OutcomeCodecV1.readItem(reader);

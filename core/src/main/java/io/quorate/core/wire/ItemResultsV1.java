@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Version 1 of the form of the results of an atomic write: version, count, then the flags, result and record of each
- * command.
+ * Encodes the per-command results of an atomic write: {@code version:u8 count (flags:u8 [result:bytes] [record])...}.
  */
 public final class ItemResultsV1 {
     static final int VERSION = 1;
@@ -22,14 +21,13 @@ public final class ItemResultsV1 {
 
     private ItemResultsV1() {}
 
-    /** The results of an applied write, in the order of its commands. */
+    /** Returns the results of an applied write, in command order. */
     public static List<ItemResult> of(WriteRequest request, Outcome.Applied applied) {
         return request.isAtomic()
                 ? decode(applied.result().orElseThrow())
                 : List.of(new ItemResult(applied.existed(), applied.result()));
     }
 
-    /** The encoding of the results, in the order of their commands. */
     public static Bytes encode(List<ItemResult> results) {
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
@@ -44,7 +42,6 @@ public final class ItemResultsV1 {
         return writer.toBytes();
     }
 
-    /** Decodes the results. Throws {@link MalformedException}. */
     public static List<ItemResult> decode(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
         reader.version("results of an atomic write", VERSION);
@@ -53,7 +50,7 @@ public final class ItemResultsV1 {
         for (int i = 0; i < count; i++) {
             int flags = reader.u8();
             if ((flags & ~(EXISTED | HAS_RESULT | HAS_RECORD)) != 0) {
-                throw reader.unknown("flags of a result", flags);
+                throw reader.unknown("result flags", flags);
             }
             Optional<Bytes> result = (flags & HAS_RESULT) == 0
                     ? Optional.empty()

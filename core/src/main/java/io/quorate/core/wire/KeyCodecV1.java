@@ -3,16 +3,15 @@ package io.quorate.core.wire;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 
-/** The form of a key: its length and its bytes. */
+/** Encodes a key (its length, then at least one byte) and a key space (its code, one byte). */
 final class KeyCodecV1 {
-    /** The length of the shortest encoded key, in bytes. */
     static final int MIN_BYTES = 2;
 
     private KeyCodecV1() {}
 
     static void write(ByteWriter writer, Bytes key) {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("an empty key");
+            throw new IllegalArgumentException("empty key");
         }
         writer.bytes(key, Limits.MAX_KEY_BYTES);
     }
@@ -20,7 +19,7 @@ final class KeyCodecV1 {
     static Bytes read(ByteReader reader) {
         Bytes key = reader.bytes(Limits.MAX_KEY_BYTES);
         if (key.isEmpty()) {
-            throw reader.malformed("an empty key");
+            throw reader.malformed("empty key");
         }
         return key;
     }

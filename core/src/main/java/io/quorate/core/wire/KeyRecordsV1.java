@@ -6,12 +6,7 @@ import io.quorate.core.log.Space;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/**
- * Version 1 of the form of a piece of a snapshot: keys with their records.
- *
- * <p>It has the version, the number of pairs (four bytes), and for each pair the space's code, the key, and the record
- * as {@link RecordCodecV1} writes it.
- */
+/** Encodes a snapshot chunk: {@code version:u8 count:fixed32 (space:u8 key record)...}. */
 public final class KeyRecordsV1 {
     static final int VERSION = 1;
 
@@ -20,23 +15,21 @@ public final class KeyRecordsV1 {
 
     private KeyRecordsV1() {}
 
-    /** A key with its record. */
     public record KeyRecord(Space space, Bytes key, Record record) {}
 
-    /** Fills one piece after another. Not thread-safe. */
+    /** Builds consecutive chunks. Not thread-safe. */
     public static final class Packer {
         private final ByteWriter writer = new ByteWriter();
         private int count;
 
-        /** A packer whose piece is empty. */
         public Packer() {
             clear();
         }
 
         /**
-         * Adds the pair if the piece then has at most {@code maxBytes}, or if it is the first of the piece.
+         * Adds the record if the chunk is empty or stays within {@code maxBytes}.
          *
-         * @return whether it was added; if not, {@link #finishChunk} the piece and add the pair to the next one
+         * @return whether it was added; if not, call {@link #finishChunk} and add it again
          */
         public boolean add(Space space, Bytes key, Record record, int maxBytes) {
             int before = writer.size();
@@ -55,12 +48,11 @@ public final class KeyRecordsV1 {
             return true;
         }
 
-        /** Whether the piece has no pair. */
         public boolean isEmpty() {
             return count == 0;
         }
 
-        /** Returns the piece and begins an empty one. */
+        /** Returns the chunk and starts an empty one. */
         public Bytes finishChunk() {
             writer.fixed32At(COUNT_AT, count);
             Bytes chunk = writer.toBytes();
@@ -77,8 +69,8 @@ public final class KeyRecordsV1 {
     }
 
     /**
-     * The pairs of a piece in the order in which they were added, each decoded when it is asked for. This method and
-     * {@code next} throw {@link MalformedException}. Bytes after the last pair are reported together with that pair.
+     * Decodes a chunk lazily, in insertion order. Both this method and {@code next} throw {@link MalformedException}.
+     * Trailing bytes are detected when the last record is read.
      */
     public static Iterator<KeyRecord> read(Bytes chunk) {
         return new Pairs(chunk);
@@ -90,10 +82,10 @@ public final class KeyRecordsV1 {
 
         Pairs(Bytes chunk) {
             reader = new ByteReader(chunk);
-            reader.version("a piece of a snapshot", VERSION);
+            reader.version("a snapshot chunk", VERSION);
             left = reader.fixed32();
             if (left < 0 || (long) left * MIN_PAIR_BYTES > reader.remaining()) {
-                throw reader.malformed("a count of " + left + " with " + reader.remaining() + " bytes left");
+                throw reader.malformed("count " + left + " with only " + reader.remaining() + " bytes left");
             }
             endIfLast();
         }
@@ -106,7 +98,7 @@ public final class KeyRecordsV1 {
         @Override
         public KeyRecord next() {
             if (left == 0) {
-                throw new NoSuchElementException("the piece has no further pair");
+                throw new NoSuchElementException("no more records in the chunk");
             }
             KeyRecord pair =
                     new KeyRecord(SpaceCodecV1.read(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));

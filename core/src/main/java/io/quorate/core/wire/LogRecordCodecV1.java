@@ -6,10 +6,12 @@ import io.quorate.core.log.LogRecord;
 import java.nio.ByteBuffer;
 
 /**
- * Version 1 of the form of a {@link LogRecord} in the shared log: version, kind, partition, then the fields of the
- * kind.
- *
- * <p>It has no checksum, because the blocks of the log have one. Thread-safe.
+ * Encodes a {@link LogRecord} of the shared log. This is on the hot path, so it is written by hand. Thread-safe.
+ * <pre>
+ * logRecord = version:u8 kind:u8 partition body
+ * body      = ENTRY_WRITTEN: entry | TERM_RAISED: term | REPLICA_CREATED, REPLICA_DROPPED: term generation
+ *           | BASE_SET: generation position
+ * </pre>
  */
 public final class LogRecordCodecV1 {
     static final int VERSION = 1;
@@ -23,14 +25,12 @@ public final class LogRecordCodecV1 {
 
     private LogRecordCodecV1() {}
 
-    /** The record's encoding. */
     public static Bytes encode(LogRecord record) {
         ByteWriter writer = new ByteWriter(expectedBytes(record), WireLimits.MAX_ENCODED_BYTES);
         write(writer, record);
         return writer.toBytes();
     }
 
-    /** Appends the record's encoding. */
     public static void write(ByteWriter writer, LogRecord record) {
         writer.u8(VERSION);
         switch (record) {
@@ -60,18 +60,17 @@ public final class LogRecordCodecV1 {
         }
     }
 
-    /** Decodes a record. Throws {@link MalformedException}. */
     public static LogRecord decode(Bytes encoded) {
         return decode(new ByteReader(encoded));
     }
 
-    /** Decodes the record that the buffer holds from its position to its limit. Throws {@link MalformedException}. */
+    /** Decodes the bytes from the buffer's position to its limit. */
     public static LogRecord decode(ByteBuffer encoded) {
         return decode(new ByteReader(encoded));
     }
 
     private static LogRecord decode(ByteReader reader) {
-        reader.version("a record of the log", VERSION);
+        reader.version("a log record", VERSION);
         int kind = reader.u8();
         int partition = ClusterCodecV1.readPartition(reader);
         LogRecord record = switch (kind) {
@@ -82,7 +81,7 @@ public final class LogRecordCodecV1 {
             case REPLICA_DROPPED ->
                 new LogRecord.ReplicaDropped(partition, reader.nonNegative(), reader.nonNegativeInt());
             case BASE_SET -> readBase(reader, partition);
-            default -> throw reader.unknown("kind of log record", kind);
+            default -> throw reader.unknown("log record kind", kind);
         };
         reader.end();
         return record;

@@ -7,7 +7,14 @@ import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
 import java.util.Optional;
 
-/** The form of a write's outcome. A problem is written as its type, which never changes. */
+/**
+ * Encodes the outcome of a write. This is on the hot path, so it is written by hand.
+ * <pre>
+ * outcome = (APPLIED | EXPLAINED) revision existed:flag acks replicas quorum flag [result:bytes] [explanation]
+ *         | CONDITION_FAILED revision | ITEM_FAILED revision item
+ *         | NOT_APPLIED problemType:text detail:text | (UNKNOWN | FORGOTTEN) detail:text
+ * </pre>
+ */
 final class OutcomeCodecV1 {
     private static final int APPLIED = 1;
     private static final int CONDITION_FAILED = 2;
@@ -61,7 +68,7 @@ final class OutcomeCodecV1 {
             case NOT_APPLIED -> new Outcome.NotApplied(readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
             case UNKNOWN -> new Outcome.Unknown(reader.text(WireLimits.MAX_TEXT_BYTES));
             case FORGOTTEN -> new Outcome.Unknown(reader.text(WireLimits.MAX_TEXT_BYTES), true);
-            default -> throw reader.unknown("kind of outcome", kind);
+            default -> throw reader.unknown("outcome kind", kind);
         };
     }
 
@@ -85,14 +92,14 @@ final class OutcomeCodecV1 {
                 return problem;
             }
         }
-        throw reader.malformed("the unknown problem " + type);
+        throw reader.malformed("unknown problem type " + type);
     }
 
-    /** The number of a command in a write, but not that of the first. */
+    /** Reads the index of a command in a write. Index 0 is never written. */
     static int readItem(ByteReader reader) {
         int item = reader.nonNegativeInt();
         if (item < 1 || item >= WriteRequest.MAX_COMMANDS) {
-            throw reader.malformed("a command number " + item);
+            throw reader.malformed("invalid command index " + item);
         }
         return item;
     }

@@ -5,7 +5,13 @@ import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 
-/** The form of a read's outcome. */
+/**
+ * Encodes the outcome of a read. This is on the hot path, so it is written by hand.
+ * <pre>
+ * outcome = FOUND record served | MISSING served | NOT_SERVED problemType:text detail:text
+ * served  = worker:text role:text consistency:u8 applied:revision
+ * </pre>
+ */
 final class ReadOutcomeCodecV1 {
     private static final int FOUND = 1;
     private static final int MISSING = 2;
@@ -42,7 +48,7 @@ final class ReadOutcomeCodecV1 {
             case FOUND -> readFound(reader);
             case MISSING -> new ReadOutcome.Missing(readServed(reader));
             case NOT_SERVED -> readNotServed(reader);
-            default -> throw reader.unknown("kind of read outcome", kind);
+            default -> throw reader.unknown("read outcome kind", kind);
         };
     }
 

@@ -6,14 +6,17 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 
 /**
- * Version 1 of the form of a {@link Record} in stores and snapshots.
+ * Encodes a {@link Record} for stores and snapshots. Equal records have equal encodings. This is on the hot path, so it
+ * is written by hand. Thread-safe.
+ * <pre>
+ * record = version:u8 revision body
+ * body   = head:u8 modified:zigzag [(expires - modified):zigzag] [origin:text] [contentType:text] content:bytes
+ * </pre>
  *
- * <p>It has version, revision (term, index), head, modified time, expiry and origin if the head says so, and value. The
- * lowest bits of the head belong to the value. Equal records have equal encodings. Thread-safe.
+ * <p>Bit 6 of the head announces the expiry time and bit 7 the origin. The low bits belong to {@link ValueCodecV1}.
  */
 public final class RecordCodecV1 {
     static final int VERSION = 1;
-    /** The length of the shortest record without version and revision, in bytes. */
     static final int MIN_BODY_BYTES = 3;
 
     private static final int EXPIRES = 1 << 6;
@@ -23,19 +26,16 @@ public final class RecordCodecV1 {
 
     private RecordCodecV1() {}
 
-    /** The record's encoding. */
     public static Bytes encode(Record record) {
         return Bytes.wrap(toArray(record));
     }
 
-    /** The record's encoding, in an array of its own. */
     public static byte[] toArray(Record record) {
         ByteWriter writer = new ByteWriter(FIXED_BYTES + record.value().bytes().length(), WireLimits.MAX_ENCODED_BYTES);
         write(writer, record);
         return writer.toArray();
     }
 
-    /** Decodes a record. Throws {@link MalformedException}. */
     public static Record decode(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
         Record record = read(reader);
@@ -43,7 +43,6 @@ public final class RecordCodecV1 {
         return record;
     }
 
-    /** Appends the record's encoding, which marks its own end. */
     public static void write(ByteWriter writer, Record record) {
         writer.u8(VERSION);
         writer.nonNegative(record.revision().term());
@@ -51,18 +50,13 @@ public final class RecordCodecV1 {
         writeBody(writer, record, 0);
     }
 
-    /** Reads one encoding and leaves what follows it. Throws {@link MalformedException}. */
     public static Record read(ByteReader reader) {
         reader.version("a record", VERSION);
         Revision revision = new Revision(reader.nonNegative(), reader.nonNegative());
         return readBody(reader, revision, 0);
     }
 
-    /**
-     * Appends the record without its version and its revision.
-     *
-     * @param baseMillis a time that the reader knows; the closer it is to the modified time, the shorter the encoding
-     */
+    /** @param baseMillis a time known to the reader, relative to which the modification time is written */
     static void writeBody(ByteWriter writer, Record record, long baseMillis) {
         boolean expires = record.expiresMillis() != Record.NEVER;
         boolean hasOrigin = !record.origin().isEmpty();
@@ -81,7 +75,7 @@ public final class RecordCodecV1 {
     static Record readBody(ByteReader reader, Revision revision, long baseMillis) {
         int head = reader.u8();
         if ((head & ~(EXPIRES | ORIGIN | VALUE_HEAD)) != 0) {
-            throw reader.unknown("head of a record", head);
+            throw reader.unknown("record head", head);
         }
         long modifiedMillis = baseMillis + reader.zigzag();
         long expiresMillis = (head & EXPIRES) == 0 ? Record.NEVER : modifiedMillis + reader.zigzag();

@@ -4,7 +4,15 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.message.Replication;
 import java.util.List;
 
-/** The form of replication replies: kind, partition, term, replica, then the fields of the kind. */
+/**
+ * Encodes a batch of replication replies. This is on the hot path, so it is written by hand.
+ * <pre>
+ * batch = count (kind:u8 partition term from:member body)...
+ * body  = APPENDED: index (index - appliedIndex):zigzag | MISMATCH: hint | DEPOSED, NO_REPLICA: empty
+ *       | LEASE_GRANTED: sentNanos:fixed64 | SNAPSHOT_ACK: transfer sequence:zigzag
+ *       | CHECKSUM_REPLY: comparison index digest:fixed64 | TRACED: index onDiskNanos appliedNanos
+ * </pre>
+ */
 final class ReplicationReplyCodecV1 {
     private static final int APPENDED = 1;
     private static final int MISMATCH = 2;
@@ -49,7 +57,6 @@ final class ReplicationReplyCodecV1 {
             case Replication.SnapshotAck ack -> {
                 head(writer, SNAPSHOT_ACK, reply, members);
                 writer.varint(ack.transfer());
-                // -1 asks for the transfer from its beginning.
                 writer.zigzag(ack.sequence());
             }
             case Replication.ChecksumReply checksum -> {
@@ -86,7 +93,7 @@ final class ReplicationReplyCodecV1 {
             case CHECKSUM_REPLY ->
                 new Replication.ChecksumReply(
                         partition, term, from, reader.varint(), reader.nonNegative(), reader.fixed64());
-            default -> throw reader.unknown("kind of replication reply", kind);
+            default -> throw reader.unknown("replication reply kind", kind);
         };
     }
 

@@ -9,7 +9,15 @@ import io.quorate.core.message.Replication;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The form of replication requests: kind, partition, term, leader, then the fields of the kind. */
+/**
+ * Encodes a batch of replication requests. This is on the hot path, so it is written by hand.
+ * <pre>
+ * batch = count (kind:u8 partition term leader:member body)...
+ * body  = APPEND: previous:position (previous.index - commitIndex):zigzag count entry...
+ *       | SNAPSHOT_CHUNK: transfer position logTime:zigzag idempotencyRecords sequence last:flag forced:flag data:bytes
+ *       | LEASE_REQUEST: sentNanos:fixed64 | CHECKSUM_REQUEST: comparison | REPAIR_REQUEST, TRACE: index
+ * </pre>
+ */
 final class ReplicationRequestCodecV1 {
     private static final int APPEND = 1;
     private static final int LEASE_REQUEST = 2;
@@ -18,10 +26,10 @@ final class ReplicationRequestCodecV1 {
     private static final int REPAIR_REQUEST = 5;
     private static final int TRACE = 6;
 
-    /** From feature level 4 on: the leader's log time, then an append. */
+    /** From feature level 4 on: the leader's log time (zigzag), then the body of an append. */
     private static final int TIMED_APPEND = 7;
 
-    /** From feature level 4 on: a clock offset other than zero, then a snapshot chunk. */
+    /** From feature level 4 on: a non-zero clock offset (zigzag), then the body of a snapshot chunk. */
     private static final int OFFSET_SNAPSHOT_CHUNK = 8;
 
     private static final int MIN_BYTES = 5;
@@ -83,7 +91,7 @@ final class ReplicationRequestCodecV1 {
             case CHECKSUM_REQUEST -> new Replication.ChecksumRequest(partition, term, leader, reader.varint());
             case TRACE -> new Replication.Trace(partition, term, leader, reader.nonNegative());
             case REPAIR_REQUEST -> new Replication.RepairRequest(partition, term, leader, reader.nonNegative());
-            default -> throw reader.unknown("kind of replication request", kind);
+            default -> throw reader.unknown("replication request kind", kind);
         };
     }
 

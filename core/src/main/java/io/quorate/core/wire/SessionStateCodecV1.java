@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Version 1 of the form of what is remembered of a session: version, lowest number, count, and for each write its
- * distance from the lowest number and its outcome as {@link IdempotencyRecordCodecV1} has it.
+ * Encodes a {@link SessionState}: {@code version:u8 lowest count ((sequence - lowest) outcome:bytes)...}, in ascending
+ * sequence order. {@link IdempotencyRecordCodecV1} encodes each outcome.
  */
 public final class SessionStateCodecV1 {
     static final int VERSION = 1;
@@ -18,7 +18,6 @@ public final class SessionStateCodecV1 {
 
     private SessionStateCodecV1() {}
 
-    /** The state's encoding. */
     public static Bytes encode(SessionState state) {
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
@@ -31,17 +30,16 @@ public final class SessionStateCodecV1 {
         return writer.toBytes();
     }
 
-    /** Decodes a session's state. Throws {@link MalformedException}. */
     public static SessionState decode(Bytes encoded) {
         ByteReader reader = new ByteReader(encoded);
-        reader.version("the state of a session", VERSION);
+        reader.version("a session state", VERSION);
         long lowest = reader.nonNegative();
         int count = reader.count(SessionSequence.MAX_OPEN, MIN_WRITE_BYTES);
         SortedMap<Long, IdempotencyRecord> outcomes = new TreeMap<>();
         for (int i = 0; i < count; i++) {
             long sequence = lowest + reader.nonNegative();
             if (sequence < lowest || (!outcomes.isEmpty() && sequence <= outcomes.lastKey())) {
-                throw reader.malformed("the writes of a session are out of order");
+                throw reader.malformed("session writes out of order");
             }
             outcomes.put(sequence, IdempotencyRecordCodecV1.decode(reader.bytes(WireLimits.MAX_VALUE_BYTES)));
         }

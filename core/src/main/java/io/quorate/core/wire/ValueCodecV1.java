@@ -5,13 +5,10 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 
 /**
- * The form of a value: a head, the content type unless the head says it, and the content with its length.
- *
- * <p>The head has {@link #HEAD_BITS} bits, and a record uses the rest of the byte. Bit 0 is the form. Bits 1 to 4 are
- * the code of a frequent content type, or 0 if the type is spelled out.
+ * Encodes a value: {@code head:u8 [contentType:text] content:bytes}. Bit 0 of the head is the value's form. Bits 1 to 4
+ * hold the code of a common content type, or 0 if the type follows as text. A record uses the remaining bits.
  */
 final class ValueCodecV1 {
-    /** How many of the lowest bits of a byte the head takes. */
     static final int HEAD_BITS = 5;
 
     private static final int JSON = 0;

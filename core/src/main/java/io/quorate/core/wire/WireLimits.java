@@ -1,35 +1,35 @@
 package io.quorate.core.wire;
 
 /**
- * The limits of what an encoding may hold. A writer refuses more as a bug of the caller; a reader refuses it as damage,
- * before it allocates anything.
+ * Size limits of encodings. A writer treats an excess as a bug in the caller. A reader treats it as corruption, and
+ * rejects it before allocating memory.
  */
 public final class WireLimits {
-    /** The length of the longest encoding, in bytes; also of the largest piece of a snapshot. */
+    /** The maximum length of any encoding, including a snapshot chunk. */
     public static final int MAX_ENCODED_BYTES = 64 << 20;
 
-    /** The length of the longest value that MAX_VALUE_BYTES can be set to allow. An encoding has room for several. */
+    /** The upper limit of the MAX_VALUE_BYTES setting. An encoding can hold several such values. */
     public static final int MAX_VALUE_BYTES = 16 << 20;
 
-    /** The length of the longest id, role, address or origin, in bytes of UTF-8. */
+    /** The maximum length of an ID, role, address or origin, in UTF-8 bytes. */
     public static final int MAX_NAME_BYTES = 1_024;
 
-    /** The length of the longest sentence for a person, in bytes of UTF-8. */
+    /** The maximum length of free text, such as an error message, in UTF-8 bytes. */
     public static final int MAX_TEXT_BYTES = 65_535;
 
-    /** The most changes in an entry. */
+    /** The maximum number of changes in an entry. */
     public static final int MAX_CHANGES = 1 << 20;
 
-    /** The most entries in an append. */
+    /** The maximum number of entries in an append. */
     public static final int MAX_ENTRIES = 65_536;
 
-    /** The most orders, answers, requests or replies in one message. */
+    /** The maximum number of directives, requests or replies in a message. */
     public static final int MAX_BATCH = 65_536;
 
-    /** The most learners of a partition. */
+    /** The maximum number of learners of a partition. */
     public static final int MAX_LEARNERS = 64;
 
-    /** The most workers in a map. */
+    /** The maximum number of workers in a partition map. */
     public static final int MAX_WORKERS = 4_096;
 
     private WireLimits() {}

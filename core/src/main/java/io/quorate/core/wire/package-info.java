@@ -1,8 +1,13 @@
 /**
- * The binary forms of what is stored and sent, with one class for each family and format version.
+ * The binary formats that are stored and sent, with one class per format and version.
  *
- * <p>Every encoding begins with its format version. None has a checksum of its own, because the blocks of the log, the
- * frames of a link and the files of a store have one.
+ * <p>Formats off the hot path are declared once as a {@link Codec}, which both encodes and decodes. Formats on the hot
+ * path have a hand-written reader and writer, and a comment with the layout. In these layouts, fields without a type
+ * are varints, {@code position} and {@code revision} are {@code term index}, upper-case names are one-byte codes, and
+ * brackets mark optional fields. The other types are the methods of {@link ByteWriter}.
+ *
+ * <p>Every top-level encoding starts with its format version. None has its own checksum, because log blocks, network
+ * frames and store files have one. Decoders throw {@link MalformedException}.
  */
 @NullMarked
 package io.quorate.core.wire;

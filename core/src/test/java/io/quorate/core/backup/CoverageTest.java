@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CoverageTest {
-    /** Term 2 follows entry 1-8. Term 3 follows 1-5, as after a salvage, and so gives term 2 up. */
+    /** Term 2 follows entry 1-8. Term 3 follows 1-5, as after a salvage, and so discards term 2. */
     private static final long[] BEFORE_TERM = {0, 0, 8, 5};
 
     private static LogPosition before(LogPosition entry) {

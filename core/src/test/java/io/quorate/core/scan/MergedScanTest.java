@@ -55,7 +55,7 @@ final class MergedScanTest {
         return new KeyedRecord(key, new Record(value, new Revision(1, 1), 0, Record.NEVER, ""));
     }
 
-    /** Answers requests in a random order until the scan ends. */
+    /** Replies to requests in random order until the scan finishes. */
     private void run(PartitionScans scan, Random random) {
         List<ScanRequest> open = new ArrayList<>(scan.nextRequests());
         while (!scan.isFinished()) {

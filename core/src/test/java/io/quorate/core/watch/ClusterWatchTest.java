@@ -46,7 +46,7 @@ class ClusterWatchTest {
         log.add(entry);
     }
 
-    /** Answers with the entry after the position, or that there is none. */
+    /** Replies with the entry after the requested position, or with no changes. */
     private WatchOutcome reply(WatchRequest request) {
         List<List<KeyChange>> log = logs.get(request.partition());
         long seen = request.after()

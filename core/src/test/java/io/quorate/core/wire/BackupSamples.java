@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** One of each message about backups. */
+/** One sample of each backup message. */
 public final class BackupSamples {
     private static final BackupPlan PLAN = new BackupPlan("s3://b/p", 60_000, 1 << 20, 1_750_000_000_123L);
     private static final LogPosition END = new LogPosition(3, 700);

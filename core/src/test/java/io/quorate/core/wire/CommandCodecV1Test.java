@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandCodecV1Test {
-    /** A retime of the key "k", up to its condition. */
+    /** An expire command for the key "k", up to its condition. */
     private static final String RETIME = "05016b";
 
     @Test
@@ -51,14 +51,14 @@ class CommandCodecV1Test {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "010300", // lives for no time
+                "010300", // a TTL of zero
                 "010381d8d08fec5b", // longer than a hundred years
-                "0104ffffffffffffffff7f", // until never
-                "0104ffffffffffffffffff01", // until before 1970
-                "010500", // an unknown lifetime
+                "0104ffffffffffffffff7f", // an expiry time of NEVER
+                "0104ffffffffffffffffff01", // an expiry time before 1970
+                "010500", // an unknown TTL kind
                 "06", // an unknown condition
                 "0441", // too many revisions
-                "05020000" // fewer revisions than said
+                "05020000" // fewer revisions than the count
             })
     void anInvalidConditionOrTtlIsMalformed(String rest) {
         ByteReader reader = new ByteReader(Bytes.wrap(HexFormat.of().parseHex(RETIME + rest)));

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes of every kind, made by hand; their bytes are golden. */
+/** Fixed samples of every kind of write, for the golden bytes. */
 final class CommandSamples {
     private static final Bytes KEY = Bytes.utf8("key");
     private static final Value VALUE = Value.json("hello");

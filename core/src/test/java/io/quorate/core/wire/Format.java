@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One family of encodings under test.
+ * A format under test.
  *
- * @param name also names the file of golden bytes
- * @param samples made by hand, by name
- * @param random makes a random one
+ * @param name also the name of the golden file
+ * @param samples fixed samples, by name
+ * @param random generates a random sample
  */
 record Format<T>(
         String name,
@@ -54,7 +54,6 @@ record Format<T>(
             MessageCodecV1::encode,
             MessageCodecV1::decode);
 
-    /** All families. */
     static List<Format<?>> all() {
         return List.of(RECORDS, SNAPSHOT_CHUNKS, LOG_RECORDS, IDEMPOTENCY_RECORDS, SESSIONS, MESSAGES);
     }

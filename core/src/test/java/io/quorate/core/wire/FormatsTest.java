@@ -14,12 +14,12 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for every family of encodings. */
+/** Properties that hold for every format. */
 class FormatsTest {
     private static final long SEED = 20_261_107;
-    /** The most that an exception with its stack and the reader itself may allocate. */
+    /** The allocation allowed for the reader itself and an exception with its stack trace. */
     private static final long ALLOWANCE_BYTES = 64 << 10;
-    /** A byte of an encoding may stand for a whole object. */
+    /** One encoded byte may decode to a whole object. */
     private static final long ALLOWANCE_FACTOR = 100;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bytes that version 1 of each family writes and reads for ever. */
+/** The bytes of version 1 of each format must never change. */
 class GoldenBytesTest {
     static List<Format<?>> formats() {
         return Format.all();

@@ -48,7 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Messages of every kind, made by hand; their bytes are golden. */
+/** Fixed samples of every kind of message, for the golden bytes. */
 final class MessageSamples {
     private static final Configuration CONFIGURATION = new Configuration(List.of(W1, W2, W3), 2);
     private static final LogPosition POSITION = new LogPosition(6, 299);

@@ -13,7 +13,7 @@ import io.quorate.api.WriteRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Random writes of every kind, with random conditions and lifetimes. */
+/** Random writes of every kind, with random conditions and TTLs. */
 final class RandomCommands {
     private final RandomValues values;
 

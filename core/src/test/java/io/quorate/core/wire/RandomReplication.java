@@ -5,7 +5,7 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.Replication;
 import java.util.OptionalLong;
 
-/** Random requests and replies of replication. */
+/** Random replication requests and replies. */
 final class RandomReplication {
     private final RandomValues values;
     private final RandomLog log;

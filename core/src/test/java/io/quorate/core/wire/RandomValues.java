@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** The small parts of random messages and log records, from a seed. */
+/** Seeded random values from which messages and log records are built. */
 final class RandomValues {
     private static final List<String> CONTENT_TYPES = List.of(
             "",
@@ -53,7 +53,7 @@ final class RandomValues {
         return random.nextLong() >> random.nextInt(64);
     }
 
-    /** A number of any size that is not negative. */
+    /** A non-negative number of any size. */
     long number() {
         return random.nextLong() >>> (1 + random.nextInt(63));
     }
@@ -78,14 +78,14 @@ final class RandomValues {
         return Bytes.wrap(array);
     }
 
-    /** The id of an idempotency key. */
+    /** The ID of an idempotency key. */
     Bytes id() {
         byte[] array = new byte[IdempotencyKey.ID_BYTES];
         random.nextBytes(array);
         return Bytes.wrap(array);
     }
 
-    /** The id of a session. */
+    /** The ID of a session. */
     Bytes sessionId() {
         return IdempotencyIds.ofSession(revision());
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Golden bytes and random tests leave out no kind of message or record. */
+/** The golden and random tests cover every kind of message and record. */
 class SampleCoverageTest {
     private static final Set<Class<?>> SAMPLED = sampled();
     private static final Set<Class<?>> RANDOM = random();

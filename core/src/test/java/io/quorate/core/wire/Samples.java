@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Records, snapshot pieces and log records of every kind, made by hand; their bytes are golden. */
+/** Fixed samples of records, snapshot chunks and log records, for the golden bytes. */
 final class Samples {
     static final Member W1 = new Member("w1", UUID.fromString("11111111-2222-3333-4444-555555555555"));
     static final Member W2 = new Member("w2", UUID.fromString("aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"));
@@ -134,7 +134,7 @@ final class Samples {
         return samples;
     }
 
-    /** The record that remembers the outcome of an idempotency key. */
+    /** The record that stores the outcome for an idempotency key. */
     private static Record outcomeRecord() {
         return new Record(Value.raw(IdempotencyRecordCodecV1.encode(APPLIED), ""), REVISION, TIME, TIME + 600_000, "");
     }

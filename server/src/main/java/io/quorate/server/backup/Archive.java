@@ -43,13 +43,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The backup in one target, file by file. Thread-safe.
- *
+ * Reads and writes the files of the backup in one target. Thread-safe.
  * <pre>
- * cluster/UUID             whose backup it is: the {@link Label}
+ * cluster/UUID             the {@link Label}, which identifies the owning cluster
  * catalog/NUMBER-WRITER    a {@link CatalogPage}
- * copies/TIME-RANDOM.PART  a part of a full copy: pieces of a snapshot, each with its length
- * increments/TIME-RANDOM   its ranges, then entries, each after its partition
+ * copies/TIME-RANDOM.PART  one part of a full backup: length-prefixed snapshot chunks
+ * increments/TIME-RANDOM   an incremental backup: its entry ranges, then pairs of partition and entry
  * </pre>
  */
 public final class Archive {
@@ -58,7 +57,7 @@ public final class Archive {
     static final String COPIES = "copies";
     static final String INCREMENTS = "increments";
 
-    /** How many files are read or deleted at a time, as each may be a round trip away. */
+    /** Files are read and deleted concurrently, because each may need a network round trip. */
     private static final int MAX_CONCURRENT_REQUESTS = 8;
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -68,10 +67,10 @@ public final class Archive {
     private static final Pattern NAME = Pattern.compile("[a-z]+/[0-9a-f]+(-[0-9a-f]+)+(\\.\\d+)?");
 
     /**
-     * Says whose backup it is.
+     * Identifies the cluster that owns a backup.
      *
-     * @param token of the controller that writes the catalog; 0 before the first
-     * @param access the newest users and roles; tokens are left out
+     * @param token the writer token of the controller that writes the catalog; 0 before the first
+     * @param access the latest users and roles, without access tokens
      */
     public record Label(UUID cluster, long token, AccessRules access) {
         public Label {
@@ -102,16 +101,17 @@ public final class Archive {
                     s3.group(1),
                     path.isEmpty() ? "" : path + "/",
                     secrets.s3File()
-                            .orElseThrow(() -> new BackupException("a bucket needs credentials: set BACKUP_S3_FILE")));
+                            .orElseThrow(
+                                    () -> new BackupException("an S3 target needs credentials: set BACKUP_S3_FILE")));
         }
         if (!target.startsWith("/") || target.contains("\0")) {
             throw new BackupException(
-                    "a target is the absolute path of a folder, or s3://bucket/path without credentials");
+                    "the target must be an absolute directory path, or s3://bucket/path without credentials");
         }
         return new DirectoryStorage(Path.of(target), true);
     }
 
-    /** Makes the target this cluster's. Of two that try at once, at least one sees the other and withdraws. */
+    /** Claims the target for this cluster. If two clusters race, at least one sees the other and withdraws. */
     public void claim(Label label) {
         storage.create(List.of(LABELS, CATALOG, COPIES, INCREMENTS));
         String own = LABELS + "/" + label.cluster();
@@ -127,7 +127,10 @@ public final class Archive {
         checkOwner(label.cluster());
     }
 
-    /** Also checks the key. A damaged label is no obstacle, as its name says enough and it is written anew. */
+    /**
+     * Also verifies the encryption key. A corrupt label is tolerated: its name identifies the owner, and it is
+     * rewritten.
+     */
     void checkOwner(UUID cluster) {
         if (!owner().equals(cluster)) {
             throw new BackupException(
@@ -141,10 +144,10 @@ public final class Archive {
     }
 
     /**
-     * Refuses a cluster that runs on old copies of its folders, if the original has written here since: both would give the
-     * same positions to different entries.
+     * Rejects a cluster that runs on copied data directories if the original cluster has written here since the copy
+     * was made. The two would assign the same log positions to different entries.
      *
-     * @param tokens those that the cluster knows to have used
+     * @param tokens the writer tokens that this cluster has used
      */
     public Archive continuing(List<Long> tokens) {
         long last;
@@ -155,8 +158,8 @@ public final class Archive {
         }
         if (last != 0 && !tokens.contains(last)) {
             throw new BackupException(
-                    target + " was written by a controller that this cluster does not know of, as when"
-                            + " it runs on copied folders: choose another target");
+                    target + " was last written by a controller unknown to this cluster, which may be running on"
+                            + " copied data directories: choose another target");
         }
         return this;
     }
@@ -177,11 +180,12 @@ public final class Archive {
         return read(LABELS + "/" + cluster, in -> new Label(cluster, in.fixed64(), AccessRulesCodec.read(in)));
     }
 
-    /** Proves that this is the very target that the controller with that token writes to, under the same key. */
+    /** Verifies that this is the target that the controller with that token writes to, with the same encryption key. */
     public void checkToken(long token) {
         if (names(LABELS).isEmpty() || label().token() != token) {
-            throw new BackupException(target
-                    + " is not what the controller has under that name: every process needs the same folder or bucket");
+            throw new BackupException(
+                    target + " is not the target that the controller sees under that name: all nodes must share"
+                            + " the same directory or bucket");
         }
     }
 
@@ -192,7 +196,7 @@ public final class Archive {
         write(LABELS + "/" + label.cluster(), out.toArray());
     }
 
-    /** Returns the bytes that it takes in the target. */
+    /** Returns the size of the stored file. */
     int write(String name, byte[] content) {
         Bytes sealed = format.seal(name, content);
         storage.put(name, sealed);
@@ -200,9 +204,9 @@ public final class Archive {
     }
 
     /**
-     * Stores a snapshot as a full copy.
+     * Stores a snapshot as a full backup.
      *
-     * @param throttle told the bytes of each piece; it may wait, or throw to give the copy up
+     * @param throttle called with the size of each chunk; it may block, or throw to abort the backup
      */
     public FullCopy copy(
             int partition, LogPosition position, long logTimeMillis, SnapshotSource source, IntConsumer throttle) {
@@ -221,7 +225,7 @@ public final class Archive {
             }
             bytes += writing.stream().mapToLong(CompletableFuture::join).sum();
         } catch (RuntimeException failure) {
-            // Each attempt would otherwise leave less room in a target that is nearly full.
+            // Without this cleanup, every retry would use up more of a nearly full target.
             try {
                 IntStream.range(0, parts).forEach(number -> storage.delete(FullCopy.part(name, number)));
             } catch (BackupException cleanupFailure) {
@@ -232,7 +236,7 @@ public final class Archive {
         return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
     }
 
-    /** Empty at the snapshot's end. */
+    /** Returns an empty part at the end of the snapshot. */
     private static ByteWriter nextPart(SnapshotSource source, IntConsumer throttle) {
         ByteWriter part = new ByteWriter();
         while (part.size() < PART_BYTES) {
@@ -251,7 +255,7 @@ public final class Archive {
                 Locale.ROOT, "%s/%013d-%016x", directory, System.currentTimeMillis(), new SecureRandom().nextLong());
     }
 
-    /** The clients' keys of a full copy, ascending. One part at a time is in memory. */
+    /** Returns the client keys of a full backup in ascending order, holding one part in memory at a time. */
     Iterator<KeyedRecord> records(FullCopy copy) {
         return copy.fileNames().stream()
                 .flatMap(part -> read(part, Archive::recordsOfPart).stream())
@@ -270,7 +274,7 @@ public final class Archive {
         return records;
     }
 
-    /** Hands over the entries of the increments with their partitions, on the caller's thread. */
+    /** Passes each entry of the incremental backups, with its partition, to the consumer on the calling thread. */
     void entries(Stream<Increment> increments, BiConsumer<Integer, Entry> each) {
         mapConcurrently(increments, increment -> read(increment.name(), in -> in))
                 .forEach(in -> {
@@ -289,7 +293,7 @@ public final class Archive {
         return page(location.page()).restorePoints().stream()
                 .skip(location.number())
                 .findFirst()
-                .orElseThrow(() -> new BackupException("the backup has no such mark"));
+                .orElseThrow(() -> new BackupException("the backup has no such restore point"));
     }
 
     private <T> T read(String name, Function<ByteReader, T> content) {
@@ -300,16 +304,16 @@ public final class Archive {
         try {
             return content.apply(new ByteReader(format.open(name, sealed)));
         } catch (MalformedException e) {
-            throw new BackupException.LostFile(name, "is damaged: " + e.getMessage());
+            throw new BackupException.LostFile(name, "is corrupt: " + e.getMessage());
         }
     }
 
-    /** The whole files of a folder; what else lies there is passed over. */
+    /** Lists the complete backup files in a directory, ignoring any other files. */
     List<String> names(String directory) {
         return storage.list(directory).stream().filter(NAME.asMatchPredicate()).toList();
     }
 
-    /** Maps several elements at a time, and keeps their order. */
+    /** Maps elements concurrently and preserves their order. */
     static <T, R> Stream<R> mapConcurrently(Stream<T> elements, Function<T, R> request) {
         return elements.gather(Gatherers.mapConcurrent(MAX_CONCURRENT_REQUESTS, request));
     }

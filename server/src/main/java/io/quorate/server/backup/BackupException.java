@@ -6,7 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/** A backup cannot be read or written. The message is one line for the operator, and never has a secret. */
+/** A backup cannot be read or written. The message is one line for the operator and never contains a secret. */
 public class BackupException extends RuntimeException {
     private static final int MAX_CHARS = 2_000;
 
@@ -14,7 +14,7 @@ public class BackupException extends RuntimeException {
         super(line.substring(0, Math.min(line.length(), MAX_CHARS)).replace('\n', ' '));
     }
 
-    /** One line for any failure of work on a backup, which must not end a process that serves. */
+    /** Returns a one-line message for any failure of backup work, which must never terminate a serving node. */
     public static String describe(Throwable failure) {
         return String.valueOf(
                 (failure instanceof BackupException ? failure : new BackupException(failure.toString())).getMessage());
@@ -22,20 +22,20 @@ public class BackupException extends RuntimeException {
 
     static BackupException of(String what, IOException cause) {
         String reason = switch (cause) {
-            case NoSuchFileException _ -> "no such file or folder";
+            case NoSuchFileException _ -> "no such file or directory";
             case AccessDeniedException _ -> "permission denied";
-            case FileSystemException failure -> Objects.requireNonNullElse(failure.getReason(), "it is not a folder");
+            case FileSystemException failure -> Objects.requireNonNullElse(failure.getReason(), "not a directory");
             default -> String.valueOf(cause.getMessage());
         };
         return new BackupException(what + ": " + reason);
     }
 
-    /** One file is damaged or missing; the others may still be of use. */
+    /** One file is corrupt or missing; the rest of the backup may still be usable. */
     public static final class LostFile extends BackupException {
         final String name;
 
         LostFile(String name, String problem) {
-            super("the backup's file " + name + " " + problem);
+            super("backup file " + name + " " + problem);
             this.name = name;
         }
     }

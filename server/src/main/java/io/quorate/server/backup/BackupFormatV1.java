@@ -17,12 +17,16 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /**
- * Version 1 of every file of a backup: {@code QBAK}, the version, whether it is encrypted, the length of the content
- * (four bytes), a salt if it is encrypted, the content compressed by zstd, and the CRC32C of the file's name and all
- * that. Later versions keep the first five bytes and the checksum, so that they are told from damage.
+ * The container format of all backup files. Thread-safe.
+ * <pre>
+ * "QBAK" version:u8 encrypted:flag contentLength:fixed32 [salt:16 bytes] zstd(content) crc:fixed32
+ * </pre>
  *
- * <p>Encryption is AES-256-GCM over the compressed content, and also vouches for the header and the name. Each file has
- * a key of its own, from HKDF-SHA256 (RFC 5869) with the salt, so the nonce is always zero. Thread-safe.
+ * <p>The CRC32C covers the file name and all preceding bytes. Later versions must keep the first five bytes and the
+ * checksum, so that a newer format can be distinguished from corruption.
+ *
+ * <p>Encryption is AES-256-GCM over the compressed content, and also authenticates the header and the name. Each file
+ * has its own key, derived with HKDF-SHA256 (RFC 5869) from the salt, so the nonce is always zero.
  */
 final class BackupFormatV1 {
     static final int MAX_BYTES = WireLimits.MAX_ENCODED_BYTES;
@@ -36,7 +40,7 @@ final class BackupFormatV1 {
     private static final int TAG_BYTES = 16;
     private static final int ZSTD_LEVEL = 1;
 
-    /** The JVM uses the processor's AES instructions only in code that is called often, so it is fed in steps. */
+    /** The JVM uses AES instructions only in frequently called code, so the cipher is updated in small steps. */
     private static final int STEP_BYTES = 4 << 10;
 
     private final Optional<Bytes> key;
@@ -69,7 +73,7 @@ final class BackupFormatV1 {
             }
             file.put(cipher.doFinal());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 
@@ -77,19 +81,20 @@ final class BackupFormatV1 {
         ByteBuffer file = sealed.asBuffer();
         int end = sealed.length() - Integer.BYTES;
         if (end < HEADER_BYTES || file.getInt(end) != checksum(name, file.slice(0, end)) || file.getInt() != MAGIC) {
-            throw new BackupException.LostFile(name, "is damaged: its checksum differs");
+            throw new BackupException.LostFile(name, "is corrupt: checksum mismatch");
         }
         int version = file.get();
         if (version != VERSION) {
-            throw new BackupException("the backup has format " + version + ", and this release reads format " + VERSION
-                    + ": use the release that wrote it, or a newer one");
+            throw new BackupException("the backup has format version " + version + ", but this release reads version "
+                    + VERSION + ": use the release that wrote it, or a newer one");
         }
         boolean encrypted = file.get() != 0;
         if (encrypted != key.isPresent()) {
             throw new BackupException(
                     encrypted
                             ? "the backup is encrypted: set BACKUP_KEY_FILE"
-                            : "the backup is not encrypted, but BACKUP_KEY_FILE is set: leave it out, or use another target");
+                            : "the backup is not encrypted, but BACKUP_KEY_FILE is set: unset it, or use"
+                                    + " another target");
         }
         byte[] compressed = encrypted
                 ? decrypt(name, sealed.toArray(), end)
@@ -97,7 +102,7 @@ final class BackupFormatV1 {
         try {
             return Bytes.wrap(Zstd.decompress(compressed, Math.clamp(file.getInt(), 0, MAX_BYTES)));
         } catch (ZstdException e) {
-            throw new BackupException.LostFile(name, "is damaged: " + e.getMessage());
+            throw new BackupException.LostFile(name, "is corrupt: " + e.getMessage());
         }
     }
 
@@ -106,7 +111,7 @@ final class BackupFormatV1 {
         try {
             return cipher(Cipher.DECRYPT_MODE, name, ByteBuffer.wrap(file)).doFinal(file, begin, end - begin);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new BackupException("the key in BACKUP_KEY_FILE does not open the backup's file " + name);
+            throw new BackupException("the key in BACKUP_KEY_FILE cannot decrypt backup file " + name);
         }
     }
 

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The files from which a process takes what it needs for backups. What is in them never leaves the process.
+ * The files that hold a node's backup secrets. Their contents never leave the process.
  *
- * @param keyFile has the key with which backups are encrypted; empty if they are not
- * @param s3File has the credentials for a bucket
+ * @param keyFile holds the encryption key; empty if backups are not encrypted
+ * @param s3File holds the S3 credentials
  */
 public record BackupSecrets(Optional<Path> keyFile, Optional<Path> s3File) {
     public static final BackupSecrets NONE = new BackupSecrets(Optional.empty(), Optional.empty());
@@ -25,8 +25,8 @@ public record BackupSecrets(Optional<Path> keyFile, Optional<Path> s3File) {
         return keyFile.map(file -> {
             String key = text(file).strip();
             if (key.length() < MIN_KEY_CHARS) {
-                throw new BackupException("the key in " + file + " has fewer than " + MIN_KEY_CHARS
-                        + " characters: make one with 'openssl rand -hex 32'");
+                throw new BackupException("the key in " + file + " is shorter than " + MIN_KEY_CHARS
+                        + " characters: generate one with 'openssl rand -hex 32'");
             }
             return Bytes.utf8(key);
         });
@@ -36,7 +36,7 @@ public record BackupSecrets(Optional<Path> keyFile, Optional<Path> s3File) {
         try (InputStream in = Files.newInputStream(file)) {
             return TextDecoding.decode(Bytes.wrap(in.readNBytes(MAX_FILE_BYTES)));
         } catch (CharacterCodingException binary) {
-            throw new BackupException(file + " is not text");
+            throw new BackupException(file + " is not a text file");
         } catch (IOException e) {
             throw BackupException.of("cannot read " + file, e);
         }

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a backup holds, less what is known to be lost. Pages are read again for each question, so memory does not grow
- * with them. Not thread-safe.
+ * The contents of a backup, excluding files known to be lost. Catalog pages are reread for each query, so memory use
+ * does not grow with their number. Not thread-safe.
  */
 public final class Catalog {
-    /** How often a reader goes round another lost file. */
+    /** The maximum number of lost files that one read works around. */
     private static final int MAX_RETRIES = 64;
 
-    /** How far each file is looked at before it counts. */
+    /** How thoroughly each file is verified before it is considered usable. */
     public enum Check {
         NONE,
         EXISTS,
@@ -44,13 +44,13 @@ public final class Catalog {
         this.archive = archive;
         this.pages = archive.names(Archive.CATALOG);
         if (archive.names(Archive.LABELS).isEmpty() && !pages.isEmpty()) {
-            lost.put(Archive.LABELS, "the backup's label is missing, and with it users and roles");
+            lost.put(Archive.LABELS, "the backup's label file, which holds the users and roles, is missing");
         } else {
             unlessLost(archive::label);
         }
         for (int i = 1; i < pages.size(); i++) {
             if (number(pages.get(i)) > number(pages.get(i - 1)) + 1) {
-                lost.put("before " + pages.get(i), "the page before " + pages.get(i) + " is missing");
+                lost.put("before " + pages.get(i), "the catalog page before " + pages.get(i) + " is missing");
             }
         }
         cover(
@@ -108,7 +108,7 @@ public final class Catalog {
         }
     }
 
-    /** Reads, and begins again without a file that turns out to be lost: an older full copy may lead to the same mark. */
+    /** Retries a read without each file that turns out to be lost, since an older full backup may serve instead. */
     public <T> T retryingWithoutLostFiles(Supplier<T> reading) {
         for (int attempt = 0; attempt < MAX_RETRIES; attempt++) {
             Optional<T> read = unlessLost(reading);
@@ -131,7 +131,7 @@ public final class Catalog {
                 .filter(file -> file.fileNames().stream().noneMatch(lost::containsKey));
     }
 
-    /** The increments that have such a range. */
+    /** Returns the incremental backups that contain a matching range. */
     Stream<Increment> increments(Predicate<EntryRange> wanted) {
         return files().filter(Increment.class::isInstance)
                 .map(Increment.class::cast)
@@ -142,7 +142,7 @@ public final class Catalog {
         return coverage;
     }
 
-    /** The files that were found damaged or missing, a line each. */
+    /** Returns one message for each file found corrupt or missing. */
     public List<String> lost() {
         return List.copyOf(lost.values());
     }

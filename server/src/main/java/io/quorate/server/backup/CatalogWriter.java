@@ -12,14 +12,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Adds to the catalog for one active controller. The last page is written anew with each addition, until it is full.
- * Pages have their writer's token in their names, so a controller that was deposed overwrites nothing. Not thread-safe.
+ * Appends to the catalog on behalf of one active controller. The last page is rewritten with each addition until it is
+ * full. Page names contain the writer's token, so a deposed controller overwrites nothing. Not thread-safe.
  */
 public final class CatalogWriter {
     private static final int PAGE_ADDITIONS = 60;
     private static final int PAGE_BYTES = 256 << 10;
 
-    /** How many of the last marks are tried, to find the one from which the backup goes on. */
+    /** The number of recent restore points that are tried as the point from which the backup resumes. */
     private static final int MAX_CANDIDATES = 16;
 
     private final Archive archive;
@@ -31,7 +31,7 @@ public final class CatalogWriter {
     private int attempt;
     private int additions;
 
-    /** Reads the catalog from its end, back to the full copies that its last marks stand on. */
+    /** Reads the catalog backwards, as far as the full backups on which its latest restore points depend. */
     public CatalogWriter(Archive archive, Archive.Label label) {
         this.archive = archive;
         relabel(label);
@@ -58,17 +58,17 @@ public final class CatalogWriter {
         }
     }
 
-    /** What was found in the catalog; the caller may keep it. */
+    /** Returns the coverage found in the catalog; the caller may retain it. */
     public Coverage coverage() {
         return coverage;
     }
 
-    /** A late mark that this reaches. */
+    /** Returns a recent restore point that this coverage reaches. */
     public Optional<RestorePoint> restorable() {
         return restorable;
     }
 
-    /** Durable on return. */
+    /** The addition is durable when this method returns. */
     public void add(CatalogPage more, Archive.Label label) {
         if (!labelled.equals(Optional.of(label))) {
             relabel(label);
@@ -83,7 +83,7 @@ public final class CatalogWriter {
                     String.format(Locale.ROOT, "%s/%010d-%016x-%06d", Archive.CATALOG, number, label.token(), attempt),
                     content.toArray());
         } catch (BackupException unknown) {
-            // The write may still arrive, so its name is not used again.
+            // The failed write may still complete, so its name is never reused.
             attempt++;
             startNextPage();
             throw unknown;
@@ -94,7 +94,7 @@ public final class CatalogWriter {
         }
     }
 
-    /** With each page the label is checked and written again, which undoes what a deposed controller wrote. */
+    /** The label is checked and rewritten with each page, which undoes any write by a deposed controller. */
     private void startNextPage() {
         number += page.equals(CatalogPage.EMPTY) ? 0 : 1;
         page = CatalogPage.EMPTY;

@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * Sorts changes by partition and key, and keeps the last one of each key. What does not fit into memory goes into sorted
- * files, which are merged. They have no names, so nothing is left of them after a crash. Not thread-safe.
+ * An external merge sort of changes by partition and key, which retains only the last change of each key. Changes that
+ * exceed the memory limit spill to unlinked temporary files, so a crash leaves nothing behind. Not thread-safe.
  */
 final class ChangeSorter implements AutoCloseable {
-    /** So many files of one size are merged into one. */
+    /** This many files of the same merge level are merged into one. */
     private static final int MERGED_FILES = 32;
 
     private static final int OVERHEAD_BYTES = 120;
@@ -34,13 +34,13 @@ final class ChangeSorter implements AutoCloseable {
             Comparator.comparingInt(Item::partition).thenComparing(Item::key).thenComparingLong(item -> -item.index());
 
     /**
-     * What the entry with this index did to a key.
+     * The change that the entry at {@code index} made to a key.
      *
-     * @param record encoded; empty if the key was removed
+     * @param record the encoded record; empty if the key was removed
      */
     record Item(int partition, Bytes key, long index, Bytes record) {}
 
-    /** @param merges how many it has been through */
+    /** @param merges the number of merge passes that produced the file */
     private record SortedFile(FileChannel channel, long items, int merges) {}
 
     private record Head(Item item, Iterator<Item> rest) {}
@@ -70,7 +70,7 @@ final class ChangeSorter implements AutoCloseable {
         }
     }
 
-    /** Makes one file of what is in memory and in the last files. */
+    /** Merges the changes in memory and the last {@code lastFiles} files into one file. */
     private void spill(int lastFiles, int merges) {
         List<SortedFile> merged = files.subList(files.size() - lastFiles, files.size());
         try {
@@ -127,7 +127,7 @@ final class ChangeSorter implements AutoCloseable {
                 .iterator();
     }
 
-    /** Gives the last change of each key in order, then empty. Called once, after the last {@link #add}. */
+    /** Supplies the last change of each key in order, then empty. Call it once, after the last {@link #add}. */
     Supplier<Optional<Item>> sorted() {
         return merge(files);
     }

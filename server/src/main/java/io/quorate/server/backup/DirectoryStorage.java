@@ -17,13 +17,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * Files in a folder. Only {@link #create} makes folders, so that nothing is written to the bare mount point of a disk
- * that is gone.
+ * Stores backup files in a directory. Only {@link #create} creates directories, so that nothing is written to the empty
+ * mount point of a missing disk.
  *
- * @param durable whether a file is on disk when {@link #put} returns
+ * @param durable whether {@link #put} syncs the file before it returns
  */
 record DirectoryStorage(Path root, boolean durable) implements Storage {
-    /** Ends the name of a file that is being written, or was when its process was killed. */
+    /** The suffix of a file that is being written, or whose writer was killed. */
     private static final String UNFINISHED = ".new";
 
     /** The nodes that write to one target may run under different accounts of one group. */
@@ -80,7 +80,7 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
     public Optional<Bytes> get(String name) {
         try {
             if (Files.size(root.resolve(name)) > BackupFormatV1.MAX_BYTES) {
-                throw new BackupException.LostFile(name, "is damaged: it is too long");
+                throw new BackupException.LostFile(name, "is corrupt: it exceeds the maximum size");
             }
             return Optional.of(Bytes.wrap(Files.readAllBytes(root.resolve(name))));
         } catch (NoSuchFileException absent) {

@@ -18,18 +18,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a backup knows of one key. */
+/** The history of one key in a backup. */
 public final class KeyVersions {
-    /** What became of the key. */
     public enum Event {
         PUT,
         DELETED,
         EXPIRED,
-        /** A full copy lacks it, so it went in a gap before that. */
+        /** The key is absent from a full backup, so it was removed during an earlier gap. */
         GONE
     }
 
-    /** @param millis wall-clock time, since 1970 */
+    /** @param millis the wall-clock time of the change */
     public record Version(Revision revision, long millis, Event event, Optional<Record> record) {}
 
     private final Bytes key;
@@ -42,7 +41,7 @@ public final class KeyVersions {
         this.limit = limit;
     }
 
-    /** The last {@code limit} values of the key, and what ended them, oldest first. */
+    /** Returns the key's last {@code limit} values and their removals, oldest first. */
     public static List<Version> of(Catalog catalog, int partitions, Bytes key, int limit) {
         int partition = new Partitioning(partitions).of(key);
         KeyVersions found = new KeyVersions(key, limit);
@@ -98,7 +97,7 @@ public final class KeyVersions {
         removals.putIfAbsent(revision, new Version(revision, millis, event, Optional.empty()));
     }
 
-    /** Of the removals after a value only the first one says something. */
+    /** Only the first removal after each value is included. */
     private List<Version> inOrder() {
         NavigableMap<Revision, Version> all = new TreeMap<>(puts);
         puts.keySet().stream()

@@ -19,11 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds what a backup can do without: the catalog's first pages with their files, up to the first page that a kept
- * moment needs. The backup may run meanwhile.
+ * Finds and deletes the obsolete part of a backup: the oldest catalog pages and their files, up to the first page that
+ * a retained restore point needs. The backup may keep running meanwhile.
  */
 public final class Pruning {
-    /** A file outside the catalog may be on its way there, unless it is this much older than every mark that stays. */
+    /**
+     * An uncatalogued file may be about to be added, unless it is this much older than every retained restore point.
+     */
     private static final Duration ORPHAN_AGE = Duration.ofDays(1);
 
     private static final Pattern DATED = Pattern.compile("[a-z]+/(\\d{13})-[0-9a-f]{16}[.\\w]*");
@@ -33,10 +35,10 @@ public final class Pruning {
     private final Map<String, BackupFile> files = new HashMap<>();
     private final Set<String> orphans = new HashSet<>();
 
-    /** For each partition, the oldest full copy that a kept moment stands on. */
+    /** For each partition, the oldest full backup on which a retained restore point depends. */
     private final Map<Integer, FullCopy> oldest = new HashMap<>();
 
-    /** @param retained the first moment that has to stay restorable; so do all that follow it in the catalog */
+    /** @param retained the first restore point to retain; all later ones in the catalog are retained too */
     public Pruning(Catalog catalog, RestorePoints.Restorable retained) {
         this.catalog = catalog;
         catalog.pages()
@@ -91,7 +93,7 @@ public final class Pruning {
         return copy == null || position.compareTo(copy.position()) > 0;
     }
 
-    /** What is left of copies that were broken off, and of a pruning that was. */
+    /** Finds the files left behind by interrupted full backups and interrupted pruning. */
     private void findOrphans(Instant before) {
         Stream.of(Archive.COPIES, Archive.INCREMENTS)
                 .flatMap(directory -> catalog.archive.storage.list(directory).stream())
@@ -109,12 +111,12 @@ public final class Pruning {
         return pages.size() + names().count();
     }
 
-    /** The bytes of the files that the catalog knows. */
+    /** Returns the total size of the catalogued files to delete. */
     public long bytes() {
         return files.values().stream().mapToLong(BackupFile::bytes).sum();
     }
 
-    /** Pages go first, oldest first, so that the catalog is whole wherever this is broken off. */
+    /** Deletes pages first, oldest first, so that the catalog stays consistent if this is interrupted. */
     public void delete() {
         pages.forEach(catalog.archive.storage::delete);
         Archive.mapConcurrently(names(), name -> {

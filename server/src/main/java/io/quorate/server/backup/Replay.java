@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of some partitions at a mark: each partition's full copy, under the changes that followed it. Increments mix
- * partitions, so all that are needed are read once, at the start. Records are returned with wall-clock times.
- * Not thread-safe.
+ * Reconstructs the keys of some partitions at a restore point by applying later changes to each partition's full
+ * backup. Incremental backups mix partitions, so all required ones are read once, up front. Records are returned with
+ * wall-clock times. Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
     private static final long SORT_BYTES = 16 << 20;
@@ -40,9 +40,9 @@ public final class Replay implements AutoCloseable {
 
         /** The clock offset at the restore point. */
         ClockOffset offset;
-        /** The last entry that removed all keys; 0 if none did. */
+        /** The index of the last entry that removed all keys; 0 if there was none. */
         long cleared;
-        /** The entries that were read, counted from the copy. */
+        /** The entries read so far, by distance from the full backup. */
         final BitSet read = new BitSet();
 
         Partition(Coverage.Chain chain) {
@@ -59,7 +59,7 @@ public final class Replay implements AutoCloseable {
     private final Supplier<Optional<ChangeSorter.Item>> sorted;
     private Optional<ChangeSorter.Item> change;
 
-    /** @param scratch a folder with room for the changes since the full copies */
+    /** @param scratch a directory with space for the changes since the full backups */
     public Replay(Catalog catalog, RestorePoint point, Collection<Integer> wanted, Bytes prefix, Path scratch) {
         this.archive = catalog.archive;
         this.prefix = prefix;
@@ -74,7 +74,7 @@ public final class Replay implements AutoCloseable {
         try {
             archive.entries(catalog.increments(this::needs), this::apply);
             partitions.forEach((number, partition) -> {
-                // A page may have gone since the chain was found.
+                // A catalog page may have been deleted since the chain was found.
                 if (partition.chain.copy().position().index() + partition.read.cardinality()
                         != point.ends().get(number).index()) {
                     throw gap(catalog, number);
@@ -88,7 +88,7 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** The keys of all partitions, sorted in the system's temporary folder. */
+    /** Replays all partitions, sorting in the system's temporary directory. */
     public static Replay ofAll(Catalog catalog, RestorePoint point, Bytes prefix) {
         return new Replay(
                 catalog,
@@ -99,12 +99,11 @@ public final class Replay implements AutoCloseable {
     }
 
     private static BackupException gap(Catalog catalog, int partition) {
-        return new BackupException("partition " + partition + " cannot be restored to that moment"
+        return new BackupException("partition " + partition + " cannot be restored to that restore point"
                 + catalog.lost().stream()
                         .findFirst()
                         .map(why -> " (" + why + ")")
-                        .orElse("")
-                + ": 'quorate backup verify' shows the moments that can");
+                        .orElse("") + ": 'quorate backup verify' lists the usable restore points");
     }
 
     private boolean needs(EntryRange range) {
@@ -138,12 +137,12 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** The records of one partition, by key. Partitions have to be asked for in ascending order. */
+    /** Returns the records of one partition in key order. Partitions must be requested in ascending order. */
     public Iterator<KeyedRecord> records(int partition) {
         return records(List.of(partition));
     }
 
-    /** All records, by partition and key. */
+    /** Returns all records, ordered by partition and key. */
     public Iterator<KeyedRecord> records() {
         return records(partitions.keySet());
     }
@@ -166,7 +165,7 @@ public final class Replay implements AutoCloseable {
                 .iterator();
     }
 
-    /** Walks a partition's full copy and its changes side by side. */
+    /** Merges a partition's full backup with its sorted changes. */
     private final class Merge {
         private final int number;
         private final Partition partition;
@@ -197,7 +196,7 @@ public final class Replay implements AutoCloseable {
             return change.filter(item -> item.partition() == number);
         }
 
-        /** Takes the least key that is left; empty if it was removed. */
+        /** Consumes the smallest remaining key. Returns empty if that key was removed. */
         private Optional<KeyedRecord> step() {
             KeyedRecord old = copied == null && copy.hasNext() ? copy.next() : copied;
             Optional<ChangeSorter.Item> own = ownChange();

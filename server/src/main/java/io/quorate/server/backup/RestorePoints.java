@@ -12,19 +12,19 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The moments to which a backup can be restored, as spans without a gap, oldest first. */
+/** The usable restore points of a backup, grouped into gap-free spans, oldest first. */
 public final class RestorePoints {
-    /** So long a time without a mark is no gap yet: an election takes its time. */
+    /** A shorter interval without a restore point is not a gap, because it may be due to an election. */
     private static final long GAP_MILLIS = 10_000;
 
-    /** A mark that can be restored. */
+    /** A restore point that the backup's files reach, and its location in the catalog. */
     public record Restorable(RestorePoint.Location location, RestorePoint point) {
         public Instant time() {
             return Instant.ofEpochMilli(point.endedMillis());
         }
     }
 
-    /** Moments that follow each other closely. */
+    /** Consecutive restore points without a gap. */
     public record Span(Restorable first, Restorable last, long pointCount) {
         private boolean contains(Instant time) {
             return !time.isBefore(first.time()) && !time.isAfter(last.time());
@@ -62,7 +62,7 @@ public final class RestorePoints {
                 ? -1
                 : restorable.point().endedMillis()
                         - spans.getLast().last().point().endedMillis();
-        // Between two marks with the same ends nothing was committed, so the first stands for all that time.
+        // If two restore points have equal ends, nothing was committed in between, so the first covers the interval.
         if (stepMillis < 0
                 || (stepMillis > GAP_MILLIS
                         && !restorable
@@ -77,7 +77,10 @@ public final class RestorePoints {
         afterGap = false;
     }
 
-    /** Whether a mark was written twice, or late. After a clock that went back, marks have an old time but new ends. */
+    /**
+     * Whether a restore point is a duplicate or was written late. After a backward clock step, restore points have an
+     * old time but new ends.
+     */
     private static boolean isSuperseded(RestorePoint point, RestorePoint last) {
         return point.endedMillis() <= last.endedMillis()
                 && IntStream.range(0, point.ends().size())
@@ -89,15 +92,15 @@ public final class RestorePoints {
     }
 
     /**
-     * The last moment that had ended by a time.
+     * Returns the last restore point that was complete at the given time.
      *
-     * @param time empty for the newest moment
-     * @param span in which one to look, counted from 1; empty for all
+     * @param time empty for the latest restore point
+     * @param span the span to search, counted from 1; empty for all
      */
     public Restorable at(Optional<Instant> time, OptionalInt span) {
         if (spans.isEmpty()) {
-            throw new BackupException("the backup has no moment to restore: "
-                    + catalog.lost().stream().findFirst().orElse("its first full copy is not complete"));
+            throw new BackupException("the backup has no restore point: "
+                    + catalog.lost().stream().findFirst().orElse("its first full backup is not complete"));
         }
         if (span.orElse(1) < 1 || span.orElse(1) > spans.size()) {
             throw new BackupException("the backup's spans are numbered from 1 to " + spans.size());
@@ -112,8 +115,8 @@ public final class RestorePoints {
             throw new BackupException(time + " is " + outside(time, among));
         }
         if (around.size() > 1) {
-            throw new BackupException("a clock was set back, so the backup has " + time
-                    + " more than once: choose with --span, as 'quorate backup list' numbers them");
+            throw new BackupException("a clock was set back, so " + time
+                    + " occurs more than once in the backup: select a span from 'quorate backup list' with --span");
         }
         Span span = around.getFirst();
         return time.equals(span.last().time())
@@ -126,7 +129,10 @@ public final class RestorePoints {
                         .orElse(span.first());
     }
 
-    /** The moment from which on that much time can be restored, counted back from the newest one, or from now if that is earlier. */
+    /**
+     * Returns the oldest restore point needed for the retention period, which counts back from the latest restore
+     * point, or from now if that is earlier.
+     */
     public Restorable firstRetained(Duration retention, Instant now) {
         Instant from = Collections.min(
                         List.of(now, at(Optional.empty(), OptionalInt.empty()).time()))
@@ -148,10 +154,11 @@ public final class RestorePoints {
                 .filter(time::isBefore)
                 .min(Instant::compareTo);
         if (before.isEmpty()) {
-            return "before the backup's first moment, " + after.orElseThrow();
+            return "before the backup's first restore point, " + after.orElseThrow();
         }
-        return after.map(next -> "in a gap of the backup: the nearest moments are " + before.get() + " and " + next)
-                .orElse("after the backup's last moment, " + before.get()
+        return after.map(next ->
+                        "in a gap of the backup: the nearest restore points are " + before.get() + " and " + next)
+                .orElse("after the backup's last restore point, " + before.get()
                         + " (an idle cluster adds restore points every 30 s); omit --at to restore that one");
     }
 }

@@ -38,13 +38,13 @@ final class S3Clients {
     /** Cloudflare R2 and Google Cloud Storage allow one write to an object in this time. */
     static final Duration REWRITE_INTERVAL = Duration.ofSeconds(1);
 
-    /** Shared, because a client that has its own keeps those threads until it is closed. */
+    /** Shared, because a client with its own executor holds the threads until it is closed. */
     private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("s3-timer").factory());
 
     private S3Clients() {}
 
-    /** @param attempts how often a request is sent if it fails with a server error, throttling or a broken connection */
+    /** @param attempts the maximum number of attempts after a server error, throttling or a broken connection */
     static S3Client of(S3Profile profile, int attempts) {
         Optional<S3Profile.Endpoint> endpoint = profile.endpoint(System.getenv());
         Optional<S3Profile.Endpoint> underscored =
@@ -56,7 +56,7 @@ final class S3Clients {
                 .region(Region.of(profile.region().orElse("us-east-1")))
                 .forcePathStyle(profile.pathStyle().orElse(endpoint.isPresent()))
                 .credentialsProvider(() -> profile.reread().credentials())
-                // Files have their own checksums, and not every server knows those of the library.
+                // Files have their own checksums, and not every server supports those of the SDK.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
@@ -73,10 +73,10 @@ final class S3Clients {
                                 .backoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(FIRST_BACKOFF, MAX_BACKOFF))
                                 .throttlingBackoffStrategy(
                                         BackoffStrategy.exponentialDelayHalfJitter(REWRITE_INTERVAL, MAX_BACKOFF))
-                                // After an outage, it would leave the first requests without retries.
+                                // After an outage, the circuit breaker would leave the first requests without retries.
                                 .circuitBreakerEnabled(false)
                                 .build()));
-        // The SDK refuses an endpoint if the environment asks for one of these variants of Amazon's.
+        // The SDK rejects a custom endpoint if the environment enables FIPS or dual-stack.
         endpoint.ifPresent(server ->
                 client.endpointOverride(server.uri()).fipsEnabled(false).dualstackEnabled(false));
         return client.build();
@@ -90,7 +90,7 @@ final class S3Clients {
         return http.build();
     }
 
-    /** For a host name with underscores, on which the SDK's choice of a proxy fails. */
+    /** Connects to a host name with underscores, for which the SDK's proxy selection fails. */
     private static HttpURLConnection connect(URI uri) {
         try {
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
@@ -102,7 +102,7 @@ final class S3Clients {
         }
     }
 
-    /** Puts the underscores of the host name back before a request is signed. */
+    /** Restores the underscores in the host name before a request is signed. */
     private static ExecutionInterceptor restoringHost(S3Profile.Endpoint endpoint) {
         return new ExecutionInterceptor() {
             @Override
@@ -112,7 +112,7 @@ final class S3Clients {
         };
     }
 
-    /** Turns the text of an error that is not S3's XML, such as a proxy's page, into a message that the SDK keeps. */
+    /** Wraps an error body that is not S3 XML, such as a proxy's error page, so that the SDK retains its text. */
     private static final class ErrorPages implements ExecutionInterceptor {
         @Override
         public Optional<InputStream> modifyHttpResponseContent(

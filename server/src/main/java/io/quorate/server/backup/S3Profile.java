@@ -22,10 +22,10 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /**
- * The settings in {@code BACKUP_S3_FILE}: one profile in the format of the AWS tools, or their environment variables.
+ * The settings in {@code BACKUP_S3_FILE}: one profile in the format of the AWS CLI, or its environment variables.
  *
- * <p>The file alone chooses the server. Where it leaves a doubt it is refused, because the default is Amazon, and a
- * backup must not go to a provider that nobody chose.
+ * <p>Only this file selects the server. An ambiguous file is rejected, because the default is AWS, and a backup must
+ * not go to a provider that the operator did not choose.
  */
 final class S3Profile {
     private static final int MAX_PORT = 65_535;
@@ -33,20 +33,20 @@ final class S3Profile {
             + "\\h*[=:]\\h*(?<value>\"[^\"\\r\\n]*\"|'[^'\\r\\n]*'|[^\"'\\s]*)");
     private static final Pattern ENDPOINT = Pattern.compile("(https?)://([^/@?#]+)(/[^@?#]*)?");
 
-    /** What other tools call the endpoint, and misspellings of it. The endpoints of other services are not meant. */
+    /** Matches other tools' names for the endpoint and misspellings, but not the endpoints of other services. */
     private static final Pattern OTHER_ENDPOINT_NAME =
             Pattern.compile("(?!endpoint_url_|endpoint_discovery)(s3_)?en\\w*point\\w*|host_base|s3_(url|host)");
 
     private final Path file;
 
-    /** By lower-case name without {@code aws_}. A setting that is nested under a service has that as a suffix. */
+    /** Keyed by lower-case name without {@code aws_}. A setting nested under a service has the service as a suffix. */
     private final Map<String, String> settings = new HashMap<>();
 
     /**
-     * A server other than Amazon's.
+     * A server other than AWS.
      *
-     * @param uri with a letter for each underscore in the host name, which {@link URI} does not take
-     * @param host the name as it was written
+     * @param uri with each underscore in the host name replaced by a letter, because {@link URI} rejects underscores
+     * @param host the original host name
      */
     record Endpoint(URI uri, String host) {}
 
@@ -68,12 +68,11 @@ final class S3Profile {
         }
     }
 
-    /** The file as it is now. */
     S3Profile reread() {
         return new S3Profile(file);
     }
 
-    /** The value of the first of these settings that the file has. */
+    /** Returns the value of the first of these settings that is present. */
     private Optional<String> first(String... names) {
         return Stream.of(names).map(settings::get).filter(Objects::nonNull).findFirst();
     }
@@ -82,7 +81,7 @@ final class S3Profile {
         return first("region", "region_s3", "default_region");
     }
 
-    /** Empty for Amazon. */
+    /** Returns empty for AWS. */
     Optional<Endpoint> endpoint(Map<String, String> environment) {
         Optional<String> url = first("endpoint_url_s3", "endpoint_url");
         if (url.isEmpty()) {
@@ -94,29 +93,30 @@ final class S3Profile {
     private void checkAwsIsIntended(Map<String, String> environment) {
         for (String name : settings.keySet()) {
             if (OTHER_ENDPOINT_NAME.matcher(name).matches()) {
-                throw new BackupException(file + " has the unknown setting " + name + ": call it endpoint_url");
+                throw new BackupException(file + " has the unknown setting " + name + ": rename it to endpoint_url");
             }
         }
         if (region().isEmpty()) {
             throw new BackupException(file + " needs a line region=… for AWS, or endpoint_url=… for another server");
         }
-        // The SDK would obey these, and ignoring them would send to Amazon what was meant for another server.
+        // The SDK would honor these variables, and ignoring them would send data meant for another server to AWS.
         for (String name : List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")) {
             if (environment.containsKey(name)) {
-                throw new BackupException("the environment has " + name + ", but only " + file
-                        + " chooses the server: add endpoint_url=… to that file, or unset the variable to use AWS");
+                throw new BackupException(name + " is set, but only " + file
+                        + " selects the server: add endpoint_url=… to that file, or unset the variable to use AWS");
             }
         }
     }
 
     private Endpoint parse(String url) {
-        BackupException malformed = new BackupException("endpoint_url in " + file + " is not like https://host:9000");
+        BackupException malformed =
+                new BackupException("endpoint_url in " + file + " must have the form https://host:9000");
         Matcher parts = ENDPOINT.matcher(url);
         if (!parts.matches()) {
             throw malformed;
         }
         String authority = parts.group(2);
-        // Java accepts no certificate for such a name, and the SDK cannot put a bucket in front of it.
+        // Java accepts no certificate for such a name, and the SDK cannot prefix it with a bucket name.
         if (authority.contains("_")
                 && (parts.group(1).equals("https") || !pathStyle().orElse(true))) {
             throw new BackupException("endpoint_url in " + file + " has an underscore in its host name, which works"
@@ -133,7 +133,7 @@ final class S3Profile {
         }
     }
 
-    /** Whether the bucket is named in the path rather than in the host name; empty if the file does not say. */
+    /** Whether to use path-style rather than virtual-hosted-style addressing; empty if unspecified. */
     Optional<Boolean> pathStyle() {
         return first("addressing_style_s3", "addressing_style", "s3_addressing_style")
                 .flatMap(style -> switch (style.toLowerCase(Locale.ROOT)) {
@@ -145,7 +145,7 @@ final class S3Profile {
                 });
     }
 
-    /** Trust in the CAs of {@code ca_bundle} alone; empty for the default trust store. */
+    /** Returns trust managers for only the CAs in {@code ca_bundle}, or empty for the default trust store. */
     Optional<TrustManager[]> trust() {
         return first("ca_bundle").map(bundle -> {
             String what = "ca_bundle " + bundle + " in " + file;

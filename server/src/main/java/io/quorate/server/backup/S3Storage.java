@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** Files in a bucket. An {@link S3Profile} says where it is; its credentials are read again for every request. */
+/** Stores backup files in the S3 bucket of an {@link S3Profile}, whose credentials are reread for every request. */
 final class S3Storage implements Storage {
     private static final int FORBIDDEN = 403;
     private static final int MAX_EXPLANATION_CHARS = 300;
@@ -28,10 +28,10 @@ final class S3Storage implements Storage {
 
     private static final int ATTEMPTS = 3;
 
-    /** A part that fails discards its whole full copy, so it is tried for 13 to 26 seconds. */
+    /** A failed part discards the entire full backup, so it is retried for 13 to 26 seconds. */
     private static final int COPY_ATTEMPTS = 8;
 
-    /** When each write of the last interval ended. Shared, because a process may open one target several times. */
+    /** When each recent write finished. Shared, because a process may open one target several times. */
     private static final Map<String, Long> WRITTEN_NANOS = new ConcurrentHashMap<>();
 
     private final String bucket;
@@ -41,12 +41,12 @@ final class S3Storage implements Storage {
     private final S3Client forCopies;
 
     /**
-     * Writes catalog pages, and never tries again: an attempt that arrives late could replace a longer version of the
-     * page. {@link CatalogWriter} continues under another name instead.
+     * Writes catalog pages without retries, because a delayed attempt could overwrite a longer version of the page.
+     * {@link CatalogWriter} continues under another name instead.
      */
     private final S3Client once;
 
-    /** @param prefix empty, or with a slash at its end */
+    /** @param prefix empty, or ending in a slash */
     S3Storage(String bucket, String prefix, Path file) {
         this.bucket = bucket;
         this.prefix = prefix;
@@ -68,7 +68,7 @@ final class S3Storage implements Storage {
         String object = bucket + "/" + prefix + name;
         awaitRewriteInterval(object);
         try {
-            // A bucket with Object Lock requires a checksum, and every server knows this one.
+            // A bucket with Object Lock requires a checksum, and every server supports MD5.
             call(() -> client.putObject(
                     put -> put.bucket(bucket).key(prefix + name).contentMD5(Md5Utils.md5AsBase64(body)),
                     RequestBody.fromBytes(body)));
@@ -126,7 +126,7 @@ final class S3Storage implements Storage {
             return request.get();
         } catch (S3Exception rejected) {
             AwsErrorDetails details = rejected.awsErrorDetails();
-            throw new BackupException("s3://%s refuses %s (%d%s)%s"
+            throw new BackupException("s3://%s rejected %s (%d%s)%s"
                     .formatted(
                             bucket,
                             rejected.statusCode() == FORBIDDEN ? "the credentials in " + file : "the request",
@@ -138,16 +138,18 @@ final class S3Storage implements Storage {
                     .limit(MAX_CAUSES)
                     .filter(CertificateException.class::isInstance)
                     .findFirst()
-                    .map(cause -> "the certificate of s3://%s is not trusted (%s): check endpoint_url in %s, and name"
+                    .map(cause -> "the certificate of s3://%s is not trusted (%s): check endpoint_url in %s, or add"
                             .concat(" a private CA there with ca_bundle=FILE")
                             .formatted(bucket, cause.getMessage(), file))
-                    .orElse("s3://" + bucket + " does not answer: "
+                    .orElse("s3://" + bucket + " is unreachable: "
                             + Objects.requireNonNullElse(unreachable.getCause(), unreachable)
                                     .getMessage()));
         }
     }
 
-    /** The server's message after a colon, or nothing. It has no request id, so that a lasting error is logged once. */
+    /**
+     * Returns the server's message, if any. It omits the request ID, so that a persistent error is logged only once.
+     */
     private static String explanation(AwsErrorDetails details) {
         String text = Objects.requireNonNullElse(details.errorMessage(), "")
                 .replaceAll("[\\s\\p{Cc}]+", " ")

@@ -25,23 +25,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * A worker's increments on their way to the target: gathered in memory, then kept on its disk until the catalog has them.
+ * Buffers a worker's incremental backups: first in memory, then on its disk until they are in the catalog.
  *
- * <p>A backup never holds a write up. What does not fit is dropped, and files are not synced: the controller sees the gap
- * and orders a full copy. One thread may call {@link #add}, one {@link #flush} and any the others.
+ * <p>A backup never delays a write. Entries that do not fit are dropped, and files are not synced; the controller
+ * detects the gap and requests a full backup. One thread may call {@link #add}, one thread {@link #flush}, and any
+ * thread the other methods.
  */
 public final class Spool {
     private static final int INCREMENT_BYTES = 1 << 20;
 
-    /** The most increments that wait in memory for the disk. */
+    /** The maximum number of incremental backups that wait in memory. */
     private static final int MAX_BUFFERS = 16;
 
     private static final int MAX_FILES = 100_000;
 
-    /** So much is taken however full the disk is, so that a backup which keeps up goes on. */
+    /** The spool may use this much however full the disk is, so that a backup without a backlog continues. */
     private static final long GUARANTEED_BYTES = 16 << 20;
 
-    /** The entries of one increment. */
+    /** The entries of one incremental backup. */
     private static final class Buffer {
         final ByteWriter entries = new ByteWriter();
         final List<EntryRange> ranges = new ArrayList<>();
@@ -80,7 +81,7 @@ public final class Spool {
     private final AtomicLong bytes = new AtomicLong();
     private boolean opened;
 
-    /** @param reserveBytes so much of the disk stays free */
+    /** @param reserveBytes the disk space to leave free */
     public Spool(Path directory, BackupSecrets secrets, long maxBytes, long reserveBytes) {
         this.directory = new DirectoryStorage(directory, false);
         this.secrets = secrets;
@@ -88,7 +89,7 @@ public final class Spool {
         this.reserveBytes = reserveBytes;
     }
 
-    /** Takes an entry without blocking; returns whether an increment is full, so that it is time to {@link #flush}. */
+    /** Adds an entry without blocking. Returns whether a buffer is full, so that a {@link #flush} is due. */
     public synchronized boolean add(int partition, Entry entry) {
         if (buffers.isEmpty() || buffers.getLast().entries.size() >= INCREMENT_BYTES) {
             if (buffers.size() == MAX_BUFFERS) {
@@ -106,7 +107,7 @@ public final class Spool {
         return taken;
     }
 
-    /** Writes what was gathered to the disk. The first call also finds what an earlier start left there. */
+    /** Writes the buffers to disk. The first call also picks up files left by an earlier run. */
     public void flush() {
         if (!opened) {
             directory.create(List.of(Archive.INCREMENTS));
@@ -124,7 +125,8 @@ public final class Spool {
             if (total > maxBytes
                     || files.size() >= MAX_FILES
                     || (total > GUARANTEED_BYTES && directory.root().toFile().getUsableSpace() < reserveBytes)) {
-                throw new BackupException("the spool is full, so the backup gets a gap; a full copy will follow");
+                throw new BackupException(
+                        "the spool is full, so the backup will have a gap until the next full backup");
             }
             directory.put(name, sealed);
             track(name, sealed.length());
@@ -136,7 +138,7 @@ public final class Spool {
         files.put(name, size);
     }
 
-    /** The increments on the disk, oldest first, as they come and go. */
+    /** Returns a live view of the spooled files, oldest first. */
     public Set<String> names() {
         return Collections.unmodifiableSet(files.keySet());
     }
@@ -145,7 +147,7 @@ public final class Spool {
         return bytes.get();
     }
 
-    /** Stores an increment in the target. One that does not read back is dropped. */
+    /** Copies a spooled file to the target. An unreadable file is dropped. */
     public Optional<Increment> upload(String name, Archive target) {
         Bytes sealed;
         List<EntryRange> ranges;
@@ -154,7 +156,7 @@ public final class Spool {
             ranges = BackupCodecV1.readRanges(new ByteReader(target.format.open(name, sealed)));
         } catch (BackupException torn) {
             if (Thread.currentThread().isInterrupted()) {
-                // The reading was called off, which says nothing of the file.
+                // The read was interrupted, so the file may be intact.
                 throw torn;
             }
             remove(name);
@@ -164,7 +166,6 @@ public final class Spool {
         return Optional.of(new Increment(name, sealed.length(), ranges));
     }
 
-    /** Deletes the increment if it is here. */
     public void remove(String name) {
         Long size = files.remove(name);
         if (size != null) {
@@ -173,7 +174,7 @@ public final class Spool {
         }
     }
 
-    /** Drops everything, because the backup has stopped. Called by the thread that cuts. */
+    /** Drops everything after the backup has stopped. Must be called by the flushing thread. */
     public void clear() {
         drain();
         files.keySet().forEach(this::remove);

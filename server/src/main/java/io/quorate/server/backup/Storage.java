@@ -4,19 +4,19 @@ import io.quorate.api.Bytes;
 import java.util.List;
 import java.util.Optional;
 
-/** Files with names like {@code folder/name}. Thread-safe. */
+/** A backup target, with file names of the form {@code directory/name}. Thread-safe. */
 interface Storage {
-    /** Creates the folders, where there is such a thing. */
+    /** Creates the directories, if the storage has directories. */
     default void create(List<String> directories) {}
 
-    /** Writes or replaces a file, all of it or nothing. */
+    /** Creates or replaces a file atomically. */
     void put(String name, Bytes content);
 
     Optional<Bytes> get(String name);
 
-    /** The whole names of a folder's files, ascending. */
+    /** Returns the full names of a directory's files, in ascending order. */
     List<String> list(String directory);
 
-    /** Deletes the file if it is there. */
+    /** Deletes the file if it exists. */
     void delete(String name);
 }

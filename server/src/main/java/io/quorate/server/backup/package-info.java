@@ -1,7 +1,7 @@
 /**
- * The files of a backup, in a folder or a bucket. An {@link Archive} reads and writes single ones. Workers store theirs
- * through a {@link Spool}, the active controller through a {@link CatalogWriter}. Readers open the {@link Catalog}, and
- * {@link Replay} puts the state at a mark together. Everything here blocks, and throws {@link BackupException}.
+ * Backup files in a directory or an S3 bucket. {@link Archive} reads and writes single files. Workers upload through a
+ * {@link Spool}, and the active controller through a {@link CatalogWriter}. Readers open the {@link Catalog}, and
+ * {@link Replay} reconstructs the state at a restore point. All operations block, and throw {@link BackupException}.
  */
 @NullMarked
 package io.quorate.server.backup;

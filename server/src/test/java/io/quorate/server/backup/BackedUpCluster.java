@@ -53,7 +53,7 @@ final class BackedUpCluster {
     final MemoryStorage storage = new MemoryStorage();
     final Archive archive = new Archive("the target", storage, new BackupFormatV1(Optional.empty()));
 
-    /** What a restore has to give, by the ends of its mark. */
+    /** The expected result of a restore, by the ends of its restore point. */
     final Map<List<LogPosition>, List<KeyedRecord>> states = new HashMap<>();
 
     long wallMillis = System.currentTimeMillis();
@@ -92,7 +92,7 @@ final class BackedUpCluster {
         writer = null;
     }
 
-    /** What was in memory is gone, the spool's files stay. */
+    /** Loses the buffers in memory but retains the spooled files. */
     void restartWorker() {
         spool = new Spool(directory, BackupSecrets.NONE, spoolBytes, 0);
         stored.clear();
@@ -215,7 +215,7 @@ final class BackedUpCluster {
                 Map.of(WORKER.worker(), new WorkerAddress("", "")));
     }
 
-    /** A target that can be away, and can take a write without saying so. */
+    /** A target that can be unavailable, or complete a write but report a failure. */
     static final class MemoryStorage implements Storage {
         final NavigableMap<String, Bytes> files = new ConcurrentSkipListMap<>();
         boolean away;

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever happens to a backup, each moment that it offers is exact, and it recovers by itself. */
+/** Under any fault, every restore point of a backup is exact, and the backup recovers automatically. */
 class BackupFaultsTest {
     private final Path directory;
     private BackedUpCluster cluster;

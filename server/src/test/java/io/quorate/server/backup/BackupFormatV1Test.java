@@ -78,7 +78,7 @@ class BackupFormatV1Test {
                 .hasMessageContaining("has format 2");
     }
 
-    /** With one byte raised, and a checksum that fits. */
+    /** Increments one byte and fixes up the checksum. */
     private static Bytes forged(Bytes file, int at) {
         byte[] bytes = file.toArray();
         bytes[at]++;

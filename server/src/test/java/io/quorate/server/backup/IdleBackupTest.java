@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An idle cluster makes few requests, and loses no restore point by that. */
+/** An idle cluster makes few requests to the target, without losing restore points. */
 class IdleBackupTest {
     private final BackedUpCluster cluster;
 
@@ -37,7 +37,7 @@ class IdleBackupTest {
     void anIdleHourCostsAboutTwoCatalogWritesAMinute() {
         cluster.idle(3_600);
 
-        // The test's plan has a full copy every 100 s, each of which is added to the catalog at once.
+        // The test's plan takes a full backup every 100 s, each of which is catalogued immediately.
         long copyRounds = 3_600 / BackedUpCluster.EVERY_SECONDS;
         assertThat(cluster.storage.puts - cluster.copies).isBetween(120, (int) (150 + copyRounds));
         assertThat(cluster.storage.list(Archive.CATALOG)).hasSizeLessThan(5);

@@ -21,7 +21,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 
 /** An S3 server on loopback that stores objects, records requests, and fails those that a test chooses. */
 final class MockS3 implements AutoCloseable {
-    /** @param hasMd5 whether its {@code Content-MD5} is that of its body */
+    /** @param hasMd5 whether the {@code Content-MD5} header matches the body */
     record Request(String method, String host, String path, boolean hasMd5, long nanos) {}
 
     record Failure(int status, String body) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A backup has log times. What is read from it has wall-clock times, by the clock offset at the restore point. */
+/** A backup stores log times. Replay converts them to wall-clock times with the restore point's clock offset. */
 class ReplayClockTest {
     private static final long LOG_TIME = 1_750_000_000_000L;
     private static final long TTL = 600_000;
@@ -38,7 +38,7 @@ class ReplayClockTest {
         return new RestorePoint(index, index, List.of(new LogPosition(1, index)));
     }
 
-    /** A full copy with one key at entry 1, and an entry 2 that logs another offset. */
+    /** Creates a full backup with one key at entry 1, and an entry 2 that logs another offset. */
     private Catalog backUp(Path directory, ClockOffset atCopy, ClockOffset later) {
         Record record = new Record(Value.json("1"), new Revision(1, 1), LOG_TIME, LOG_TIME + TTL, "");
         var records = List.of(new KeyRecordsV1.KeyRecord(Space.KEYS, KEY, record));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Which server a file chooses. No request is made. */
+/** Tests which server a profile selects. No request is made. */
 class S3ProfileTest {
     @TempDir
     Path directory;

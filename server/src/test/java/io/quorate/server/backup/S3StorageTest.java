@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests that a bucket receives, and what is made of its answers. */
+/** Tests the requests that a bucket receives and the handling of its responses. */
 class S3StorageTest {
     private static final Bytes CONTENT = Bytes.utf8("content");
 

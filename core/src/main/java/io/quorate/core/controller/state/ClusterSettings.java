@@ -5,14 +5,14 @@ import io.quorate.api.Partitioning;
 import java.util.Optional;
 
 /**
- * The settings that belong to the cluster and not to a process.
+ * The cluster-wide settings.
  *
  * @param partitions PARTITIONS, fixed when the cluster is created
- * @param replicas REPLICAS: N of new configurations
- * @param writeQuorum WRITE_QUORUM: W of new configurations; empty until somebody said it
+ * @param replicas REPLICAS: N for new configurations
+ * @param writeQuorum WRITE_QUORUM: W for new configurations; empty until it is set explicitly
  */
 public record ClusterSettings(int partitions, int replicas, Optional<Integer> writeQuorum) {
-    /** W when nobody says it, unless REPLICAS is smaller. */
+    /** The default W, unless REPLICAS is smaller. */
     public static final int DEFAULT_WRITE_QUORUM = 2;
 
     public ClusterSettings {
@@ -24,12 +24,10 @@ public record ClusterSettings(int partitions, int replicas, Optional<Integer> wr
         }
     }
 
-    /** Whether a cluster can have these values. */
     public static boolean isValid(int replicas, int writeQuorum) {
         return replicas >= 1 && replicas <= Limits.MAX_REPLICAS && writeQuorum >= 1 && writeQuorum <= replicas;
     }
 
-    /** W as it is said, else the default. */
     public int effectiveWriteQuorum() {
         return writeQuorum.orElse(Math.min(DEFAULT_WRITE_QUORUM, replicas));
     }

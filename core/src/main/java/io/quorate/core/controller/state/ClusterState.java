@@ -30,16 +30,16 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Everything that the controllers have decided, the same on each of them after the same commands.
+ * The controllers' replicated state machine. Controllers that have applied the same commands have the same state.
  *
- * <p>{@link #apply} is the only way to change it and judges every record by the state that it meets, never by who sent
- * it: a decision that came too late changes nothing. Not thread-safe.
+ * <p>{@link #apply} validates every record against the current state, regardless of which controller proposed it, so a
+ * record that was based on an outdated state has no effect. Not thread-safe.
  */
 public final class ClusterState {
-    /** How many marks of each kind are kept: the latest ones. */
+    /** Only this many of the most recent salvages of each kind are retained. */
     static final int MAX_SALVAGES_PER_KIND = 8;
 
-    /** The incarnation of a disk that was given up: no start is later. */
+    /** The incarnation recorded for an abandoned disk. None is later, so the disk can never register again. */
     private static final long ABANDONED = Long.MAX_VALUE;
 
     private Optional<UUID> cluster = Optional.empty();
@@ -55,15 +55,12 @@ public final class ClusterState {
     private List<SalvageRecord> salvages = List.of();
     private BackupState backup = BackupState.NONE;
 
-    /** A state in which nothing was decided. */
     public ClusterState() {}
 
-    /** A state as {@link MetadataCodec} keeps it. */
     ClusterState(Contents contents) {
         replaceWith(contents);
     }
 
-    /** Takes over everything that the other state holds. */
     public void replaceWith(ClusterState other) {
         replaceWith(other.contents());
     }
@@ -88,7 +85,7 @@ public final class ClusterState {
         contents.partitions().forEach(partition -> partitions.put(partition.partition(), partition));
     }
 
-    /** The whole state as {@link MetadataCodec} keeps it. */
+    /** The state as a value, which {@link MetadataCodec} serializes. */
     record Contents(
             Optional<UUID> cluster,
             Optional<ClusterSettings> settings,
@@ -119,57 +116,55 @@ public final class ClusterState {
                 watermarks);
     }
 
-    /** The cluster's UUID, empty before it was created. */
+    /** Returns the cluster's UUID, or empty before the cluster is created. */
     public Optional<UUID> cluster() {
         return cluster;
     }
 
-    /** The cluster's settings, empty before it was created. */
+    /** Returns the cluster's settings, or empty before the cluster is created. */
     public Optional<ClusterSettings> settings() {
         return settings;
     }
 
-    /** The registered workers by id. */
+    /** Returns the registered workers by ID. */
     public SortedMap<String, RegisteredWorker> workers() {
         return Collections.unmodifiableSortedMap(workers);
     }
 
-    /** The worker as it registered last. */
     public Optional<RegisteredWorker> worker(String id) {
         return Optional.ofNullable(workers.get(id));
     }
 
-    /** The greatest incarnation that registered from this disk, 0 for none. */
+    /** Returns the highest incarnation registered from this disk, or 0 if there is none. */
     public long incarnationOf(Member member) {
         return incarnations.getOrDefault(member, 0L);
     }
 
-    /** The highest watermark of the disk that the metadata log has recorded. */
+    /** Returns the highest watermark recorded for this disk. */
     public Watermark watermarkOf(Member member) {
         return watermarks.getOrDefault(member, Watermark.NONE);
     }
 
-    /** What was decided about the partition; empty before its first configuration. */
+    /** Returns the partition's state, or empty before its first configuration. */
     public Optional<PartitionState> partition(int partition) {
         return Optional.ofNullable(partitions.get(partition));
     }
 
-    /** The partitions that have a configuration, by number. */
+    /** Returns the partitions that have a configuration, by number. */
     public SortedMap<Integer, PartitionState> partitions() {
         return Collections.unmodifiableSortedMap(partitions);
     }
 
-    /** Grows with every command that changed the cluster map. */
+    /** Increases with every command that changes the partition map. */
     public long mapVersion() {
         return mapVersion;
     }
 
-    /** The level that every process of the cluster has; it never falls. */
+    /** Returns the cluster's feature level, which never decreases. */
     public int level() {
         return level;
     }
 
-    /** Who may do what. */
     public AccessRules access() {
         return access;
     }
@@ -178,22 +173,22 @@ public final class ClusterState {
         return backup;
     }
 
-    /** The workers that give their replicas away. */
+    /** Returns the workers whose replicas are being, or have been, moved away. */
     public SortedSet<String> drained() {
         return Collections.unmodifiableSortedSet(drained);
     }
 
-    /** When the cluster went on after a loss that it could not heal, the oldest first. */
+    /** Returns the recent salvages, oldest first. */
     public List<SalvageRecord> salvages() {
         return salvages;
     }
 
-    /** Whether the cluster went on without this disk, so that what it holds may contradict what was written since. */
+    /** Whether a salvage abandoned this disk, so that its data may conflict with later writes. */
     public boolean isAbandoned(Member member) {
         return !salvages.isEmpty() && incarnationOf(member) == ABANDONED;
     }
 
-    /** Whether some partition needs what the worker holds on its present disk, or is to be kept there soon. */
+    /** Whether any partition has, or is about to have, a replica on the worker. */
     public boolean needs(String worker) {
         return partitions.values().stream()
                 .flatMap(partition -> partition.allMembers().stream())
@@ -203,7 +198,7 @@ public final class ClusterState {
     /**
      * Applies a command.
      *
-     * @param logEpoch the leadership in which the log took it; a command that was decided in another one is void
+     * @param logEpoch the epoch in which the command was appended; a command proposed in another epoch has no effect
      */
     public StateChanges apply(MetadataCommand command, long logEpoch) {
         StateChanges changes = new StateChanges();
@@ -266,7 +261,9 @@ public final class ClusterState {
         }
     }
 
-    /** A restore fences all partitions with its term, and ends with a further one, in which leaders are elected. */
+    /**
+     * A restore fences all partitions with its term. When it ends, the next term starts so that leaders are elected.
+     */
     private void change(BackupState next, StateChanges changes) {
         if (level < BackupState.LEVEL || next.version() != backup.version() + 1) {
             return;
@@ -346,7 +343,7 @@ public final class ClusterState {
         changes.access();
     }
 
-    /** The starts of its disks stay known, so that an old copy of one is not taken for the worker later. */
+    /** Retains the incarnations of the worker's disks, so that a stale disk is still detected later. */
     private void forget(String worker, StateChanges changes) {
         if (workers.containsKey(worker) && !needs(worker)) {
             workers.remove(worker);

@@ -11,18 +11,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What a controller decides by. The defaults are the rules of the product; a simulation makes one of them wrong. */
+/** The controller's safety rules. The simulation overrides single methods to inject bugs. */
 public interface ControllerRules {
-    /** The rules of the product. */
     ControllerRules STANDARD = new ControllerRules() {};
 
     /**
-     * Whether a fence is complete: whether the answers of these members together hold everything that was ever
-     * committed. They do when F members of every kept configuration have answered, or the leader of the greatest term
-     * in which one was elected. Action {@code Elect} of the protocol.
+     * Whether the members that replied to a fence together hold every committed entry. They do if they include F
+     * members of every retained configuration, or the most recently elected leader. Action {@code Elect} of the
+     * specification.
      *
-     * <p>Before the first leader nothing was committed and any answer would do; then as many are awaited as the leader
-     * needs to work, less those that are lost.
+     * <p>Before the first leader, nothing is committed and any reply would be safe. The fence then waits for a write
+     * quorum, less the lost members, so that the leader can make progress.
      */
     default boolean fenceIsComplete(PartitionState partition, Set<Member> replied, Predicate<Member> lost) {
         List<RetainedConfiguration> retained = partition.retained();
@@ -37,45 +36,45 @@ public interface ControllerRules {
                         .allMatch(each -> count(each, replied) >= each.fenceQuorum());
     }
 
-    /** Whether a disk that starts with this watermark is an old copy. Action {@code Register}. */
+    /** Whether a disk that starts with this watermark is stale. Action {@code Register} of the specification. */
     default boolean isStaleDisk(Watermark started, Watermark reported) {
         return started.isBehind(reported);
     }
 
-    /** Whether a term or map version that a worker has shows that the controller's state lacks decisions. */
+    /** Whether a term or map version reported by a worker proves that the controller has lost committed metadata. */
     default boolean provesLostMetadata(long committed, long reported) {
         return reported > committed;
     }
 
-    /** Whether the configuration is what the settings ask for, whoever its members are. */
+    /** Whether the configuration has the replica count and write quorum that the settings require. */
     default boolean matchesSettings(Configuration configuration, ClusterSettings settings) {
         return configuration.members().size() == settings.replicas()
                 && configuration.writeQuorum() == settings.effectiveWriteQuorum();
     }
 
     /**
-     * How many partitions are repaired, or take over other settings, at a time. This is more than MOVES_AT_ONCE because
-     * a second loss must not find them unrepaired.
+     * Returns how many partitions may be repaired or reconfigured concurrently. This exceeds MOVES_AT_ONCE, because
+     * repairs must finish before a second failure.
      */
     default int maxConcurrentRepairs() {
         return 32;
     }
 
     /**
-     * Whether a learner may take the place of a replica that is drained.
+     * Whether a learner may replace a replica on a drained worker.
      *
-     * @param targetIndex where the leader's log ended once it fed the learner
+     * @param targetIndex the end of the leader's log when the leader began replicating to the learner
      */
     default boolean hasCaughtUp(PeerProgress learner, long targetIndex) {
         return learner.close() && learner.matchIndex() >= targetIndex;
     }
 
-    /** The level that all these processes have; one that is not heard may run the first release. */
+    /** Returns the lowest feature level of the nodes. A node that has not reported may be running the first release. */
     default int level(Collection<Software> processes) {
         return processes.stream().mapToInt(Software::level).min().orElse(FeatureLevel.FIRST);
     }
 
-    /** How many of the members belong to the configuration. */
+    /** Counts the given members that belong to the configuration. */
     static long count(Configuration configuration, Set<Member> members) {
         return configuration.members().stream().filter(members::contains).count();
     }

@@ -5,18 +5,11 @@ import io.quorate.api.Partitioning;
 import java.util.Optional;
 
 /**
- * What a controller was started with.
+ * A controller's startup settings. Most components are the setting of the same name; an {@code Optional} is empty if
+ * the setting was not given.
  *
- * @param id the controller's id, for people
- * @param partitions PARTITIONS, if it was given
- * @param replicas REPLICAS, if it was given
- * @param writeQuorum WRITE_QUORUM, if it was given
- * @param expectedWorkers how many workers WORKERS names; 0 when it does not say
- * @param heartbeatIntervalMillis HEARTBEAT_INTERVAL
- * @param heartbeatTimeoutMillis HEARTBEAT_TIMEOUT
- * @param checkIntervalMillis CHECK_INTERVAL
- * @param movesAtOnce MOVES_AT_ONCE
- * @param leaderRegion LEADER_REGION; empty for none
+ * @param expectedWorkers the number of workers listed in WORKERS; 0 if it is not set
+ * @param leaderRegion empty if LEADER_REGION is not set
  */
 public record ControllerSettings(
         String id,
@@ -29,10 +22,8 @@ public record ControllerSettings(
         long checkIntervalMillis,
         int movesAtOnce,
         String leaderRegion) {
-    /** PARTITIONS of a new cluster when nobody says it. */
     public static final int DEFAULT_PARTITIONS = 64;
 
-    /** REPLICAS of a new cluster when nobody says it. */
     public static final int DEFAULT_REPLICAS = 3;
 
     public ControllerSettings {
@@ -41,7 +32,7 @@ public record ControllerSettings(
         });
     }
 
-    /** Why a cluster cannot be created with these values, in one line; empty when it can. */
+    /** Returns why a cluster cannot be created with these values, or empty if it can. */
     public static Optional<String> problem(
             Optional<Integer> partitions, Optional<Integer> replicas, Optional<Integer> writeQuorum) {
         int p = partitions.orElse(DEFAULT_PARTITIONS);
@@ -55,12 +46,16 @@ public record ControllerSettings(
         }
         return ClusterSettings.isValid(n, w)
                 ? Optional.empty()
-                : Optional.of("WRITE_QUORUM must be 1 to REPLICAS, which is " + n + ", not " + w);
+                : Optional.of("WRITE_QUORUM must be between 1 and REPLICAS (" + n + "), not " + w);
     }
 
-    /** What was given and is not what the cluster keeps, in one line that says what to do; empty when all agrees. */
+    /** Returns a message if a given setting conflicts with the cluster's stored settings. */
     public Optional<String> conflict(ClusterSettings stored) {
-        return conflict("PARTITIONS", partitions, stored.partitions(), "it cannot be changed")
+        return conflict(
+                        "PARTITIONS",
+                        partitions,
+                        stored.partitions(),
+                        "create a new cluster, because it cannot be changed")
                 .or(() -> conflict(
                         "REPLICAS",
                         replicas,
@@ -76,11 +71,10 @@ public record ControllerSettings(
 
     private static Optional<String> conflict(String name, Optional<Integer> given, int stored, String change) {
         return given.filter(value -> value != stored)
-                .map(value -> name + " is " + value + " here, but the cluster keeps " + name + " " + stored
-                        + ": leave it out, or " + change);
+                .map(value -> name + " is " + value + " on this controller but " + stored
+                        + " in the cluster: unset it, or " + change);
     }
 
-    /** A controller that was given nothing but its id. */
     public static ControllerSettings defaults(String id) {
         return new ControllerSettings(
                 id, Optional.empty(), Optional.empty(), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");

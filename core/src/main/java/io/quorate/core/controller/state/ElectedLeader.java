@@ -3,9 +3,8 @@ package io.quorate.core.controller.state;
 import io.quorate.core.cluster.Member;
 
 /**
- * The one leader that a term can have.
+ * The leader of a term. A term has at most one.
  *
- * @param leader who, on which disk
- * @param incarnation the start of its process that may lead; a later one may not
+ * @param incarnation the only incarnation that may lead; the worker loses the leadership when it restarts
  */
 public record ElectedLeader(Member leader, long incarnation) {}

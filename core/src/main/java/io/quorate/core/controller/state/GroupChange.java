@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A change of the group of controllers, by their ids.
+ * A membership change of the controller group, as sets of controller IDs.
  *
- * <p>One member comes or goes at a time, so that every majority before meets every majority after. D. Ongaro:
+ * <p>Only one member is added or removed at a time, so that every old majority intersects every new one. See D. Ongaro,
  * "Consensus: Bridging Theory and Practice", 2014, section 4.1.
  */
 public record GroupChange(Set<String> before, Set<String> after) {
-    /** The level from which a group changes. */
+    /** The feature level that membership changes require. */
     public static final int LEVEL = 3;
 
-    /** The most controllers of a group: five, and one that is about to replace another. */
+    /** The maximum group size: five controllers, plus one during a replacement. */
     public static final int MAX_CONTROLLERS = 6;
 
     public GroupChange {
@@ -27,28 +27,27 @@ public record GroupChange(Set<String> before, Set<String> after) {
     }
 
     /**
-     * Why the change may not be made now, in one line; empty if it may. The caller checks that every node that
-     * stays supports {@link #LEVEL}.
+     * Returns why the change is not allowed now, or empty if it is. The caller checks that every remaining node
+     * supports {@link #LEVEL}.
      *
-     * @param software what the controllers run, the new one included; one that does not answer is absent or {@link
-     *     Software#UNKNOWN}
+     * @param software by controller, including the new one; an unreachable one is absent or {@link Software#UNKNOWN}
      */
     public Optional<String> problem(int clusterLevel, Map<String, Software> software) {
         List<String> joining = without(after, before);
         if (joining.size() + without(before, after).size() != 1) {
-            return Optional.of("exactly one controller joins or leaves at a time");
+            return Optional.of("exactly one controller can be added or removed at a time");
         }
         if (after.isEmpty() || (after.size() > MAX_CONTROLLERS && !joining.isEmpty())) {
-            return Optional.of("a group has 1 to " + MAX_CONTROLLERS + " controllers, not " + after.size());
+            return Optional.of("a group must have 1 to " + MAX_CONTROLLERS + " controllers, not " + after.size());
         }
         for (String id : joining) {
             Software runs = software.getOrDefault(id, Software.UNKNOWN);
             if (runs.equals(Software.UNKNOWN)) {
-                return Optional.of("controller " + id + " does not answer: start it first");
+                return Optional.of("controller " + id + " is unreachable: start it first");
             }
             if (runs.level() < Math.max(clusterLevel, LEVEL)) {
                 return Optional.of("controller " + id + " runs release " + runs.version()
-                        + ", which cannot read what the cluster writes: start it with the release of the others");
+                        + ", which cannot read the cluster's data: start it with the same release as the others");
             }
         }
         return lackOfMajority(software);
@@ -61,7 +60,7 @@ public record GroupChange(Set<String> before, Set<String> after) {
                 .toList();
         return 2 * unreachable.size() < after.size()
                 ? Optional.empty()
-                : Optional.of("no majority of the " + after.size() + " controllers would be there: start or remove "
+                : Optional.of("no majority of the " + after.size() + " controllers would be reachable: start or remove "
                         + String.join(", ", unreachable) + " first");
     }
 

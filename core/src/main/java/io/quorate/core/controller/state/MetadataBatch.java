@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The decisions that go into one command, at most one for each partition. */
+/** Collects the records of one metadata command, with at most one change per partition. */
 public final class MetadataBatch {
     private final List<MetadataRecord> clusterRecords = new ArrayList<>();
     private final List<TermsStarted.Start> starts = new ArrayList<>();
@@ -28,17 +28,16 @@ public final class MetadataBatch {
     private int repairs;
     private int balances;
 
-    /** A decision that is not about partitions; it comes before those that are. */
+    /** Adds a record that is not about a partition. Such records are applied first. */
     public void add(MetadataRecord record) {
         clusterRecords.add(record);
     }
 
-    /** Starts the first term of a partition. */
     public void startFirstTerm(int partition, Configuration configuration) {
         starts.add(new TermsStarted.Start(partition, 0, 1, configuration));
     }
 
-    /** Starts a further term, greater than any that is known to be on a disk. */
+    /** Starts a term that is higher than any term known to be on a disk. */
     public void startTerm(PartitionState state, long termOnDisk, Configuration configuration, String reason) {
         long term = Math.max(state.term(), termOnDisk) + 1;
         starts.add(new TermsStarted.Start(state.partition(), state.term(), term, configuration));
@@ -70,7 +69,7 @@ public final class MetadataBatch {
         moveReasons.put(state.partition(), reason);
     }
 
-    /** Replicas that the batch gives to the worker. */
+    /** Returns the number of replicas that this batch assigns to the worker. */
     public int planned(String worker) {
         return planned.getOrDefault(worker, 0);
     }
@@ -83,12 +82,12 @@ public final class MetadataBatch {
         return balances;
     }
 
-    /** How many terms it starts. */
+    /** Returns the number of terms that this batch starts. */
     public int starts() {
         return starts.size();
     }
 
-    /** Why terms are started and moves begun or given up, with the number of partitions of each. */
+    /** Returns the reasons for new terms and for started or aborted moves, each with its number of partitions. */
     public Map<String, Integer> reasons() {
         Map<String, Integer> counted = new TreeMap<>();
         Stream.concat(termReasons.values().stream(), moveReasons.values().stream())
@@ -96,17 +95,16 @@ public final class MetadataBatch {
         return counted;
     }
 
-    /** Why terms are started, by partition. */
+    /** Returns the reason for each new term, by partition. */
     public Map<Integer, String> termReasons() {
         return termReasons;
     }
 
-    /** Why moves are begun or given up, by partition. */
+    /** Returns the reason for each started or aborted move, by partition. */
     public Map<Integer, String> moveReasons() {
         return moveReasons;
     }
 
-    /** Whether nothing was decided. */
     public boolean isEmpty() {
         return clusterRecords.isEmpty()
                 && starts.isEmpty()
@@ -115,7 +113,6 @@ public final class MetadataBatch {
                 && learnerChanges.isEmpty();
     }
 
-    /** The records of all decisions; empty when nothing was decided. */
     public List<MetadataRecord> records() {
         List<MetadataRecord> all = new ArrayList<>(clusterRecords);
         if (!starts.isEmpty()) {

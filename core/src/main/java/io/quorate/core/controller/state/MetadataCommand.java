@@ -4,17 +4,17 @@ import io.quorate.core.cluster.FeatureLevel;
 import java.util.List;
 
 /**
- * What is proposed to the metadata log at a time.
+ * One entry of the metadata log.
  *
- * @param epoch the leadership in which it was decided; in another one it does nothing
- * @param records applied in this order, in one step
+ * @param epoch the controller epoch in which it was proposed; it has no effect if it is appended in another
+ * @param records applied atomically, in this order
  */
 public record MetadataCommand(long epoch, List<MetadataRecord> records) {
     public MetadataCommand {
         records = List.copyOf(records);
     }
 
-    /** The level that all controllers must have to read it. */
+    /** Returns the feature level that a controller needs to read this command. */
     public int level() {
         return records.stream().mapToInt(MetadataRecord::level).max().orElse(FeatureLevel.FIRST);
     }

@@ -15,68 +15,61 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * One decision. It names what it was decided on, and {@link ClusterState#apply} leaves out whatever that has overtaken.
+ * One change to the cluster state. A record identifies the state that it was based on, and {@link ClusterState#apply}
+ * ignores it if that state is outdated. {@link MetadataCodec} has the byte layouts.
  */
 public sealed interface MetadataRecord {
-    /** The level that every process of the cluster must have before this is written. */
+    /** Returns the feature level that the cluster must have before this record is written. */
     default int level() {
         return FeatureLevel.FIRST;
     }
 
-    /** The cluster was created; only the first such record counts. */
+    /** Creates the cluster. Only the first such record takes effect. */
     record ClusterCreated(UUID cluster, ClusterSettings settings) implements MetadataRecord {}
 
-    /** REPLICAS and WRITE_QUORUM were changed. */
+    /** Changes REPLICAS and WRITE_QUORUM. */
     record SettingsChanged(int replicas, int writeQuorum) implements MetadataRecord {}
 
-    /** A worker registered; it counts if its incarnation is the greatest seen of this disk. */
+    /** Registers a worker, if its incarnation is the latest of its disk. */
     record WorkerRegistered(RegisteredWorker worker) implements MetadataRecord {}
 
-    /** Terms were started. */
     record TermsStarted(List<Start> starts) implements MetadataRecord {
         public TermsStarted {
             starts = List.copyOf(starts);
         }
 
-        /**
-         * The start of a term; it counts only while {@code previousTerm} is the greatest term started, 0 for none.
-         *
-         * @param term greater than {@code previousTerm}
-         */
+        /** Starts {@code term}, if {@code previousTerm} is lower and is still the current term (0 for none). */
         public record Start(int partition, long previousTerm, long term, Configuration configuration) {}
     }
 
-    /** Leaders were elected. */
     record LeadersElected(List<Election> elections) implements MetadataRecord {
         public LeadersElected {
             elections = List.copyOf(elections);
         }
 
-        /** The election of a leader; it counts only while {@code term} is the greatest term started and has no leader. */
+        /** Elects a leader, if {@code term} is the current term and has no leader yet. */
         public record Election(int partition, long term, ElectedLeader elected) {}
     }
 
-    /** Leaders have committed their barriers. */
     record LeadersEstablished(List<Establishment> establishments) implements MetadataRecord {
         public LeadersEstablished {
             establishments = List.copyOf(establishments);
         }
 
-        /** A leader that committed its barrier; it counts only while {@code term} is the greatest term started. */
+        /** Records that the leader has committed its barrier, if {@code term} is the current term. */
         public record Establishment(int partition, long term) {}
     }
 
-    /** Replacements began or were given up. */
+    /** Starts or aborts replica moves. */
     record LearnersChanged(List<LearnerChange> changes) implements MetadataRecord {
         public LearnersChanged {
             changes = List.copyOf(changes);
         }
 
         /**
-         * A change of the learners; it counts only while {@code term} is the greatest term started.
+         * Replaces the learners, if {@code term} is the current term.
          *
-         * @param learners who is fed from now on
-         * @param move what for; empty when a move is given up
+         * @param move the move that needs the learners; empty to abort a move
          */
         public record LearnerChange(int partition, long term, List<Member> learners, Optional<Move> move) {
             public LearnerChange {
@@ -85,10 +78,10 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** Every process reads the forms of this level, and none of a lower one belongs to the cluster any more. */
+    /** Raises the cluster's feature level, which every node must support from now on. */
     record LevelRaised(int level) implements MetadataRecord {}
 
-    /** These workers are gone for good; one counts only while no partition needs what it holds. */
+    /** Removes workers permanently. A worker that a partition still needs is skipped. */
     record WorkersForgotten(List<String> workers) implements MetadataRecord {
         public WorkersForgotten {
             workers = List.copyOf(workers);
@@ -100,11 +93,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /**
-     * These workers give their replicas away, or stay.
-     *
-     * @param draining whether they do
-     */
+    /** Starts or cancels the drain of workers. */
     record WorkersDrained(List<String> workers, boolean draining) implements MetadataRecord {
         public WorkersDrained {
             workers = List.copyOf(workers);
@@ -117,12 +106,12 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * The cluster goes on with what is left; it counts only while the map has the version {@code basedOn}.
+     * Continues with the surviving replicas, if the map version is still {@code basedOn}.
      *
-     * @param survivors the disks that stay; every other one is given up
-     * @param partitions those that begin again, each in a greater term
-     * @param mapVersion no less than that of any map that a worker has
-     * @param accessVersion the version that the rules of access take
+     * @param survivors the disks that remain; all others are abandoned
+     * @param partitions the partitions that restart, each in a higher term
+     * @param mapVersion at least the version of any worker's map
+     * @param accessVersion the new version of the access rules
      */
     record Salvaged(
             long basedOn,
@@ -132,7 +121,7 @@ public sealed interface MetadataRecord {
             long mapVersion,
             long accessVersion)
             implements MetadataRecord {
-        /** The level from which a cluster can be salvaged. */
+        /** The feature level that a salvage requires. */
         public static final int LEVEL = 3;
 
         public Salvaged {
@@ -146,7 +135,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** Disks have reported these watermarks. A watermark that is already higher stays. */
+    /** Records the watermarks that disks have reported. A watermark is never lowered. */
     record WatermarksRaised(SortedMap<Member, Watermark> watermarks) implements MetadataRecord {
         public WatermarksRaised {
             watermarks = Collections.unmodifiableSortedMap(new TreeMap<>(watermarks));
@@ -159,8 +148,8 @@ public sealed interface MetadataRecord {
     }
 
     /**
-     * These workers are registered although they run on old copies of their disks. It precedes the {@link Salvaged}
-     * that restarts all their partitions, and counts under the same condition.
+     * Registers workers although their disks are stale. It precedes the {@link Salvaged} record that restarts all their
+     * partitions, and takes effect under the same condition.
      */
     record StaleDisksAccepted(long basedOn, List<RegisteredWorker> workers) implements MetadataRecord {
         public StaleDisksAccepted {
@@ -173,7 +162,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** Who may do what has changed; it counts only if nothing else changed that meanwhile, as the version says. */
+    /** Replaces the access rules, if the new version directly follows the current one. */
     record AccessChanged(AccessRules rules) implements MetadataRecord {
         @Override
         public int level() {
@@ -181,7 +170,7 @@ public sealed interface MetadataRecord {
         }
     }
 
-    /** A backup or a restore has changed; it counts only if nothing else changed that meanwhile, as the version says. */
+    /** Replaces the backup state, if the new version directly follows the current one. */
     record BackupChanged(BackupState next) implements MetadataRecord {
         @Override
         public int level() {

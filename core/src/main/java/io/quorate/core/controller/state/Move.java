@@ -2,17 +2,12 @@ package io.quorate.core.controller.state;
 
 import io.quorate.core.cluster.Configuration;
 
-/**
- * A replacement under way.
- *
- * @param target the configuration it leads to
- */
+/** A replica move in progress, which ends in the configuration {@code target}. */
 public record Move(Kind kind, Configuration target) {
-    /** Why replicas are replaced. */
     public enum Kind {
-        /** A replica was lost, or there are too few, or too many, or their quorum is not the cluster's. */
+        /** A replica was lost, or the replica count or write quorum differs from the cluster's settings. */
         REPAIR,
-        /** Nothing is wrong; another worker is to carry the load. */
+        /** Load is being rebalanced. */
         BALANCE
     }
 }

@@ -9,17 +9,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What was decided about one partition; every change makes a new one.
+ * The committed metadata of one partition. Immutable.
  *
- * @param partition its number
- * @param term the greatest term started, from 1
- * @param configuration of {@code term}
- * @param elected the leader of {@code term}, as far as one was elected
- * @param establishedTerm the greatest term whose leader is known to have committed its barrier; 0 for none
- * @param retained the configuration established last and that of every later term in which a leader was elected, in order
- *     of terms: every election fences them all
- * @param learners who is fed without counting
- * @param move the replacement under way; in its last phase {@code configuration} is its target
+ * @param term the current term, which is the highest one started; from 1
+ * @param configuration the configuration of {@code term}
+ * @param elected the leader of {@code term}, once one is elected
+ * @param establishedTerm the highest term whose leader is known to have committed its barrier; 0 if none
+ * @param retained the last established configuration and those of all later terms that had a leader, in term order;
+ *     every election must fence all of them
+ * @param learners the replicas that receive entries but count toward no quorum
+ * @param move the move in progress; in its last phase, {@code configuration} is its target
  */
 public record PartitionState(
         int partition,
@@ -35,15 +34,14 @@ public record PartitionState(
         learners = List.copyOf(learners);
     }
 
-    /** The partition with its first term, before anything was ever written. */
     static PartitionState first(int partition, long term, Configuration configuration) {
         return new PartitionState(
                 partition, term, configuration, Optional.empty(), 0, List.of(), List.of(), Optional.empty());
     }
 
     /**
-     * The state after a greater term was started. The term before leaves something behind only if it had a leader.
-     * Action {@code StartTerm}.
+     * Starts a higher term. The previous configuration is retained only if it had a leader. Action {@code StartTerm} of
+     * the specification.
      */
     PartitionState startTerm(long newTerm, Configuration next) {
         boolean aborted = inLastPhase() && !next.equals(configuration);
@@ -62,8 +60,8 @@ public record PartitionState(
     }
 
     /**
-     * After a leader was elected in the greatest term. Of equal configurations that are not established the last one
-     * says it all: a fence asks the same of each, and only the leader elected last can answer for all.
+     * Records the leader of the current term. Of equal configurations that are not established, only the last is
+     * retained: each needs the same fence quorum, and only the latest leader can reply on behalf of all.
      */
     PartitionState elect(ElectedLeader leader) {
         List<RetainedConfiguration> extended = new ArrayList<>(retained);
@@ -75,8 +73,8 @@ public record PartitionState(
     }
 
     /**
-     * After the leader of the greatest term committed its barrier: only its configuration is kept.
-     * Action {@code Establish}.
+     * Records that the current leader has committed its barrier, after which only its configuration is retained. Action
+     * {@code Establish} of the specification.
      */
     PartitionState establish() {
         return new PartitionState(
@@ -90,13 +88,12 @@ public record PartitionState(
                 inLastPhase() ? Optional.empty() : move);
     }
 
-    /** After the learners and the move that they are for changed. */
     PartitionState withLearners(List<Member> newLearners, Optional<Move> newMove) {
         return new PartitionState(
                 partition, term, configuration, elected, establishedTerm, retained, newLearners, newMove);
     }
 
-    /** The configuration by which writes may still be taken: the oldest that is kept. */
+    /** Returns the oldest retained configuration, under which writes may still be accepted. */
     public Configuration effectiveConfiguration() {
         return retained.stream()
                 .filter(RetainedConfiguration::hadLeader)
@@ -105,37 +102,37 @@ public record PartitionState(
                 .orElse(configuration);
     }
 
-    /** Whether the member was elected in the greatest term. */
+    /** Whether the member was elected in the current term. */
     public boolean isLedBy(Member member) {
         return elected.filter(current -> current.leader().equals(member)).isPresent();
     }
 
-    /** Whether the leader of the greatest term has committed its barrier. */
+    /** Whether the leader of the current term has committed its barrier. */
     public boolean established() {
         return establishedTerm == term;
     }
 
-    /** Whether the configuration is already the one that the move leads to. */
+    /** Whether the configuration is already the target of the move. */
     public boolean inLastPhase() {
         return move.map(active -> active.target().equals(configuration)).orElse(false);
     }
 
-    /** Whether learners are being prepared for a later configuration. */
+    /** Whether learners are catching up for a later configuration. */
     public boolean inLearningPhase() {
         return move.isPresent() && !inLastPhase();
     }
 
-    /** Whether the member may hold something that is needed, or is to hold it soon. */
+    /** Whether the member holds, or is about to hold, data that the partition may need. */
     public boolean needs(Member member) {
         return configuration.contains(member) || isRetained(member) || learners.contains(member);
     }
 
-    /** Whether the member belongs to a kept configuration. */
+    /** Whether the member belongs to a retained configuration. */
     public boolean isRetained(Member member) {
         return retained.stream().anyMatch(each -> each.configuration().contains(member));
     }
 
-    /** Everybody whom a fence of {@code term} is sent to. */
+    /** Returns the members to which a fence of {@code term} is sent. */
     public SortedSet<Member> fenceTargets() {
         SortedSet<Member> members = new TreeSet<>(Members.ORDER);
         members.addAll(configuration.members());
@@ -143,7 +140,6 @@ public record PartitionState(
         return members;
     }
 
-    /** Every member that appears in it, whatever for. */
     public SortedSet<Member> allMembers() {
         SortedSet<Member> members = fenceTargets();
         members.addAll(learners);

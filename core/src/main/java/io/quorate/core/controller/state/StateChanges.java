@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What a command changed when it was applied. */
+/** The parts of the cluster state that a command changed. */
 public final class StateChanges {
     private final BitSet partitions = new BitSet();
     private final SortedSet<String> workers = new TreeSet<>();
@@ -40,37 +40,33 @@ public final class StateChanges {
         watermarks = true;
     }
 
-    /** The disks whose old copies were accepted by a salvage. */
+    /** Returns the stale disks that a salvage accepted. */
     public List<Member> acceptedStaleDisks() {
         return acceptedStaleDisks;
     }
 
-    /** Whether watermarks were recorded, on which no other decision depends. */
+    /** Whether watermarks were recorded. No other metadata command depends on them. */
     public boolean watermarksChanged() {
         return watermarks;
     }
 
-    /** The partitions of which something changed. */
     public BitSet partitions() {
         return partitions;
     }
 
-    /** The workers that registered. */
+    /** Returns the workers that were registered or forgotten. */
     public SortedSet<String> workers() {
         return workers;
     }
 
-    /** Whether the cluster or its settings changed. */
     public boolean settingsChanged() {
         return settings;
     }
 
-    /** Whether it changed who may do what. */
     public boolean accessChanged() {
         return access;
     }
 
-    /** Whether the cluster map changed. */
     public boolean mapChanged() {
         return map;
     }

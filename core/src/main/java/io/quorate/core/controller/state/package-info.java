@@ -1,4 +1,4 @@
-/** What the controllers have decided: records, the state they make, and the bytes that both are kept in. */
+/** The controllers' replicated state machine: metadata records, the state they produce, and the encoding of both. */
 @NullMarked
 package io.quorate.core.controller.state;
 

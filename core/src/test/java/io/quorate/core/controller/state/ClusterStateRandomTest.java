@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whatever records arrive in whatever order, what may never happen never happens. */
+/** The invariants of the cluster state hold for any records in any order. */
 class ClusterStateRandomTest {
     private static final int SEEDS = 60;
     private static final int COMMANDS = 100;
@@ -61,7 +61,7 @@ class ClusterStateRandomTest {
         before.cluster().ifPresent(cluster -> assertThat(after.cluster()).contains(cluster));
     }
 
-    /** What holds of every partition at any time. */
+    /** Checks the invariants of a single partition state. */
     private void checkAlone(PartitionState now, String where) {
         assertThat(now.establishedTerm()).as(where).isLessThanOrEqualTo(now.term());
         assertThat(now.retained())
@@ -86,7 +86,7 @@ class ClusterStateRandomTest {
                 .doesNotContainAnyElementsOf(now.configuration().members());
     }
 
-    /** What holds between one state and a later one. */
+    /** Checks the invariants between consecutive states. */
     private static void checkStep(PartitionState was, PartitionState now, String where) {
         assertThat(now.term()).as(where).isGreaterThanOrEqualTo(was.term());
         assertThat(now.establishedTerm()).as(where).isGreaterThanOrEqualTo(was.establishedTerm());

@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Records as a controller might decide them, many of them too late or plainly wrong. */
+/** Generates metadata records, many of which are outdated or invalid. */
 final class RandomRecords {
     private static final int PARTITIONS = 4;
 
@@ -81,7 +81,7 @@ final class RandomRecords {
         return random.nextInt(PARTITIONS + 1);
     }
 
-    /** The greatest term of some partition, often, or one beside it. */
+    /** Returns the current term of some partition, or sometimes an adjacent term. */
     private long termNear() {
         long term = state.partition(random.nextInt(PARTITIONS))
                 .map(PartitionState::term)
