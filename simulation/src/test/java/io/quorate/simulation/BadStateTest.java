@@ -106,7 +106,7 @@ class BadStateTest {
     }
 
     @Test
-    void anAcknowledgementOfWhatIsNotCommitted() {
+    void anAcknowledgedWriteThatIsNotCommittedIsDetected() {
         runWithCalls(20);
         Command command = new Command.Put(KEY, Value.json("never written"));
         Entry other = committed();
@@ -119,7 +119,7 @@ class BadStateTest {
     }
 
     @Test
-    void aRefusalOfWhatIsCommitted() {
+    void aRejectedWriteThatIsCommittedIsDetected() {
         runWithCalls(20);
         Change.Put put = put(committed());
         SimulatedWorker worker = cluster.worker("w1");
@@ -170,7 +170,7 @@ class BadStateTest {
     }
 
     @Test
-    void aReadThatDoesNotSeeTheRevisionThatItWasToSee() {
+    void aReadBelowItsMinimumRevisionIsDetected() {
         runWithCalls(20);
         Revision wanted = put(committed()).record().revision();
         Revision before = new Revision(wanted.term(), wanted.index() - 1);
@@ -188,7 +188,7 @@ class BadStateTest {
     }
 
     @Test
-    void aReadThatMissesWhatWasAcknowledgedBefore() {
+    void aStaleReadIsDetected() {
         runWithCalls(20);
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
@@ -199,7 +199,7 @@ class BadStateTest {
     }
 
     @Test
-    void aReadOfWhatTheLogDoesNotMake() {
+    void aReadThatContradictsTheLogIsDetected() {
         runWithCalls(20);
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
@@ -211,7 +211,7 @@ class BadStateTest {
     }
 
     @Test
-    void aFailedConditionThatHeld() {
+    void aWronglyFailedConditionIsDetected() {
         runWithCalls(20);
         Change.Put put = put(committed());
         Command command = new Command.Put(
@@ -250,7 +250,7 @@ class BadStateTest {
     }
 
     @Test
-    void aRecordRemovedBeforeItExpires() {
+    void aRecordRemovedBeforeItExpiresIsDetected() {
         CommittedLog log = new CommittedLog(0);
         log.applied(entry(1, new Change.Put(KEY, expiring(1))), "w1");
 
@@ -260,7 +260,7 @@ class BadStateTest {
     }
 
     @Test
-    void anIdempotencyKeyTakenTwice() {
+    void anIdempotencyKeyRecordedTwiceIsDetected() {
         CommittedLog log = new CommittedLog(0);
         log.applied(entry(1, new Change.RecordOutcome(KEY, expiring(1))), "w1");
 
@@ -275,7 +275,7 @@ class BadStateTest {
     }
 
     @Test
-    void aNumberOfASessionThatIsDecidedTwice() {
+    void aSequenceNumberExecutedTwiceIsDetected() {
         CommittedLog log = new CommittedLog(0);
         Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
         IdempotencyRecord outcome =
@@ -291,7 +291,7 @@ class BadStateTest {
     }
 
     @Test
-    void aWriteOfASessionThatHadEnded() {
+    void aWriteInAnExpiredSessionIsDetected() {
         CommittedLog log = new CommittedLog(0);
         Bytes id = IdempotencyIds.ofSession(new Revision(1, 1));
         log.applied(entry(1, new Change.RecordOutcome(id, session(0, SessionState.NEW))), "w1");
@@ -302,7 +302,7 @@ class BadStateTest {
     }
 
     @Test
-    void answersThatNoOrderExplains() {
+    void aNonLinearizableHistoryIsDetected() {
         CallRecorder recorder = new CallRecorder(new Partitioning(1));
         PendingCall write = call(Optional.of(new Command.Put(KEY, Value.json("one"))), false);
         recorder.written(write, new Outcome.Applied(new Revision(1, 2), false, 2, 3, 2), 10);
@@ -328,7 +328,7 @@ class BadStateTest {
     }
 
     @Test
-    void aCallThatIsNeverAnswered() {
+    void aCallWithoutAResponseIsDetected() {
         cluster.time.runUntil(5 * SECOND_NANOS);
         cluster.workers().forEach(worker -> worker.pause(60 * SECOND_NANOS));
         simulation.clients().operate(false);
@@ -338,7 +338,7 @@ class BadStateTest {
     }
 
     @Test
-    void aRefusalWithoutAReason() {
+    void aRejectionWithoutFaultsIsDetected() {
         PendingCall faultFree = call(Optional.of(new Command.Delete(KEY)), true);
 
         assertViolates(
@@ -347,7 +347,7 @@ class BadStateTest {
     }
 
     @Test
-    void replicasThatStayBehind() {
+    void replicasThatNeverConvergeAreDetected() {
         runWithCalls(20);
         SimulatedWorker follower = cluster.workers().stream()
                 .filter(worker -> worker.core().orElseThrow().inspect().stream().anyMatch(replica -> !replica.leads()))
@@ -363,7 +363,7 @@ class BadStateTest {
     }
 
     @Test
-    void aLogThatLeavesAGap() {
+    void aGapInTheLogIsDetected() {
         assertViolates(
                 Invariant.CORE_CHECK,
                 () -> new SimulatedDisk().append(5, new io.quorate.core.log.LogRecord.TermRaised(0, 1)));

@@ -51,7 +51,7 @@ class PlantTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantIsFoundByItsRecordedSeed(InjectedBug bug) {
+    void anInjectedBugIsDetectedByItsRecordedSeed(InjectedBug bug) {
         String[] seedAndPromise = recorded(bug);
         long seed = Long.parseLong(seedAndPromise[0]);
 
@@ -66,7 +66,7 @@ class PlantTest {
     }
 
     @Test
-    void everyPromiseIsTheFirstToReportSomethingOrIsShownByHand() {
+    void everyInvariantDetectsAnInjectedBugOrIsCoveredByBadStateTest() {
         Set<Invariant> shown = EnumSet.copyOf(COVERED_BY_BAD_STATE_TEST);
         EnumSet.allOf(InjectedBug.class).stream()
                 .map(bug -> Invariant.valueOf(recorded(bug)[1]))

@@ -13,7 +13,7 @@ class SeedRunTest {
     private static final long FAULTY_MILLIS = 6_000;
 
     @Test
-    void aTraceChangesNothingAndSaysWhatHappens() {
+    void tracingReportsEventsWithoutChangingTheRun() {
         SeedRun run = new SeedRun(8, FAULTY_MILLIS, Optional.empty());
         List<String> lines = new ArrayList<>();
 
@@ -39,7 +39,7 @@ class SeedRunTest {
     }
 
     @Test
-    void aPlantIsReportedWithWhatHappenedBeforeIt() {
+    void aViolationIsReportedWithThePrecedingEvents() {
         SeedRun found = LongStream.range(0, 1_000)
                 .mapToObj(seed -> new SeedRun(seed, 2 * FAULTY_MILLIS, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM)))
                 .filter(run -> run.run().failure().isPresent())
@@ -50,7 +50,7 @@ class SeedRunTest {
     }
 
     @Test
-    void aPlantIsFoundByTheNameItIsWrittenWith() {
+    void anInjectedBugIsFoundByItsCliName() {
         assertThat(InjectedBug.values())
                 .allSatisfy(bug -> assertThat(InjectedBug.named(bug.cliName())).contains(bug));
     }

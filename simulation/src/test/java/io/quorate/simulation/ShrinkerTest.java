@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
     @Test
-    void whatIsLeftStillFailsAndIsLess() {
+    void theShrunkRunStillFailsWithFewerFaults() {
         SeedRun failing = LongStream.range(1, 1_000)
                 .mapToObj(seed -> new SeedRun(seed, 60_000, Optional.of(InjectedBug.COMMIT_WITHOUT_QUORUM)))
                 .filter(run -> run.run().failure().isPresent())
@@ -26,7 +26,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void aRunWithSomeOfItsFaultsLeavesTheOthersAsTheyWere() {
+    void omittingFaultsLeavesTheOthersUnchanged() {
         SeedRun whole = new SeedRun(3, 60_000, Optional.empty());
         SeedRun two = new SeedRun(3, 60_000, Optional.empty(), Optional.of(Set.of(2, 5)));
 

@@ -24,7 +24,7 @@ class SimulationTest {
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
     @Test
-    void everyPromiseHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
+    void everyInvariantHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
         List<Future<SeedRun.Report>> runs = new ArrayList<>();
         Coverage covered = new Coverage();
         SoftAssertions softly = new SoftAssertions();

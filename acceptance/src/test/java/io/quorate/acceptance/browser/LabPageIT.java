@@ -137,7 +137,7 @@ class LabPageIT {
     }
 
     @Test
-    void everyKindOfClickShowsOnBothStagesAndItsLinkRepeatsOnASecondProcess() {
+    void everyKindOfClickShowsInBothPanesAndItsLinkReplaysInASecondProcess() {
         lab.show(page, "#seed=3");
         press("Pause");
         List<String> kinds = new ArrayList<>();
@@ -169,7 +169,7 @@ class LabPageIT {
     }
 
     @Test
-    void aWrongRuleGetsAWrongVerdictFromItsMomentOnWithTheCallsDrawn() {
+    void anInjectedBugIsReportedFromTheFirstViolationOnWithTheCallsDrawn() {
         lab.show(page, "#beside=commit-without-quorum&clicks=0.write.w1,100.isolate.w1,6000.write.w2,6100.read.w1");
         RunningLab.drag(page, 1);
         verdictsAre("✓", "✓");
@@ -197,7 +197,7 @@ class LabPageIT {
     }
 
     @Test
-    void aTeachersStopTravelsInTheLinkAsMereText() {
+    void aCustomStopIsStoredInTheLinkAndShownAsPlainText() {
         String words = "<img src=x onerror=alert(1)> & 100%, who's next? #2";
         lab.show(page, "#clicks=0.write.w1");
         RunningLab.drag(page, 0.1);
@@ -214,7 +214,7 @@ class LabPageIT {
     }
 
     @Test
-    void aLinkOfAnotherBuildOrABrokenOneSaysSo() {
+    void aLinkFromAnotherBuildOrAnInvalidLinkShowsANotice() {
         lab.show(page, "#build=0.1.9-abc&clicks=0.write.w1");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("from build 0.1.9-abc");
         verdictsAre("✓", "✓");
@@ -224,7 +224,7 @@ class LabPageIT {
     }
 
     @Test
-    void itWorksByKeyboardOnAPhoneWithoutMotion() {
+    void theLabWorksByKeyboardOnAPhoneWithReducedMotion() {
         page.setViewportSize(360, 740);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         lab.show(page, "");
@@ -247,7 +247,7 @@ class LabPageIT {
     }
 
     @Test
-    void aTakenPortIsNamedAndOnlyThePageIsServed() {
+    void aPortInUseIsReportedAndOnlyThePageIsServed() {
         Quorate.Ended refused = Quorate.run(
                 Map.of(), List.of("lab", "--port=" + URI.create(lab.address).getPort()));
 

@@ -62,7 +62,7 @@ class LabTruthIT {
     private final List<Event.Sent> inFlight = new ArrayList<>();
 
     @Test
-    void theStageShowsTheStateOfTheCoresAtRandomMoments() throws BadLinkException {
+    void theDiagramShowsTheStateOfTheCoresAtRandomTimes() throws BadLinkException {
         long originNanos = cluster.time.nanos();
         cluster.time.listen(this::onEvent);
         Deque<Click> clicks = new ArrayDeque<>(new LabLink(LINK).clicks());

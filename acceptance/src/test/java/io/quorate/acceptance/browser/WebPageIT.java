@@ -54,7 +54,7 @@ class WebPageIT {
     }
 
     @Test
-    void theCopiesOfAKeyAreAboveTheFoldAndEachIsRead() {
+    void theReplicasOfAKeyAreAboveTheFoldAndEachIsRead() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "copied", "thrice");
             page.navigate(page.url());
@@ -75,7 +75,7 @@ class WebPageIT {
     }
 
     @Test
-    void thePageAndTheCommandLineTellWhoWasElected() {
+    void theConsoleAndTheCliShowElectionEvents() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             assertThat(PageBrowser.card(page, "Events")).containsText("w1 is elected in");
         }
@@ -125,7 +125,7 @@ class WebPageIT {
     }
 
     @Test
-    void onlyWhatNeedsNobodyIsGreenAndOnlyWhatCannotBeWrittenIsRed() {
+    void onlyAHealthyClusterIsGreenAndOnlyUnwritablePartitionsAreRed() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             String whole = partition("healthy", 1, 1, 1);
             assertThat(standing(page, whole, 0, "up")).isEqualTo("good: All 1 partition healthy; healthy");
@@ -144,7 +144,7 @@ class WebPageIT {
     }
 
     @Test
-    void aWorkerWithoutACopyIsNoFailureAndThePageSaysWhoHasOne() {
+    void readingFromAWorkerWithoutAReplicaOffersTheWorkersThatHaveOne() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "kept-elsewhere", "here");
             String map = cluster.get("c1", "/map?key=kept-elsewhere").body();
@@ -163,7 +163,7 @@ class WebPageIT {
     }
 
     @Test
-    void howAWriteWentFitsItsColumnAndAPhoneBeginsWithTheCluster() {
+    void theWriteTimelineFitsItsColumnAndAPhoneShowsTheSummaryFirst() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.setViewportSize(1_440, 900);
             PageBrowser.field(PageBrowser.card(page, "Write a key"), "Show how it went")
@@ -179,7 +179,7 @@ class WebPageIT {
     }
 
     @Test
-    void withoutItsControllerThePageSaysThatWorkersGoOn() {
+    void withoutItsControllerTheConsoleSaysThatWorkersKeepServing() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
             page.route("**/ui/api/cluster", Route::abort);
@@ -238,7 +238,7 @@ class WebPageIT {
     }
 
     @Test
-    void whoSignsInSeesTheClusterAndCanSignOut() {
+    void aSignedInUserSeesTheClusterAndCanSignOut() {
         try (SecuredCluster _ = new SecuredCluster(cluster, browser);
                 Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.getByText("Sign in").click();
@@ -255,7 +255,7 @@ class WebPageIT {
     }
 
     @Test
-    void whoMayReadOnePrefixWorksWithThatUntilTheSessionEnds() {
+    void aUserWithOneReadablePrefixIsLimitedToItUntilTheSessionEnds() {
         try (SecuredCluster secured = new SecuredCluster(cluster, browser);
                 Page page = browser.open(cluster, ColorScheme.DARK)) {
             secured.send("PUT", "/ui/api/kv/app%2F1", "{\"value\":\"mine\"}");

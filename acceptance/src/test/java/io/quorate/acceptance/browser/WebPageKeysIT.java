@@ -95,7 +95,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void keys_are_listed_by_prefix_a_page_at_a_time() {
+    void keysAreListedByPrefixInPages() {
         String items = IntStream.range(0, 120)
                 .mapToObj("{\"op\":\"put\",\"key\":\"paged/%03d\",\"value\":\"v\"}"::formatted)
                 .collect(Collectors.joining(","));
@@ -125,7 +125,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void where_no_key_begins_so_the_list_says_it() {
+    void aPrefixWithoutKeysShowsAnEmptyMessage() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             assertThat(list(page, "nobody/")).containsText("No key begins with this prefix.");
             assertThat(found(page)).hasCount(0);
@@ -133,7 +133,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_listed_key_shows_its_revision_and_time_to_live_and_opens_where_keys_are_read() {
+    void aListedKeyShowsItsRevisionAndTtlAndOpensInTheReadForm() {
         put("w1", "shown/a?ttl=1h", "a value");
         put("w1", "shown/b", "x");
         try (Page page = browser.open(cluster, ColorScheme.DARK)) {
@@ -152,7 +152,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void keys_are_listed_without_their_values_and_asked_for_again_when_that_failed() {
+    void keysAreListedWithoutValuesAndAFailedListingIsRetried() {
         put("w1", "again/a", "v");
         List<String> asked = new ArrayList<>();
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
@@ -171,7 +171,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_strange_key_deceives_nobody_and_leaves_room_for_others() {
+    void controlCharactersAreEscapedAndLongKeysAreTruncated() {
         put("w1", "odd/%E2%80%AEfdp.exe", "v");
         put("w1", "odd/%0Aline%01", "v");
         put("w1", "odd/" + "k".repeat(200), "v");
@@ -186,7 +186,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_list_of_keys_is_one_stop_of_the_tab_key() {
+    void theKeyListIsASingleTabStop() {
         put("w1", "stop/a", "v");
         put("w1", "stop/b", "v");
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
@@ -201,7 +201,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void what_the_replicas_of_one_worker_have_is_listed_by_name() {
+    void keysCanBeListedForOneWorker() {
         put("w1", "held/a", "v");
         String holder = cluster.get("c1", "/map?key=held/a").text("primaryId");
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
@@ -213,7 +213,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_watch_shows_what_is_written_deleted_and_expires_the_newest_first() {
+    void aWatchShowsPutsDeletesAndExpirationsNewestFirst() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             Locator card = watch(page, "seen/");
             assertThat(card).containsText(THROUGH);
@@ -237,7 +237,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_watch_goes_on_without_a_gap_after_its_worker_is_killed() {
+    void aWatchResumesWithoutAGapAfterItsWorkerIsKilled() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             Locator card = watch(page, "kept/");
             assertThat(card).containsText(THROUGH);
@@ -263,7 +263,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_watch_tries_again_when_refused_and_says_when_changes_were_missed() {
+    void aWatchRetriesAfterAnErrorAndReportsMissedChanges() {
         List<String> asked = new ArrayList<>();
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> {
@@ -289,7 +289,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_watch_that_ends_again_and_again_is_begun_less_and_less_often() {
+    void aWatchThatKeepsDisconnectingBacksOff() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT)));
             Locator card = watch(page, "ending/");
@@ -299,7 +299,7 @@ class WebPageKeysIT {
     }
 
     @Test
-    void a_watch_passes_over_kinds_of_lines_that_only_a_later_release_knows() {
+    void aWatchIgnoresUnknownEventTypes() {
         String later = "{\"event\":\"of-a-later-release\",\"position\":\"later\"}";
         String change = "{\"event\":\"delete\",\"key\":\"over/a\",\"revision\":\"7-41\",\"timeMillis\":1,"
                 + "\"partition\":0,\"position\":\"last\"}";

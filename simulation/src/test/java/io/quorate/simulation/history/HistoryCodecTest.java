@@ -17,7 +17,7 @@ class HistoryCodecTest {
                     + "\"result\":\"read\"}";
 
     @Test
-    void everyLetterComesBack() throws IOException {
+    void specialCharactersSurviveARoundTrip() throws IOException {
         String odd = "\"\\/ \u0000\n\t\u00e9\ud83d\ude00\ud800{},:";
         Operation operation = new Operation(
                 Long.MAX_VALUE,
@@ -33,7 +33,7 @@ class HistoryCodecTest {
     }
 
     @Test
-    void randomHistoriesComeBack() throws IOException {
+    void randomHistoriesSurviveARoundTrip() throws IOException {
         RandomHistories histories = new RandomHistories(3);
         for (int each = 0; each < 1_000; each++) {
             History history = new History(histories.next(6));
@@ -69,7 +69,7 @@ class HistoryCodecTest {
                 "\"read\"}     | \"read\"} {}         | something follows",
                 "\"read\"}     | \"read               | a text has no end",
             })
-    void anotherFormIsRefusedWithItsLine(String there, String instead, String message) {
+    void aMalformedLineIsRejectedWithItsNumber(String there, String instead, String message) {
         String bad = GOOD.replace(there, instead);
         assertThatThrownBy(() -> HistoryCodec.read(Reader.of("\n" + bad)))
                 .isInstanceOf(MalformedHistoryException.class)
@@ -78,7 +78,7 @@ class HistoryCodecTest {
     }
 
     @Test
-    void twoOperationsOfOneIdAreRefused() {
+    void duplicateOperationIdsAreRejected() {
         assertThatThrownBy(() -> HistoryCodec.read(Reader.of(GOOD + "\n" + GOOD)))
                 .isInstanceOf(MalformedHistoryException.class)
                 .hasMessageContaining("two operations have the id 1");

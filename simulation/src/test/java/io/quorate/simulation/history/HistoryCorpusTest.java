@@ -30,7 +30,7 @@ class HistoryCorpusTest {
     }
 
     @Test
-    void thereAreStories() {
+    void theCorpusHasGoodAndBadHistories() {
         assertThat(good()).hasSizeGreaterThanOrEqualTo(12);
         assertThat(bad()).hasSizeGreaterThanOrEqualTo(12);
     }
@@ -54,7 +54,7 @@ class HistoryCorpusTest {
 
     @ParameterizedTest
     @MethodSource({"good", "bad"})
-    void aStoryIsTheSameAfterWritingAndReading(Path file) throws IOException {
+    void aHistorySurvivesARoundTrip(Path file) throws IOException {
         History history = history(file);
         StringWriter text = new StringWriter();
         HistoryCodec.write(history, text);

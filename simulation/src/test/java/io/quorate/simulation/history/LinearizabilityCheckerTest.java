@@ -17,7 +17,7 @@ class LinearizabilityCheckerTest {
     private final LinearizabilityChecker checker = new LinearizabilityChecker(LinearizabilityChecker.DEFAULT_MAX_STEPS);
 
     @Test
-    void theSearchAgreesWithTryingEveryOrder() {
+    void theSearchAgreesWithBruteForce() {
         RandomHistories histories = new RandomHistories(42);
         int good = 0;
         for (int each = 0; each < HISTORIES; each++) {
@@ -48,7 +48,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void aSearchThatTakesTooLongIsGivenUp() {
+    void theSearchStopsAtItsStepLimit() {
         Verdict verdict = new LinearizabilityChecker(10).check(new History(run(8, 100, 0)));
         assertThat(verdict)
                 .isInstanceOfSatisfying(
@@ -57,7 +57,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void theFirstAnswerWithoutExplanationIsNamed() {
+    void theFirstOffendingResponseIsReported() {
         List<Operation> run = run(1, 50, 0);
         long end = run.getLast().endNanos();
         run.add(read(100, end + 10, "wrong"));
@@ -69,7 +69,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void aBadKeyCountsMoreThanAnUndecidedOne() {
+    void aViolationTakesPrecedenceOverAnUndecidedKey() {
         List<Operation> operations = run(8, 100, 0);
         operations.add(new Operation(
                 1_000, "c", "z", new Call.Read(), 0, 1, new Result.ReadValue(Optional.of("x"), Optional.empty())));

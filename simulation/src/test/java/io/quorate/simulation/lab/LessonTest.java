@@ -84,7 +84,7 @@ class LessonTest {
     }
 
     @Test
-    void aLeaderThatWaitsForNobodyLosesWhatItAcknowledged() throws BadLinkException {
+    void aLeaderWithoutAQuorumLosesAnAcknowledgedWrite() throws BadLinkException {
         Played played = play("two-of-three", "ok unknown a=1", "ok ok a=1 WRONG");
 
         assertThat(played.quorate().at(2))
@@ -102,7 +102,7 @@ class LessonTest {
     }
 
     @Test
-    void ofTwoLeadersTheOldOneRefuses() throws BadLinkException {
+    void aDeposedLeaderRejectsReads() throws BadLinkException {
         assertThat(play("old-leader", "ok ok refused", "ok ok a=1 WRONG")
                         .quorate()
                         .at(2))
@@ -111,7 +111,7 @@ class LessonTest {
     }
 
     @Test
-    void anElectionWaitsUntilTheLeaseIsOver() throws BadLinkException {
+    void anElectionWaitsUntilTheLeaseExpires() throws BadLinkException {
         Played played = play("lease", "ok( a=1)+ ok refused", "ok( a=1)+ ok a=1 WRONG");
 
         assertThat(played.quorate().at(2))
@@ -125,7 +125,7 @@ class LessonTest {
     }
 
     @Test
-    void anOldDiskLosesItsVote() throws BadLinkException {
+    void aStaleDiskLosesItsVote() throws BadLinkException {
         Played played = play("old-disk", "ok ok refused a=2", "ok ok a=1 a=1 WRONG");
 
         assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is an old copy"));
@@ -147,7 +147,7 @@ class LessonTest {
     }
 
     @Test
-    void oneOfThreeRefusesAndTwoServeAgain() throws BadLinkException {
+    void oneOfThreeReplicasRejectsReadsAndTwoServeAgain() throws BadLinkException {
         assertThat(play("two-lost", "ok ok refused a=2", "ok ok a=1 a=1 WRONG")
                         .quorate()
                         .at(3))

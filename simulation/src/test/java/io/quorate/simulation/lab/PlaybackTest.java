@@ -75,7 +75,7 @@ class PlaybackTest {
     }
 
     @Test
-    void aLinkRepeatsItsRunAndAClickChangesNothingBeforeIt() throws BadLinkException {
+    void aLinkIsDeterministicAndAClickChangesNothingBeforeIt() throws BadLinkException {
         String link = "clicks=0.by-itself,700.kill.w1";
         List<Recording> films = films(link);
         List<Recording> further = films(link + ",5000.pause.w2");
@@ -91,7 +91,7 @@ class PlaybackTest {
     }
 
     @Test
-    void theClicksOfALessonRepeatItSoThatAViewerCanTakeOver() throws BadLinkException {
+    void theClicksOfALessonReproduceItSoThatAUserCanTakeOver() throws BadLinkException {
         Playback lesson = Playback.of(new LabLink("lesson=old-disk&until=30000"));
 
         assertThat(films("until=30000&beside=" + lesson.beside() + "&clicks=" + String.join(",", lesson.clicks())))
@@ -108,14 +108,14 @@ class PlaybackTest {
                 "fence-with-too-few&clicks=0.cut.w1.w2,0.write.w1,46.slow.w3.c1,46.kill.w1,4000.read.w2",
                 "acknowledge-before-sync&clicks=0.cut.w1.w2,0.slow-disk.w3,0.write.w1,100.power-off.w3,100.kill.w1,100.start.w3,6000.read.w2"
             })
-    void theSameClicksBreakOtherRulesAndNotQuorate(String link) throws BadLinkException {
+    void theSameClicksBreakOtherModelsButNotQuorate(String link) throws BadLinkException {
         assertThat(films("beside=" + link))
                 .extracting(film -> film.verdict().breach().isPresent())
                 .containsExactly(false, true);
     }
 
     @Test
-    void restartingAnOldDiskDoesNotGetItAccepted() throws BadLinkException {
+    void restartingWithAStaleDiskDoesNotGetItAccepted() throws BadLinkException {
         Recording quorate = films(
                         "clicks=0.copy-disk.w3,0.cut.w1.w2,0.write.w1,900.kill.w1,900.old-disk.w3,900.restart.w3,5000.read.w2")
                 .getFirst();
@@ -134,7 +134,7 @@ class PlaybackTest {
     }
 
     @Test
-    void aWatchOutlivesItsWorkerAndShowsEachWriteOnce() throws BadLinkException {
+    void aWatchSurvivesItsWorkerAndReportsEachWriteOnce() throws BadLinkException {
         assertThat(films("clicks=0.watch.w1,100.write.w2,300.kill.w1,1500.write.w2,9000.add.w2")
                         .getFirst()
                         .remarks())
@@ -144,7 +144,7 @@ class PlaybackTest {
     }
 
     @Test
-    void theLinkOfAFailedSeedShowsTheSameRunBesideOneThatHolds() throws BadLinkException {
+    void theLinkOfAFailedSeedShowsTheSameRunNextToACorrectOne() throws BadLinkException {
         SeedRun run = new SeedRun(7, 180_000, Optional.of(InjectedBug.READ_WITHOUT_LEASE));
         SeedRun.Report report = run.run();
 
@@ -177,14 +177,14 @@ class PlaybackTest {
         simulate=0|not from 1
         simulate=9&partition=4|not from 0 to 3
         """)
-    void aWrongLinkIsRefusedWithItsCause(String link, String cause) {
+    void anInvalidLinkIsRejectedWithItsCause(String link, String cause) {
         assertThatThrownBy(() -> films(link))
                 .isInstanceOf(BadLinkException.class)
                 .hasMessageContaining(cause);
     }
 
     @Test
-    void linksAreBounded() {
+    void linksHaveSizeLimits() {
         assertThatThrownBy(() -> films("clicks=0.by-hand" + ",0.by-hand".repeat(LabLink.MAX_CLICKS)))
                 .hasMessageContaining("at most 500 clicks");
         assertThatThrownBy(() -> films("build=" + "x".repeat(LabLink.MAX_CHARS)))
@@ -192,7 +192,7 @@ class PlaybackTest {
     }
 
     @Test
-    void aFullReelEndsTheRunAndSaysSo() {
+    void aFullRecordingEndsTheRunWithAMessage() {
         Experiment experiment = Experiment.ofQuorate(1, Optional.empty());
         for (int event = 1; event < RecordingBuilder.MAX_EVENTS - 100; event++) {
             experiment.recording().watched("");
