@@ -164,9 +164,4 @@ public record FaultPlan(
                 maxDelayMicros,
                 drift);
     }
-
-    /** The plan on a network that delivers everything once, and with clocks that agree. */
-    FaultPlan onQuietNetwork() {
-        return new FaultPlan(faults, 0, 0, 2_000, false);
-    }
 }
