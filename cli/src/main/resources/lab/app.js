@@ -18,11 +18,11 @@ const SENTENCES = 3;
 const RIVALS = {
   prototype: "Prototype",
   "commit-without-quorum": "Without a quorum",
-  "acknowledge-before-sync": "Without waiting for the disk",
+  "acknowledge-before-sync": "Without waiting for fsync",
   "read-without-lease": "Without leases",
   "lease-longer-than-promised": "With overlong leases",
-  "fence-with-too-few": "With hasty elections",
-  "old-disk-votes": "Trusting old disks",
+  "fence-with-too-few": "Without an election quorum",
+  "old-disk-votes": "Trusting stale disks",
 };
 
 function App({ player }) {
@@ -65,7 +65,7 @@ function Header({ player }) {
       await navigator.clipboard.writeText(location.href);
       setCopied(player.run);
     } catch {
-      player.set({ notice: "This browser does not let the page copy. The link is in the address bar." });
+      player.set({ notice: "This browser blocks clipboard access. Copy the link from the address bar." });
     }
   };
   const choose = ({ target }) => (location.hash = target.value);
@@ -73,7 +73,7 @@ function Header({ player }) {
     <img src="/ui/icon.svg" alt="" width="28" height="28" />
     <h1>Quorate lab</h1>
     <select aria-label="Lesson" value=${player.lesson ? `lesson=${player.lesson.name}` : ""} onChange=${choose}>
-      ${!player.lesson && html`<option value="">${player.replays ? "A run of the simulation" : "Your own run"}</option>`}
+      ${!player.lesson && html`<option value="">${player.replays ? "A simulation run" : "Your own run"}</option>`}
       ${player.about.lessons.map(({ name, title }, n) => html`<option value="lesson=${name}">${n + 1}. ${title}</option>`)}
       <option value=${OWN_RUN}>A fresh cluster, no lesson</option>
     </select>
@@ -89,14 +89,14 @@ function Controls({ player }) {
     ${useMemo(() => html`
       <button aria-label="Step back" title="Step back" onClick=${() => player.step(false)}>‹</button>
       <button class="play" onClick=${() => (runs ? player.set({ playing: false }) : player.play())}>${runs ? "Pause" : "Play"}</button>
-      <button aria-label="Step" title="Step" onClick=${() => player.step(true)}>›</button>
+      <button aria-label="Step forward" title="Step forward" onClick=${() => player.step(true)}>›</button>
       <select aria-label="Speed" onChange=${({ target }) => player.set({ speed: Number(target.value) })}>
         ${SPEEDS.map(([name, speed]) => html`<option value=${speed}>${name} speed</option>`)}
       </select>`, [runs])}
     <p class="clock"><b class="numbers">${seconds(player.time)}</b> <span class="muted">${state}</span></p>
     ${!player.replays && html`<div class="asks">
       <button onClick=${() => player.click(`write.${there()[0]}`)}>Write</button>
-      <button title="Reads the key at every worker that runs" onClick=${() => player.click(...there().map((id) => `read.${id}`))}>Read all</button>
+      <button title="Reads the key at every running worker" onClick=${() => player.click(...there().map((id) => `read.${id}`))}>Read all</button>
     </div>`}
   </div>`;
 }
@@ -126,7 +126,7 @@ function Title({ player, side }) {
     return html`<div class="title"><h2>Quorate</h2><p class="hint">The production code, on simulated machines</p></div>`;
   }
   return html`<div class="title">
-    <select aria-label="Rules to compare with" value=${beside} disabled=${player.replays} onChange=${({ target }) => player.vary("beside", target.value)}>
+    <select aria-label="Store to compare with" value=${beside} disabled=${player.replays} onChange=${({ target }) => player.vary("beside", target.value)}>
       ${Object.entries({ ...RIVALS, [beside]: RIVALS[beside] ?? beside }).map(([name, title]) => html`<option value=${name}>${title}</option>`)}
     </select>
     <p class="hint">${wrong ? `Quorate, but ${wrong}` : "A simpler store: no leader, no terms, no log"}</p>

@@ -40,15 +40,15 @@ export function Chapter({ rule, onClose }) {
   }, []);
   const inline = (line) => line.replace(/ \(`\w+`\)/g, "").replace(/\[(.*?)\]\(.*?\)/g, "$1").replaceAll("`", "").split(/\*+/).map((piece, n) => (n % 2 ? html`<b>${piece}</b>` : piece));
   return html`<${Dialog} title="The protocol: ${lines[0]}" onClose=${onClose}>
-    <p class="hint">From docs/protocol.md. N is the number of replicas, W of them take a write, and F = N − W + 1 answer a fence.</p>
+    <p class="hint">From docs/protocol.md. N is the number of replicas, W the write quorum, and F = N − W + 1 the fence quorum that an election needs.</p>
     ${lines.slice(1).map((line) => html`<p class=${line.includes(name) ? "at-work" : ""}>${inline(line)}</p>`)}
   <//>`;
 }
 
 export function NewStop({ player, onClose }) {
   return html`<${Dialog} title="Add a stop" onClose=${onClose} onSubmit=${({ target }) => player.addStop(target.elements.text.value)}>
-    <p class="hint">Whoever opens your link stops at this moment and reads your words.</p>
-    <p><label>What to say or ask <textarea name="text" required maxlength="300" rows="3"></textarea></label></p>
+    <p class="hint">For anyone who opens your link, playback pauses here and shows your text.</p>
+    <p><label>Note or question <textarea name="text" required maxlength="300" rows="3"></textarea></label></p>
     <p><button class="primary">Add</button></p>
   <//>`;
 }

@@ -3,8 +3,8 @@
 import { html, useLayoutEffect, useRef, useState } from "/ui/vendor/htm-preact-standalone.js";
 import { countUpTo } from "./film.js";
 
-const REPLAY = "This is one partition in a run of “quorate simulate”, shown where that run ended. Step back or drag the time line to see how it got there.";
-const INVITATION = "Click a worker, a line or the client; both stores get the same clicks. For a start: kill w1, write, start w1 again, and press “Read all”.";
+const REPLAY = "This is one partition at the end of a “quorate simulate” run. Step back or drag the timeline to see how it got there.";
+const INVITATION = "Click a worker, a link or the client. Each action applies to both stores. Try this: kill w1, write, start w1 again, and press “Read all”.";
 
 export function Guide({ player }) {
   const [guesses, setGuesses] = useState({});
@@ -43,5 +43,5 @@ function Outcome({ question, guess }) {
   if (guess === undefined || !(question?.right >= 0)) {
     return null;
   }
-  return guess === question.right ? html`<b class="right">You were right. </b>` : html`<b class="wrong">The answer is “${question.choices[question.right]}”. </b>`;
+  return guess === question.right ? html`<b class="right">Correct. </b>` : html`<b class="wrong">The answer is “${question.choices[question.right]}”. </b>`;
 }

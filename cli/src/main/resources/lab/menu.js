@@ -35,7 +35,7 @@ function groupsOf({ run, time, clicks }, id, other) {
       [byItself ? ["Stop writing and reading", "by-hand"] : ["Keep writing and reading", "by-itself"]],
     ];
   }
-  const lines = [["Cut all lines", "isolate"], troubled && ["Repair all lines", "reconnect"]];
+  const lines = [["Cut all links", "isolate"], troubled && ["Repair all links", "reconnect"]];
   if (id === CONTROLLER) {
     return [of(id, lines)];
   }
@@ -48,7 +48,7 @@ function groupsOf({ run, time, clicks }, id, other) {
       !diskFull && ["Fill the disk", "full-disk"],
       !diskSlow && ["Slow the disk", "slow-disk"],
       (diskFull || diskSlow) && ["Repair the disk", "mend-disk"],
-      hasBackup ? ["Restore backup", "old-disk"] : ["Back it up", "copy-disk"],
+      hasBackup ? ["Restore backup", "old-disk"] : ["Back up the disk", "copy-disk"],
     ],
     lines,
     [["Write here", "write"], ["Read here", "read"], ["Add 100 here", "add"], ["Watch here", "watch"]],

@@ -16,7 +16,7 @@ export const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
 export async function ask(path) {
   const response = await fetch(path).catch(() => {
-    throw new Error("The lab does not answer. Start it again with “quorate lab”; this run is kept in the address.");
+    throw new Error("The lab is not responding. Restart it with “quorate lab”; this run is saved in the URL.");
   });
   if (!response.ok) {
     throw new Error(await response.text());
@@ -172,7 +172,7 @@ export class Player {
         const link = linkOf();
         const build = link.get("build") ?? this.about.build;
         const notice = build === this.about.build || link.has("lesson") ? "" :
-          `This link is from build ${build}, and this lab is ${this.about.build}. The same seed takes other turns here, so you may see a different run.`;
+          `This link is from build ${build}, but this lab is build ${this.about.build}. The same seed may produce a different run.`;
         link.set("build", build);
         const text = link.toString().replaceAll("%2C", ",");
         const run = await (await ask(`/lab/api/run?${text}`)).json();

@@ -63,7 +63,7 @@ export function Stage({ film, time, hurries, onPick }) {
 }
 
 function opinionOf({ active, term, leader, members, suspected, down }) {
-  const plan = term === 0 ? `copies on ${members.toSorted().join(", ") || "nobody"}` : `term ${term}, ${leader ? `${leader} leads` : "electing"}`;
+  const plan = term === 0 ? `replicas: ${members.toSorted().join(", ") || "none"}` : `term ${term}, ${leader ? `${leader} leads` : "electing"}`;
   const doubts = [suspected.length > 0 && `suspects ${suspected.join(", ")}`, down.length > 0 && `${down.join(", ")} down`];
   return active ? [plan, ...doubts].filter(Boolean).join("; ") : "none is active";
 }
@@ -81,10 +81,10 @@ function Worker({ id, film, time, cluster, box, node }) {
     const last = copy.log.at(-1);
     const leads = copy.role === "leader" || copy.role === "elected";
     const notes = [
-      state === "paused" && `paused, ${waiting} waiting`,
+      state === "paused" && `paused, ${waiting} queued`,
       scene.diskFull && "disk full",
       scene.diskSlow && "disk slow",
-      copy.holdsBack && "waits out a lease",
+      copy.holdsBack && "awaits lease expiry",
       leads && last && !last.committed && `acks: ${copy.acks}\u00a0of\u00a0${cluster.members.length}`,
       lease > 0 && (lease === NEVER ? "needs no lease" : `lease ${lease}\u00a0ms`),
     ].filter(Boolean);
@@ -122,10 +122,10 @@ function Line({ pair, layout, cluster, onPick }) {
   const ways = [pair, [other, one]];
   const cut = ways.filter((way) => cluster.cut.includes(way.join(">")));
   const state = cut.length > 0 ? "cut" : ways.some((way) => cluster.slow.includes(way.join(">"))) ? "slow" : "whole";
-  const words = cut.length === 1 ? `cut from ${cut[0].map(nameOf).join(" to ")}` : state;
+  const words = cut.length === 1 ? `cut from ${cut[0].map(nameOf).join(" to ")}` : state === "whole" ? "up" : state;
   const [[x1, y1], [x2, y2], [x, y]] = [0, 1, layout.knot(one, other)].map((share) => layout.along(one, other, share));
   const ends = { x1: `${x1}%`, y1, x2: `${x2}%`, y2 };
-  const label = `Line ${pair.map(nameOf).join(" – ")}: ${words}`;
+  const label = `Link ${pair.map(nameOf).join(" – ")}: ${words}`;
   const pick = (event) => onPick && onPick(pair, event);
   return (onPick || state !== "whole") && html`<div class="line ${state}">
     <svg aria-hidden="true"><line ...${ends} /><line class="wide" ...${ends} onClick=${pick} /></svg>
@@ -155,8 +155,8 @@ export function Legend() {
     <li><span class="slot">a=1</span> on disk</li>
     <li><span class="slot committed">a=1</span> known to be committed</li>
     <li><span class="slot">⚑2</span> barrier, the first entry of term 2</li>
-    <li><span class="flight routine"></span> heartbeat or repeated message</li>
+    <li><span class="flight routine"></span> heartbeat or retransmission</li>
     <li><i class="lease"></i> lease</li>
-    <li>Time line: ◆ elected, ▼ a click or fault; quiet stretches are shortened</li>
+    <li>Timeline: ◆ leader, ▼ an action or fault; idle periods are compressed</li>
   </ul>`;
 }

@@ -25,7 +25,7 @@ export function TimeLine({ player, film, time }) {
   };
   return html`<div class="time-line">
     <canvas ref=${canvas} style=${{ height: `${height}px` }} aria-hidden="true"></canvas>
-    <input type="range" aria-label="Time line" aria-valuetext=${seconds(time)} min="0" max=${Math.ceil(pace.length)} value=${Math.round(pace.positionOf(time))}
+    <input type="range" aria-label="Timeline" aria-valuetext=${seconds(time)} min="0" max=${Math.ceil(pace.length)} value=${Math.round(pace.positionOf(time))}
       onInput=${({ target }) => player.seek(pace.timeOf(Number(target.value)))} onKeyDown=${onKey} />
   </div>`;
 }

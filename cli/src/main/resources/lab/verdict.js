@@ -10,11 +10,11 @@ export function Verdict({ film, time, replays }) {
   const breach = breachAt(film, time);
   const answers = film.calls.filter((call) => call.until <= time).length;
   const [tone, title, words] =
-    breach ? ["bad", replays ? "✗ A promise is broken:" : "✗ A wrong answer:", breach.words] :
-    film.halted && time === film.end ? ["warn", "Stopped.", "The reason is below the time line."] :
+    breach ? ["bad", replays ? "✗ Invariant violated:" : "✗ Wrong result:", breach.words] :
+    film.halted && time === film.end ? ["warn", "Stopped.", "The reason is below the timeline."] :
     film.verdict.undecided ? ["warn", "Undecided.", "The checker gave up: too many calls overlap."] :
-    replays ? ["good", "✓ Every promise holds so far.", ""] :
-    ["good", "✓ No wrong answer.", `${answers} ${answers === 1 ? "call" : "calls"} checked.`];
+    replays ? ["good", "✓ All invariants hold so far.", ""] :
+    ["good", "✓ All results are correct.", `${answers} ${answers === 1 ? "call" : "calls"} checked.`];
   return html`<p class="verdict ${tone}"><span><b role="status">${title}</b> ${words}</span></p>`;
 }
 
@@ -29,10 +29,10 @@ export function Evidence({ film, time }) {
     ${shown.length > 0 && html`
       <p class="hint">
         ${breach ? html`<b>Not linearizable.</b> Each call must take effect at one instant (●) within its bar. No choice of instants explains the one marked ✗.`
-          : html`<b>Linearizable.</b> If each call took effect at its ●, a single machine would have given the same answers.`}
+          : html`<b>Linearizable.</b> If each call took effect at its ●, a single machine would have returned the same results.`}
       </p>
       ${earlier.length > 0 && html`<details class="hint">
-        <summary>${earlier.length} earlier in this order</summary>${earlier.map((n) => wordsOf(film.calls[n], time)).join("; ")}
+        <summary>${earlier.length} earlier in the order</summary>${earlier.map((n) => wordsOf(film.calls[n], time)).join("; ")}
       </details>`}
       <${Calls} calls=${shown.map((n) => film.calls[n])} fitting=${Math.min(fitting.length, CALLS_SHOWN)} time=${time} />`}
   </div>`;

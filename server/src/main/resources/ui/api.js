@@ -90,8 +90,8 @@ async function request(path, options = {}) {
     response = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...options });
   } catch (failure) {
     throw new Problem(0, {
-      title: "No answer",
-      detail: `The controller did not answer (${failure.message}).`,
+      title: "No response",
+      detail: `The controller did not respond (${failure.message}).`,
       outcome: options.method && options.method !== "GET" ? "unknown" : "not_applied",
       retryable: true,
     });
@@ -128,7 +128,7 @@ function pathOf(key) {
     if (key === "." || key === "..") {
       throw new Problem(0, {
         title: "A browser cannot request this key",
-        detail: "Browsers treat it as a step in the path. Use curl --path-as-is against a worker.",
+        detail: "Browsers treat it as a relative path segment. Use curl --path-as-is against a worker.",
         outcome: "not_applied",
       });
     }

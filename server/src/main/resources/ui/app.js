@@ -109,7 +109,7 @@ function Page({ session, onSession }) {
     <//>
     ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} stale=${cluster !== undefined} />`}
     ${cluster?.controller.open && html`<p class="limits warn-text">
-      Nobody has to sign in: whoever reaches this cluster can read and change everything. <code>docs/security.md</code> has what to do.
+      Authentication is not required: anyone who can reach this cluster can read and change everything. See <code>docs/security.md</code>.
     </p>`}
     <${Limits} rights=${rights} />
     ${cluster && html`<div class="overview ${lostSince === null ? "" : "stale"}"><${Figures} cluster=${cluster} /></div>`}
@@ -134,9 +134,9 @@ function Page({ session, onSession }) {
 /** What the page says first; nothing to somebody who does not see how the cluster stands. */
 function headlineOfPage(cluster, lost, monitor) {
   if (lost) {
-    return { tone: "bad", text: "No answer" };
+    return { tone: "bad", text: "No response" };
   }
-  return cluster ? headlineOf(cluster) : monitor ? { tone: "busy", text: "Asking…" } : null;
+  return cluster ? headlineOf(cluster) : monitor ? { tone: "busy", text: "Connecting…" } : null;
 }
 
 function Header({ cluster, headline, children }) {
@@ -161,9 +161,9 @@ function Lost({ since, problem, stale }) {
   }, []);
   const seconds = Math.max(0, Math.round((now - since) / 1000));
   return html`<div class="banner" role="alert">
-    <p><b>${problem?.status ? problem.detail || problem.title : "This controller does not answer."}</b>
-      ${" "}The workers go on: keys can be read and written there. Nobody replaces a worker that is lost meanwhile.</p>
-    <p aria-live="off">${stale ? `What is shown is ${seconds} s old. ` : ""}Trying again every second.</p>
+    <p><b>${problem?.status ? problem.detail || problem.title : "This controller is not responding."}</b>
+      ${" "}Workers keep serving reads and writes, but there is no failover without an active controller.</p>
+    <p aria-live="off">${stale ? `The data shown is ${seconds} s old. ` : ""}Retrying every second.</p>
   </div>`;
 }
 

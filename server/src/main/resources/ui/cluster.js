@@ -9,7 +9,7 @@ export const SKEW_WARNING_MILLIS = 1_000;
 
 const LEADERLESS = ["electing", "stuck"];
 /** The conditions of a partition, as the page says them everywhere. */
-export const CONDITION_WORDS = { healthy: "healthy", changing: "rearranging", under: "under-replicated", unwritable: "not writable" };
+export const CONDITION_WORDS = { healthy: "healthy", changing: "reconfiguring", under: "under-replicated", unwritable: "not writable" };
 
 /**
  * Reads the document. A partition that did not change stays the same object, so that nothing of it is drawn again.
@@ -63,8 +63,8 @@ const CELL_WORDS = {
   leader: "leader",
   follower: "follower",
   lagging: "follower",
-  broken: "not following",
-  learner: "new replica",
+  broken: "not replicating",
+  learner: "learner",
 };
 
 /** A replica in words. */
@@ -75,7 +75,7 @@ export function wordsOf(partition, worker) {
     words.push(`${replica.percent} % copied`);
   }
   if (replica.lag > 0) {
-    words.push(`${replica.lag.toLocaleString()} behind`);
+    words.push(`lag ${replica.lag.toLocaleString()}`);
   }
   return words.join(", ");
 }
@@ -133,21 +133,21 @@ export function headlineOf({ counts, summary, workers }) {
     return { tone: "busy", text: summary.workersRegistered === 0 ? "Waiting for workers" : "Waiting for enough workers" };
   }
   if (counts.unwritable > 0) {
-    return { tone: "bad", text: `${partitions(counts.unwritable)} cannot be written` };
+    return { tone: "bad", text: `${partitions(counts.unwritable)} not writable` };
   }
   if (counts.under > 0) {
     return { tone: "warn", text: `${partitions(counts.under)} under-replicated` };
   }
   const missing = workers.find(({ status }) => status === "down") ?? workers.find(({ status }) => status === "suspected");
   if (missing) {
-    return { tone: "warn", text: `${missing.id} is ${missing.status === "down" ? "down" : "silent"}` };
+    return { tone: "warn", text: `${missing.id} is ${missing.status === "down" ? "down" : "suspected"}` };
   }
   const skewed = workers.find(({ clockSkewMillis }) => Math.abs(clockSkewMillis) >= SKEW_WARNING_MILLIS);
   if (skewed) {
-    return { tone: "warn", text: `The clock of ${skewed.id} is wrong` };
+    return { tone: "warn", text: `Clock skew on ${skewed.id}` };
   }
   return counts.changing > 0
-    ? { tone: "busy", text: `Rearranging ${partitions(counts.changing)}` }
+    ? { tone: "busy", text: `Reconfiguring ${partitions(counts.changing)}` }
     : { tone: "good", text: `All ${partitions(counts.healthy)} healthy` };
 }
 

@@ -7,7 +7,7 @@ import { Card, Failure, Text } from "./parts.js";
 const TYPING_MILLIS = 200;
 /** In a larger cluster only the workers with a copy are shown. */
 const MOST_WORKERS = 12;
-const REFUSALS = { 403: "not yours to read", 404: "no such key", 421: "no copy yet", 503: "cannot be reached", 504: "no answer" };
+const REFUSALS = { 403: "permission denied", 404: "no such key", 421: "no replica yet", 503: "unreachable", 504: "timed out" };
 
 /** @param wanted the key that was last written or opened elsewhere on the page */
 export function Copies({ workers, partitions, prefix, wanted, onLocated }) {
@@ -43,17 +43,17 @@ export function Copies({ workers, partitions, prefix, wanted, onLocated }) {
   };
   const holders = holdersOf(place);
   const roleOf = (id) => (id === place?.primaryId ? "leader" : holders.includes(id) ? "follower" : null);
-  return html`<${Card} title="Where is a key?" name="copies" aside=${html`<p class="hint" role="status">${summaryOf(place, Object.values(answers))}</p>`}>
+  return html`<${Card} title="Replicas of a key" name="copies" aside=${html`<p class="hint" role="status">${summaryOf(place, Object.values(answers))}</p>`}>
     <form class="row" onSubmit=${submit}>
       <input class="mono" aria-label="Key" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
         value=${api.nameOf(key)} onInput=${(event) => setKey(event.target.value)} />
-      <button>Read from each</button>
+      <button>Read all</button>
     </form>
     ${problem && html`<${Failure} problem=${problem} />`}
     <ul>
       ${workers.filter(({ id }) => workers.length <= MOST_WORKERS || holders.includes(id)).map(({ id, status }) => html`<li key=${id} class=${roleOf(id) ? `is-${roleOf(id)}` : ""}>
         <p><b>${id}</b> ${roleOf(id) && html`<span class="role ${roleOf(id)}">${roleOf(id)}</span>`} ${status !== "up" && html`<span class="status ${status}">${status}</span>`}</p>
-        <p class="preview">${roleOf(id) ? html`<${Answer} answer=${answers[id]} />` : place && "no copy"}</p>
+        <p class="preview">${roleOf(id) ? html`<${Answer} answer=${answers[id]} />` : place && "no replica"}</p>
       </li>`)}
     </ul>
   <//>`;
@@ -63,11 +63,11 @@ const holdersOf = (place) => (place ? [place.primaryId, ...place.replicaIds].fil
 
 function summaryOf(place, answers) {
   if (!place) {
-    return "Type a key to see who keeps it.";
+    return "Enter a key to see which workers store it.";
   }
   const told = answers.filter(({ revision, problem }) => revision || problem?.status === 404).map(({ revision }) => revision);
-  const verdict = new Set(told).size > 1 ? "The copies differ: one is catching up." : told.length > 1 ? `${told.length} copies agree.` : "";
-  return `Partition ${place.partition}, led by ${place.primaryId ?? "nobody"}. ${verdict}`;
+  const verdict = new Set(told).size > 1 ? "The replicas differ: one is catching up." : told.length > 1 ? `${told.length} replicas agree.` : "";
+  return `Partition ${place.partition}, leader: ${place.primaryId ?? "none"}. ${verdict}`;
 }
 
 function Answer({ answer }) {

@@ -15,7 +15,7 @@ export function Events() {
     poll();
     return () => clearInterval(timer);
   }, []);
-  return html`<${Card} title="Events" name="events" aside=${html`<p class="hint">The newest first</p>`}>
+  return html`<${Card} title="Events" name="events" aside=${html`<p class="hint">Newest first</p>`}>
     <ul tabindex="0" aria-label="Events">
       ${events.toReversed().map(({ time, kind, what, why }) => html`<li class="is-${kind}">
         <time class="muted numbers nowrap" datetime=${time} title=${time}>${when(new Date(time))}</time>

@@ -99,8 +99,8 @@ async function stay(prefix, position, stopped, take) {
     }
     return null;
   } catch (failure) {
-    const detail = request.signal.aborted ? "Nothing was heard for a while." : `The connection was lost (${failure.message}).`;
-    return failure instanceof Problem ? failure : new Problem(0, { title: "No answer", detail, retryable: true });
+    const detail = request.signal.aborted ? "The connection timed out." : `The connection was lost (${failure.message}).`;
+    return failure instanceof Problem ? failure : new Problem(0, { title: "No response", detail, retryable: true });
   } finally {
     clearTimeout(timer);
     stopped.removeEventListener("abort", leave);
@@ -131,7 +131,7 @@ async function* linesOf(body, heard) {
       yield* lines.map((line) => JSON.parse(line));
     }
     if (rest.length > MAX_LINE_CHARS) {
-      throw new Problem(0, { title: "No answer", detail: "A line is longer than any change can be.", retryable: true });
+      throw new Problem(0, { title: "Invalid response", detail: "A line of the watch stream exceeds the size limit.", retryable: true });
     }
   }
 }

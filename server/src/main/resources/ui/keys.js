@@ -35,16 +35,16 @@ export function Keys({ workers, first, changes, onOpen }) {
 
   return html`<${Card} title="Keys" name="keys" aside=${refresh}>
     <div class="row two" role="search">
-      <${Field} label="Begin with">
+      <${Field} label="Prefix">
         ${(id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="all keys"
           value=${prefix} onInput=${(event) => anew(setPrefix, event.target.value)} />`}
       <//>
-      <${Field} label="Held by">
+      <${Field} label="Stored on">
         ${(id) => html`<${WorkerChoice} id=${id} workers=${workers} value=${worker}
           onChange=${(value) => anew(setWorker, value)} any="all workers" />`}
       <//>
     </div>
-    ${worker && html`<p class="hint">Keys held by the replicas on ${worker}, in order.</p>`}
+    ${worker && html`<p class="hint">Keys in the replicas on ${worker}, sorted.</p>`}
     ${problem && html`<${Failure} problem=${problem} />`}
     ${list && !problem && html`<${Found} list=${list} prefix=${prefix} onOpen=${(key) => onOpen(key, worker)} />`}
     ${list && html`<${Pages} list=${list} trail=${trail} onBack=${() => setTrail(trail.slice(0, -1))} onNext=${next} />`}
@@ -90,9 +90,9 @@ async function ask(prefix, worker, cursor) {
 
 function Found({ list, prefix, onOpen }) {
   if (list.items.length === 0) {
-    return html`<p class="empty">${prefix ? "No key begins with this prefix." : "There are no keys yet: write one."}</p>`;
+    return html`<p class="empty">${prefix ? "No keys have this prefix." : "There are no keys yet."}</p>`;
   }
-  return html`<ul class="keylist" aria-label="Keys found; the arrow keys move between them" onKeyDown=${onListKeys}>
+  return html`<ul class="keylist" aria-label="Matching keys; use the arrow keys to navigate" onKeyDown=${onListKeys}>
     ${list.items.map(
       (item, at) => html`<li key=${api.nameOf(item.key)}>
         <button type="button" class="key mono" tabindex=${at === 0 ? 0 : -1} onClick=${() => onOpen(item.key)}><${Text} text=${api.nameOf(item.key)} /></button>
@@ -126,7 +126,7 @@ function Count({ prefix }) {
     setWords("Counting…");
     try {
       const all = await api.count(prefix);
-      setWords(`${all.toLocaleString()} ${all === 1 ? "key" : "keys"} in all.`);
+      setWords(`${all.toLocaleString()} ${all === 1 ? "key" : "keys"} in total.`);
     } catch (problem) {
       setWords(problem.detail || problem.title);
     }

@@ -14,8 +14,8 @@ const LEGEND = [
   ["leader", "leader"],
   ["follower", "follower"],
   ["lagging", "follower, lagging"],
-  ["learner", "new replica, being copied"],
-  ["broken", "not following"],
+  ["learner", "learner, catching up"],
+  ["broken", "not replicating"],
 ];
 
 const TONES = { healthy: "good", changing: "busy", under: "warn", unwritable: "bad" };
@@ -52,7 +52,7 @@ export function PartitionMap({ cluster, located }) {
   }
   const filter = (ill.length > 0 || onlyIll) && html`<label class="check">
     <input type="checkbox" checked=${onlyIll} onChange=${(event) => setOnlyIll(event.target.checked)} />
-    only the ${ill.length.toLocaleString()} not healthy
+    unhealthy only (${ill.length.toLocaleString()})
   </label>`;
   return html`<${Card} title="Partitions" name="map" aside=${filter}>
     <ul class="legend">
@@ -109,7 +109,7 @@ function Bands({ cluster, shown, columns, selected, located, onChoose }) {
   for (let at = 0; at < shown.length; at += columns) {
     bands.push(shown.slice(at, at + columns));
   }
-  return html`<div ref=${grid} class="bands" role="grid" aria-label="Partitions; the arrow keys move between them"
+  return html`<div ref=${grid} class="bands" role="grid" aria-label="Partitions; use the arrow keys to navigate"
     aria-colcount=${columns} onKeyDown=${onKeyDown} onMouseOver=${choose} onfocusin=${choose} onClick=${choose}>
     ${bands.map(
       (band) => html`<div key=${band[0].number} class="band" role="row">

@@ -81,8 +81,8 @@ export function WorkerChoice({ id, workers, value, onChange, any }) {
 }
 
 const OUTCOMES = {
-  unknown: "It may or may not have been applied: read the key to find out.",
-  applied: "It was applied.",
+  unknown: "The write may or may not have been applied. Read the key to find out.",
+  applied: "The write was applied.",
 };
 
 /** What went wrong, and what became of the request; that something is not for somebody is no fault. */
@@ -92,7 +92,7 @@ export function Failure({ problem }) {
   }
   const outcome = OUTCOMES[problem.outcome];
   return html`<div class="result bad">
-    <p class="result-title"><span class="mark" aria-hidden="true">!</span>${problem.title ?? "Something failed"}</p>
+    <p class="result-title"><span class="mark" aria-hidden="true">!</span>${problem.title ?? "The request failed"}</p>
     <p>${problem.detail ?? problem.message}</p>
     ${outcome && html`<p class="hint">${outcome}</p>`}
   </div>`;

@@ -5,9 +5,9 @@ import * as api from "./api.js";
 import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
 
 const PROMISES = {
-  local: "Reads that worker's own replica, which may be behind.",
-  bounded: "At most half a second stale: that worker's replica if it is known to be that fresh, otherwise the leader.",
-  linearizable: "Sees every acknowledged write: the leader answers.",
+  local: "Reads the worker's own replica, which may be stale.",
+  bounded: "At most 500 ms stale. Reads the worker's replica if it is fresh enough, otherwise the leader.",
+  linearizable: "Reads from the leader and sees every acknowledged write.",
 };
 
 /** The status of a worker that keeps no replica of a key. */
@@ -110,16 +110,16 @@ function Found({ answer, place, onRemove }) {
     <pre class="value" tabindex="0" aria-label="Value"><${Text} text=${answer.value ?? answer.valueBase64} lines=${true} /></pre>
     <${Facts}
       facts=${[
-        ["Answered by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
-        ["Asked", answer.asked !== answer.servedBy && answer.asked],
+        ["Served by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
+        ["Sent to", answer.asked !== answer.servedBy && answer.asked],
         ["Revision", html`<code>${answer.revision}</code>`],
-        ["Time to live", answer.expiresAt !== null && html`<${TimeLeft} until=${answer.expiresAt} />`],
+        ["TTL", answer.expiresAt !== null && html`<${TimeLeft} until=${answer.expiresAt} />`],
         ["Consistency", answer.consistency],
-        ["Stale by at most", answer.consistency === "bounded" && answer.staleness],
-        ["Replica has applied", html`<code>${answer.applied}</code>`],
-        ["Partition", place && `${place.partition}, led by ${place.primaryId ?? "nobody"}`],
+        ["Max staleness", answer.consistency === "bounded" && answer.staleness],
+        ["Applied up to", html`<code>${answer.applied}</code>`],
+        ["Partition", place && `${place.partition}, leader: ${place.primaryId ?? "none"}`],
         ["Stored as", answer.contentType ?? (answer.valueBase64 === undefined ? null : "bytes, shown as Base64")],
-        ["Took", duration(answer.millis)],
+        ["Latency", duration(answer.millis)],
       ].map(([name, value]) => [name, value || null])}
     />
     ${onRemove &&
@@ -127,7 +127,7 @@ function Found({ answer, place, onRemove }) {
       ? html`<p class="confirm">
           Delete this key from every replica?
           <button type="button" class="danger" onClick=${() => onRemove(key)}>Delete</button>
-          <button type="button" onClick=${() => setAsking(false)}>Keep</button>
+          <button type="button" onClick=${() => setAsking(false)}>Cancel</button>
         </p>`
       : html`<p class="confirm"><button type="button" class="quiet" onClick=${() => setAsking(true)}>Delete…</button></p>`)}
   </div>`;
@@ -137,7 +137,7 @@ function Found({ answer, place, onRemove }) {
 function Elsewhere({ without, place, again }) {
   const holders = [place.primaryId, ...place.replicaIds].filter(Boolean);
   return html`<div class="result">
-    <p class="result-title">${without} keeps no copy of this key.</p>
+    <p class="result-title">${without} has no replica of this key.</p>
     <p class="confirm">
       Read it from
       ${holders.map((id) => html`<button key=${id} type="button" onClick=${() => again(id)}>${id}${id === place.primaryId ? ", the leader" : ""}</button>`)}
@@ -152,7 +152,7 @@ function Role({ role }) {
 function Removed({ removed, existed }) {
   return html`<div class="result good">
     <p class="result-title">
-      <span class="mark" aria-hidden="true">✓</span>${existed ? "Deleted" : "There was no such key:"} <code><${Text} text=${removed} /></code>
+      <span class="mark" aria-hidden="true">✓</span>${existed ? "Deleted" : "No such key:"} <code><${Text} text=${removed} /></code>
     </p>
   </div>`;
 }

@@ -47,15 +47,15 @@ export function Limits({ rights }) {
   const parts = [
     writes.length > 0 && html`read and write ${keysOf(writes)}`,
     onlyRead.length > 0 && html`read ${keysOf(onlyRead)}`,
-    monitor && "see how the cluster stands",
+    monitor && "view the cluster status",
   ].filter(Boolean);
-  return html`<p class="limits hint">You may ${joined(parts)}.</p>`;
+  return html`<p class="limits hint">You can ${joined(parts)}.</p>`;
 }
 
 function keysOf(prefixes) {
   return prefixes.includes("")
     ? "all keys"
-    : html`keys that begin with ${joined(prefixes.map((prefix) => html`<code><${Text} text=${prefix} /></code>`), "or")}`;
+    : html`keys with prefix ${joined(prefixes.map((prefix) => html`<code><${Text} text=${prefix} /></code>`), "or")}`;
 }
 
 function joined(parts, word = "and") {
@@ -103,11 +103,11 @@ export function SignIn({ ended, optional, onSignedIn }) {
       requestAnimationFrame(() => document.getElementById("content")?.focus({ preventScroll: true }));
     });
   };
-  const line = state.problem ? state.problem.detail || state.problem.title : ended && !state.busy ? "Your session has ended." : "";
+  const line = state.problem ? state.problem.detail || state.problem.title : ended && !state.busy ? "Your session has ended. Sign in again." : "";
   return html`<main class="sign-in">
     <form class="card" method="post" onSubmit=${submit}>
       <h1><img src="/ui/icon.svg" alt="" width="32" height="32" /> Sign in to Quorate</h1>
-      <${Field} label="Name">
+      <${Field} label="Username">
         ${(id) => html`<input id=${id} ref=${first} name="username" required autocomplete="username" autocapitalize="none" spellcheck="false"
           value=${name} onInput=${(event) => setName(event.target.value)} />`}
       <//>
@@ -117,7 +117,7 @@ export function SignIn({ ended, optional, onSignedIn }) {
       <//>
       <p id=${lineId} class="wrong" role="alert">${line}</p>
       <button class="primary" disabled=${state.busy}>${state.busy ? "Signing in…" : "Sign in"}</button>
-      ${optional && html`<p class="hint"><a href="/">Go on without</a></p>`}
+      ${optional && html`<p class="hint"><a href="/">Continue without signing in</a></p>`}
     </form>
   </main>`;
 }

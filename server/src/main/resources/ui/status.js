@@ -14,7 +14,7 @@ export function Figures({ cluster }) {
   const figures = [
     { name: "Workers up", value: summary.workersUp, of: summary.workersRegistered, tone: summary.workersUp < summary.workersRegistered && "warn" },
     { name: "Partitions healthy", value: counts.healthy, of: summary.partitions },
-    { name: "Rearranging", value: counts.changing, tone: counts.changing > 0 && "busy" },
+    { name: "Reconfiguring", value: counts.changing, tone: counts.changing > 0 && "busy" },
     { name: "Under-replicated", value: counts.under, tone: counts.under > 0 && "warn" },
     { name: "Not writable", value: counts.unwritable, tone: counts.unwritable > 0 && "bad" },
     { name: "Write quorum", value: summary.writeQuorum, of: summary.replicas },
@@ -42,7 +42,7 @@ export function Workers({ cluster }) {
             <thead>
               <tr>
                 <th scope="col">Worker</th><th scope="col">Status</th><th scope="col">Heartbeat</th>
-                <th scope="col">Leads / holds</th><th scope="col">Address</th>
+                <th scope="col">Leaders / replicas</th><th scope="col">Address</th>
               </tr>
             </thead>
             <tbody>
@@ -59,7 +59,7 @@ function WorkerRow({ worker, most }) {
     <th scope="row">${worker.id}${worker.zone && html` <span class="muted zone">${worker.zone}</span>`}</th>
     <td><span class="status ${worker.status}">${STATUS_WORDS[worker.status]}</span></td>
     <td class="nowrap">${age(worker.heartbeatSecondsAgo)}${skewed &&
-      html`<span class="warn-text" title="Its clock differs from the controller's"> clock ${(worker.clockSkewMillis / 1000).toFixed(1)} s off</span>`}</td>
+      html`<span class="warn-text" title="Difference from the controller's clock"> clock skew ${(worker.clockSkewMillis / 1000).toFixed(1)} s</span>`}</td>
     <td class="nowrap">
       <span class="share" aria-hidden="true">
         <i class="leads" style=${{ width: `${(100 * worker.leads) / most}%` }}></i>
@@ -94,12 +94,12 @@ export function Healing({ cluster }) {
   return html`<${Card} title="Replication" name="healing">
     <p class="headline">
       ${remaining === 0
-        ? `All ${total.toLocaleString()} partitions have their ${summary.replicas} replicas.`
-        : `${(total - remaining).toLocaleString()} of ${total.toLocaleString()} partitions have all their replicas.`}
-      ${remaining > 0 && worst > remaining && html` <b>${worst - remaining} of ${worst} restored.</b>`}
+        ? `All ${total.toLocaleString()} partitions have ${summary.replicas} replicas.`
+        : `${(total - remaining).toLocaleString()} of ${total.toLocaleString()} partitions are fully replicated.`}
+      ${remaining > 0 && worst > remaining && html` <b>${worst - remaining} of ${worst} repaired.</b>`}
     </p>
     <div
-      class="bar" role="progressbar" aria-label="Partitions with all their replicas"
+      class="bar" role="progressbar" aria-label="Fully replicated partitions"
       aria-valuemin="0" aria-valuemax=${total} aria-valuenow=${total - remaining}
       aria-valuetext=${parts.map(([, count, words]) => `${count} ${words}`).join(", ")}
     >
@@ -129,7 +129,7 @@ function Reasons({ cluster }) {
         <b>${numbers.length === 1 ? "Partition" : "Partitions"} ${numbers.slice(0, NAMED_PARTITIONS).join(", ")}${numbers.length > NAMED_PARTITIONS && ` and ${numbers.length - NAMED_PARTITIONS} more`}:</b> ${detail}
       </li>`,
     )}
-    ${byDetail.size > SHOWN_REASONS && html`<li class="muted">and ${byDetail.size - SHOWN_REASONS} more reasons, which the map shows</li>`}
+    ${byDetail.size > SHOWN_REASONS && html`<li class="muted">and ${byDetail.size - SHOWN_REASONS} more reasons; see the partition map</li>`}
   </ul>`;
 }
 

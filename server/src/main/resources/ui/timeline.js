@@ -13,27 +13,27 @@ export function Timeline({ explanation }) {
   return html`<div class="timeline">
     <p>
       ${takenBy === leader
-        ? html`<b>${leader}</b> took the write and leads`
-        : html`<b>${takenBy}</b> took the write; <b>${leader}</b> received it after ${millis(explanation.arrivedMicros)} and leads`}
+        ? html`<b>${leader}</b> received the write as the leader of`
+        : html`<b>${takenBy}</b> forwarded the write. It arrived after ${millis(explanation.arrivedMicros)} at <b>${leader}</b>, the leader of`}
       ${" "}partition ${partition} in term ${term}: entry ${index}.
-      ${" "}${quorum} had it on disk after <b>${millis(explanation.committedMicros)}</b>; it was applied after ${millis(explanation.answeredMicros)}.
+      ${" "}It was durable on a quorum of ${quorum} after <b>${millis(explanation.committedMicros)}</b> and applied after ${millis(explanation.answeredMicros)}.
     </p>
-    <ul aria-label="What each replica did">
+    <ul aria-label="Timeline of each replica">
       ${explanation.replicas.map((replica) => html`<${Replica} key=${replica.worker} replica=${replica} at=${at} committed=${explanation.committedMicros} />`)}
     </ul>
     <p class="scale" aria-hidden="true"><span>0</span><span>${duration(end / 1000)}</span></p>
     <ul class="legend" aria-hidden="true">
-      <li><span class="dot writing"></span>to disk</li>
-      <li><span class="dot acknowledging"></span>acknowledgement under way</li>
+      <li><span class="dot writing"></span>writing to disk</li>
+      <li><span class="dot acknowledging"></span>acknowledgement in flight</li>
       <li><span class="dot applied"></span>applied</li>
-      <li><span class="dot committed"></span>the quorum has it</li>
+      <li><span class="dot committed"></span>committed</li>
     </ul>
   </div>`;
 }
 
 function Replica({ replica, at, committed }) {
   const { receivedMicros: received, onDiskMicros: onDisk, acknowledgedMicros: acknowledged, appliedMicros: applied } = replica;
-  const without = replica.role === "leader" ? "another would lead first" : replica.committedWithoutItMicros === null ? "not reached" : `after ${millis(replica.committedWithoutItMicros)}`;
+  const without = replica.role === "leader" ? "needs a failover" : replica.committedWithoutItMicros === null ? "not reached" : `after ${millis(replica.committedWithoutItMicros)}`;
   return html`<li>
     <b>${replica.worker}</b> <span class="muted">${replica.role}</span>
     <div class="track" aria-hidden="true">
@@ -45,7 +45,7 @@ function Replica({ replica, at, committed }) {
     </div>
     <p class="muted">
       received ${millis(received)}, on disk ${millis(onDisk)}, acknowledged ${millis(acknowledged)}, applied ${millis(applied)};
-      quorum without it: ${without}
+      quorum without this replica: ${without}
     </p>
   </li>`;
 }

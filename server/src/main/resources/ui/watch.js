@@ -79,7 +79,7 @@ export function Watch({ first, onOpen }) {
 
   return html`<${Card} title="Watch" name="watch">
     <form class="row" onSubmit=${submit}>
-      <${Field} label="Keys that begin with">
+      <${Field} label="Prefix">
         ${(id) => html`<input id=${id} class="mono" autocomplete="off" spellcheck="false" placeholder="all keys"
           readonly=${running} value=${prefix} onInput=${(event) => setPrefix(event.target.value)} />`}
       <//>
@@ -87,13 +87,13 @@ export function Watch({ first, onOpen }) {
     </form>
     <p class="hint watch-state" role="status">${wordsOf(state, prefix)}</p>
     ${state.phase === "failed" && html`<${Failure} problem=${state.problem} />`}
-    ${running && shown.length === 0 && html`<p class="empty">No change yet.</p>`}
+    ${running && shown.length === 0 && html`<p class="empty">No changes yet.</p>`}
     ${shown.length > 0 &&
-    html`<ol class="changes" aria-label="Changes, newest first; the arrow keys move between them" onKeyDown=${onListKeys}>
+    html`<ol class="changes" aria-label="Changes, newest first; use the arrow keys to navigate" onKeyDown=${onListKeys}>
         ${shown.map((row, at) => html`<${Change} key=${row.number} row=${row} first=${at === 0} onOpen=${onOpen} />`)}
       </ol>
       <p class="hint">
-        ${seen.toLocaleString()} ${seen === 1 ? "change" : "changes"} seen${seen > shown.length && `, the last ${shown.length} are shown`}.
+        ${seen.toLocaleString()} ${seen === 1 ? "change" : "changes"} received${seen > shown.length && `, showing the last ${shown.length}`}.
       </p>`}
   <//>`;
 }
@@ -102,18 +102,18 @@ export function Watch({ first, onOpen }) {
 function wordsOf({ phase, worker, notServed, problem, millis, goesOn }, prefix) {
   switch (phase) {
     case "asking":
-      return "Asking…";
+      return "Connecting…";
     case "watching":
       return (
-        `Watching ${prefix ? `keys that begin with ${prefix}` : "all keys"}${worker ? ` through ${worker}` : ""}.` +
-        (notServed > 0 ? ` ${notServed} ${notServed === 1 ? "partition" : "partitions"} cannot be watched at the moment.` : "")
+        `Watching ${prefix ? `keys with prefix ${prefix}` : "all keys"}${worker ? ` through ${worker}` : ""}.` +
+        (notServed > 0 ? ` ${notServed} ${notServed === 1 ? "partition" : "partitions"} currently unavailable.` : "")
       );
     case "waiting":
-      return `${problem?.detail || "The connection ended."} Trying again in ${millis / 1_000} s${goesOn ? ", from where it was" : ""}.`;
+      return `${problem?.detail || "The connection was closed."} Retrying in ${millis / 1_000} s${goesOn ? " from the last position" : ""}.`;
     case "failed":
-      return "The watch ended.";
+      return "The watch failed.";
     default:
-      return "Shows what is written, deleted or expires as it happens.";
+      return "Shows puts, deletes and expirations as they happen.";
   }
 }
 
@@ -126,7 +126,7 @@ class Change extends Component {
   render({ row, first, onOpen }) {
     if (row.event === "missed") {
       return html`<li class="missed">
-        <b>Changes were missed here.</b> The watch began anew. ${row.detail}
+        <b>Changes were missed here.</b> The watch restarted. ${row.detail}
       </li>`;
     }
     const when = new Date(row.timeMillis);

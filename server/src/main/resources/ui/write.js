@@ -39,7 +39,7 @@ export function WriteKey({ workers, prefix, onWritten }) {
       </div>
       <label class="check">
         <input type="checkbox" checked=${explain} onChange=${(event) => setExplain(event.target.checked)} />
-        Show how it went
+        Show replication timeline
       </label>
     </form>
     <${Results}>
@@ -56,10 +56,10 @@ function Written({ written }) {
     </p>
     <${Facts}
       facts=${[
-        ["On disk at", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})`],
+        ["Durable on", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})`],
         ["Revision", html`<code>${written.revision}</code>`],
-        ["Through", written.asked],
-        ["Took", duration(written.millis)],
+        ["Sent to", written.asked],
+        ["Latency", duration(written.millis)],
       ]}
     />
     ${written.explanation && html`<${Timeline} explanation=${written.explanation} />`}

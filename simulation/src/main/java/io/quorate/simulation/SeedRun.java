@@ -17,42 +17,41 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a seed is run with; the same values give the same run, on any machine.
+ * The parameters of a simulation run. The same values produce the same run on any machine.
  *
- * @param seed decides everything
- * @param faultyMillis how long there are faults, in simulated time, from 1; a time without faults follows
- * @param bug a rule made wrong on purpose
- * @param only the numbers of the planned faults that are made; empty for all of them
+ * @param seed determines every random choice
+ * @param faultyMillis simulated time during which faults are injected, at least 1; a fault-free recovery period follows
+ * @param bug the injected bug, if any
+ * @param only the numbers of the planned faults to inject; empty for all of them
  */
 public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, Optional<Set<Integer>> only) {
-    /** The time without faults, in which everything has to recover. */
+    /** Length of the fault-free period in which the cluster must recover. */
     public static final long RECOVERY_MILLIS = 26_000;
 
     private static final int LAST_LINES = 40;
 
     public SeedRun {
         if (faultyMillis < 1) {
-            throw new IllegalArgumentException("a run takes time");
+            throw new IllegalArgumentException("faultyMillis must be at least 1");
         }
         only = only.map(Set::copyOf);
     }
 
-    /** Runs the seed with all faults that it plans. */
+    /** Creates a run that injects all planned faults. */
     public SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug) {
         this(seed, faultyMillis, bug, Optional.empty());
     }
 
     /**
-     * How a run went.
+     * The result of a run.
      *
-     * @param traceHash two runs that have the same did the same
-     * @param events that happened
-     * @param operations of clients
-     * @param applied writes that were acknowledged
-     * @param served reads that were answered
-     * @param simulatedMillis until its end, or until the first promise was broken
-     * @param coverage which faults were made, and what they met
-     * @param failure the first promise that was broken
+     * @param traceHash equal for runs that executed the same events
+     * @param events simulation steps executed
+     * @param operations client operations issued
+     * @param applied writes acknowledged
+     * @param served reads served
+     * @param simulatedMillis time until the end of the run or the first violation
+     * @param failure the first invariant violation
      */
     public record Report(
             String traceHash,
@@ -63,42 +62,42 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
             long simulatedMillis,
             Coverage coverage,
             Optional<Failure> failure) {
-        /** Faults that were made. */
+        /** Returns the number of injected faults. */
         public int faults() {
             return coverage.injected();
         }
     }
 
-    /** A promise that was broken, and how that was seen. */
+    /** A violated invariant, with the details of the violation. */
     public record Failure(Invariant invariant, String message) {
         private static final Pattern PARTITION = Pattern.compile("partition[ =](\\d+)");
 
-        /** The partition that a person would look at first: the one that the words name, or 0. */
+        /** Returns the partition that the message names, or 0. */
         public int partition() {
             Matcher named = PARTITION.matcher(message);
             return named.find() ? Integer.parseInt(named.group(1)) : 0;
         }
     }
 
-    /** Runs the seed to its end, or until a promise is broken. */
+    /** Runs to the end, or to the first violation. */
     public Report run() {
         return run(simulation());
     }
 
-    /** Runs the seed and tells what happens, line by line. */
+    /** Runs the seed and passes each trace line to the consumer. */
     public Report run(Consumer<String> trace) {
         return runObserved(cluster -> cluster.time.listen(event -> event.line()
                 .ifPresent(line -> trace.accept("%.6f s  %s".formatted(cluster.time.nanos() / 1e9, line)))));
     }
 
-    /** Runs the seed after somebody has been shown its cluster, to listen to it and look at it. */
+    /** Runs the seed after giving the observer a chance to attach to the cluster. */
     public Report runObserved(Consumer<SimulatedCluster> observer) {
         Simulation simulation = simulation();
         observer.accept(simulation.cluster());
         return run(simulation);
     }
 
-    /** Runs the seed again and answers the last lines of what happened. */
+    /** Runs the seed again and returns the last lines of its trace. */
     public List<String> lastLines() {
         Deque<String> lines = new ArrayDeque<>();
         Report _ = run(line -> {
@@ -110,12 +109,12 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
         return List.copyOf(lines);
     }
 
-    /** Describes the cluster of the seed. */
+    /** Describes the seed's cluster topology. */
     public String topology() {
         return SimulatedCluster.Topology.of(seed).toString();
     }
 
-    /** A line for each fault that the run makes. */
+    /** Returns one line for each fault that the run injects. */
     public List<String> faultLines() {
         return plan().faults().stream()
                 .map(planned -> "%.3f s  fault %d: %s%s"
@@ -124,12 +123,11 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
                                 planned.number(),
                                 planned.kind().cliName(),
                                 planned.trigger()
-                                        .map(step -> ", aimed at " + step)
+                                        .map(step -> ", triggered by " + step)
                                         .orElse("")))
                 .toList();
     }
 
-    /** The plan of the faults that the run makes. */
     FaultPlan plan() {
         FaultPlan full = FaultPlan.of(seed, faultyMillis * Now.NANOS_PER_MILLI);
         return only.map(numbers -> full.only(planned -> numbers.contains(planned.number())))
@@ -147,7 +145,7 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
         } catch (Violation violation) {
             broken = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
         } catch (RuntimeException failure) {
-            // The core's own checks are promises too.
+            // A failed assertion in the core is a violation too.
             broken = Optional.of(new Failure(Invariant.CORE_CHECK, failure.toString()));
         }
         return new Report(

@@ -10,21 +10,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Leaves faults out of a run that breaks a promise, as long as it still breaks one: first whole kinds, then ever smaller
- * parts of what is left, after A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
+ * Minimizes the set of faults of a failing run by delta debugging: it removes whole fault kinds first, then ever
+ * smaller subsets of the rest. See A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input"
+ * (2002).
  */
 public final class Shrinker {
     private final int maxRuns;
     private int runs;
 
-    /**
-     * @param maxRuns after so many it ends with the least that it has found
-     */
+    /** @param maxRuns after this many runs, the smallest failing set so far is returned */
     public Shrinker(int maxRuns) {
         this.maxRuns = maxRuns;
     }
 
-    /** The run with as few faults as were found to be enough. */
+    /** Returns a run that still fails, with the fewest faults found. */
     public SeedRun shrink(SeedRun failing) {
         SeedRun smallest = truncateAtFailure(failing);
         for (FaultKind kind : FaultKind.values()) {
@@ -38,7 +37,7 @@ public final class Shrinker {
         return deltaDebug(smallest);
     }
 
-    /** What was planned for later than the breach has no part in it. */
+    /** Drops the faults planned for after the violation, which cannot have caused it. */
     private SeedRun truncateAtFailure(SeedRun failing) {
         long endMillis = failing.run().simulatedMillis();
         List<FaultPlan.Planned> before = failing.plan().faults().stream()

@@ -32,7 +32,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One run: a cluster, its clients, its faults and the checks, all decided by one seed. */
+/**
+ * One run: connects a cluster to its clients, fault injector and invariant checks.
+ *
+ * <p>Faults are injected first, and safety is checked after every event loop iteration and metadata commit. Then all
+ * faults are repaired and liveness is checked: calls succeed, a settings change and a drain complete, and replicas
+ * converge. Finally the client history is checked for linearizability.
+ */
 final class Simulation implements Observer {
     private static final int EQUALITY_POLLS = 40;
     private static final long EQUALITY_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
@@ -99,7 +105,7 @@ final class Simulation implements Observer {
 
     @Override
     public void onStaleDiskRegistered(SimulatedWorker worker) {
-        throw new Violation(Invariant.OLD_COPY_NEVER_VOTES, worker.id + " is registered on an old copy of its disk");
+        throw new Violation(Invariant.OLD_COPY_NEVER_VOTES, worker.id + " was registered with a stale disk");
     }
 
     @Override
@@ -111,7 +117,6 @@ final class Simulation implements Observer {
         }
     }
 
-    /** Runs under faults, then without, and checks what must hold at the end. */
     void run(long faultyNanos, long recoveryNanos) {
         scheduleClientCalls(faultyNanos, false);
         FaultInjector injector = new FaultInjector(cluster, durability, plan);
@@ -141,7 +146,7 @@ final class Simulation implements Observer {
         });
     }
 
-    /** The balancer may be moving something at any moment: within a while there is one at which all is equal. */
+    /** Polls until the replicas are equal, because the balancer may be moving one at any given moment. */
     void awaitEqualReplicas() {
         Optional<String> difference = difference();
         for (int attempt = 1; attempt < EQUALITY_POLLS && difference.isPresent(); attempt++) {
@@ -165,8 +170,8 @@ final class Simulation implements Observer {
                     .map(member -> appliedBy(member, route.partition()))
                     .toList();
             if (applied.stream().distinct().count() != 1) {
-                return Optional.of(
-                        "partition %d: replicas differ after a calm time: %s %s".formatted(partition, route, applied));
+                return Optional.of("partition %d: replicas differ after the recovery period: %s %s"
+                        .formatted(partition, route, applied));
             }
         }
         return Optional.empty();

@@ -1,12 +1,11 @@
 /**
- * A whole cluster in one thread under virtual time: everything that happens follows from one seed.
+ * Deterministic simulation: a whole cluster runs in one thread in virtual time, driven by one seed.
  *
- * <p>{@link io.quorate.simulation.SeedRun#run} runs a seed and reports the first promise that was broken;
- * {@link io.quorate.simulation.Shrinker} then looks for fewer faults that are enough. The rooms, each of which uses only
- * those before it: {@code history} (are the answers linearizable), {@code machine} (clock, disk, network), {@code cluster}
- * (workers and controllers with their production cores), {@code check} (what must hold of every replica), {@code client}
- * (calls and what their answers must be), {@code fault} (what goes wrong), this package, which runs them together,
- * {@code film} (a run recorded for people) and {@code lab} (runs that a person steers).
+ * <p>{@link io.quorate.simulation.SeedRun#run} runs a seed and reports the first invariant violation, and {@link
+ * io.quorate.simulation.Shrinker} minimizes the faults that cause it. Each package uses only the earlier ones: {@code
+ * history} (linearizability checker), {@code machine} (clock, disk, network), {@code cluster} (workers and
+ * controllers), {@code check} (replica invariants), {@code client} (workload and response checks), {@code fault} (fault
+ * injection), this package, {@code recording} (runs recorded for playback) and {@code lab} (interactive runs).
  */
 @NullMarked
 package io.quorate.simulation;

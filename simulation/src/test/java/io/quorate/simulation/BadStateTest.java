@@ -41,7 +41,7 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** States and answers that are wrong, made by hand: each is noticed as the promise that it breaks. */
+/** Constructs invalid states and responses, and checks that each is reported as a violation of the right invariant. */
 class BadStateTest {
     private static final long SECOND_NANOS = 1_000 * Now.NANOS_PER_MILLI;
     private static final Bytes KEY = Bytes.utf8("key-1");
@@ -89,7 +89,7 @@ class BadStateTest {
                                 .isEqualTo(invariant));
     }
 
-    /** A write that was committed. */
+    /** Returns a committed write. */
     private Entry committed() {
         return simulation.invariants().committed(0).entries().stream()
                 .filter(entry -> entry.changes().stream().anyMatch(change -> change instanceof Change.Put))

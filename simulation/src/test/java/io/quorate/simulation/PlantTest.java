@@ -16,13 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every rule that is made wrong on purpose is found by the seed that is recorded for it. When the code has changed so
- * that another seed is needed, {@code quorate simulate --plants all} finds it.
+ * Checks that each injected bug is detected by its recorded seed. If a code change requires another seed, {@code
+ * quorate simulate --plants all} finds one.
  */
 class PlantTest {
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
-    /** These report no plant before others do; each is seen to fail in {@link BadStateTest}. */
+    /**
+     * Invariants that need not be the first to detect an injected bug. {@link BadStateTest} shows that each can fail.
+     */
     private static final Set<Invariant> COVERED_BY_BAD_STATE_TEST = EnumSet.of(
             Invariant.REFUSED_IS_NOT_APPLIED,
             Invariant.READ_IS_FRESH,
@@ -52,17 +54,17 @@ class PlantTest {
     @ParameterizedTest
     @EnumSource
     void anInjectedBugIsDetectedByItsRecordedSeed(InjectedBug bug) {
-        String[] seedAndPromise = recorded(bug);
-        long seed = Long.parseLong(seedAndPromise[0]);
+        String[] seedAndInvariant = recorded(bug);
+        long seed = Long.parseLong(seedAndInvariant[0]);
 
         SeedRun.Report report = new SeedRun(seed, THREE_MINUTES_MILLIS, Optional.of(bug)).run();
 
         assertThat(seed)
-                .as("SimulationTest shows that these seeds hold without the plant")
+                .as("SimulationTest shows that these seeds pass without the bug")
                 .isBetween(1L, (long) SimulationTest.SEEDS);
         assertThat(report.failure().map(SeedRun.Failure::invariant))
                 .as("look for another seed with 'quorate simulate --plants all'")
-                .contains(Invariant.valueOf(seedAndPromise[1]));
+                .contains(Invariant.valueOf(seedAndInvariant[1]));
     }
 
     @Test

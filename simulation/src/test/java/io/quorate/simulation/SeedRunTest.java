@@ -18,7 +18,7 @@ class SeedRunTest {
         List<String> lines = new ArrayList<>();
 
         assertThat(run.run(lines::add).traceHash()).isEqualTo(run.run().traceHash());
-        // An aimed fault may never strike.
+        // A fault with a trigger may never fire.
         int first = run.plan().faults().stream()
                 .filter(fault -> fault.trigger().isEmpty())
                 .findFirst()

@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/** Many seeds of the whole cluster, and what they have to cover to mean something. */
+/** Runs many seeds, and checks that together they cover every fault kind, protocol step and rare event. */
 class SimulationTest {
     static final int SEEDS = 210;
     private static final long THREE_MINUTES_MILLIS = 180_000;
@@ -51,10 +51,10 @@ class SimulationTest {
         softly.assertAll();
         assertThat(FaultKind.values()).allMatch(kind -> covered.injected(kind) > 0);
         assertThat(Arrays.stream(Step.values()).filter(step -> covered.hits(step) == 0))
-                .as("steps of the protocol that no fault met")
+                .as("protocol steps that no fault hit")
                 .isEmpty();
         assertThat(Arrays.stream(RareEvent.values()).filter(rareEvent -> covered.count(rareEvent) == 0))
-                .as("what never happened")
+                .as("rare events that never occurred")
                 .isEmpty();
     }
 

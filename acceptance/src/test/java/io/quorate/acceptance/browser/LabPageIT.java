@@ -28,10 +28,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The lab in a real browser. */
+/** Tests the lab in a real browser. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LabPageIT {
-    /** Where to click, what to choose, and what both stages then show. */
+    /** The node to click, the menu item to choose, and the text that both panes then show. */
     private static final String CLICKS = """
       client | Write | a=1 at w1
       client | Add 100 | add 100 at w1
@@ -39,24 +39,24 @@ class LabPageIT {
       client | Keep writing and reading | write a=2
       client | Stop writing and reading | write a=2
       client | Watch | watch
-      w2 | Back it up | backed up
+      w2 | Back up the disk | backed up
       w4 | Kill | w4 down
       w4 | Start | w4 spare
       w4 | Cut the power | w4 down
-      w3 | Pause | paused, 0 waiting
+      w3 | Pause | paused, 0 queued
       w3 | Resume | w3 resumes
       w3 | Restart | w3 restarts
       w1 | Fill the disk | disk full
       w1 | Slow the disk | disk full, disk slow
-      w1 | Repair the disk | has room again
-      w2 | Restore backup | restarts on the backup
+      w1 | Repair the disk | has free space again
+      w2 | Restore backup | restarts from the backup
       w4 | Lose the disk | w4 spare
       w1.w2 | Cut w2 → w1 | w2↛w1
       w1.w2 | Cut both ways | ✕
       w1.w2 | Repair | works again
       w3.c1 | Slow down | slow
-      c1 | Cut all lines | ✕✕✕✕
-      c1 | Repair all lines | work again
+      c1 | Cut all links | ✕✕✕✕
+      c1 | Repair all links | work again
       """;
 
     private final RunningLab lab = new RunningLab("");
@@ -131,7 +131,7 @@ class LabPageIT {
                     .skip(Math.max(stop.right(), 0))
                     .findFirst()
                     .ifPresent(choice -> PageBrowser.button(guide, choice).click());
-            praise = stop.right() < 0 ? "" : "You were right. ";
+            praise = stop.right() < 0 ? "" : "Correct. ";
         }
         verdictsAre("✓", name.equals("healing") ? "✓" : "✗");
     }
@@ -165,7 +165,7 @@ class LabPageIT {
             assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
         }
         press("Write");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The lab does not answer");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The lab is not responding");
     }
 
     @Test
@@ -174,7 +174,7 @@ class LabPageIT {
         RunningLab.drag(page, 1);
         verdictsAre("✓", "✓");
 
-        page.getByLabel("Rules to compare with").selectOption("read-without-lease");
+        page.getByLabel("Store to compare with").selectOption("read-without-lease");
         RunningLab.settle(page);
 
         verdictsAre("✓", "w2 acknowledged a=2, then w1 returned a=1");
@@ -192,7 +192,7 @@ class LabPageIT {
 
         lab.show(page, lines.getLast().replaceAll("See it: quorate lab '.*(#.*)'", "$1"));
 
-        verdictsAre("Every promise holds", "A promise is broken");
+        verdictsAre("All invariants hold", "Invariant violated");
         assertThat(page.locator(".traces")).containsText(lines.getFirst().replaceAll(".*trace (\\w+).*", "$1"));
     }
 
@@ -202,14 +202,14 @@ class LabPageIT {
         lab.show(page, "#clicks=0.write.w1");
         RunningLab.drag(page, 0.1);
         press("Add a stop here…");
-        page.getByLabel("What to say or ask").fill(words);
+        page.getByLabel("Note or question").fill(words);
         press("Add");
         RunningLab.settle(page);
 
         page.reload();
 
         page.locator(".guide.waits").getByText(words).waitFor();
-        press("Go on");
+        press("Continue");
         page.getByText("1 call checked").first().waitFor();
     }
 
@@ -228,7 +228,7 @@ class LabPageIT {
         page.setViewportSize(360, 740);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         lab.show(page, "");
-        page.getByLabel("Time line").first().press("Home");
+        page.getByLabel("Timeline").first().press("Home");
         page.keyboard().press("ArrowRight");
         page.getByText("Rule: Append").press("Enter");
         assertThat(page.locator(".at-work")).containsText("The leader sends entries");

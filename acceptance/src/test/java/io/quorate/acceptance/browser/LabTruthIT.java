@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What the browser draws of another process's run is compared with cores that run here, and are asked directly. */
+/** Compares what the browser draws for a run in another process with the state of the same run in this process. */
 class LabTruthIT {
     private static final int MOMENTS = 200;
     private static final long SEED = 5;
@@ -36,7 +36,7 @@ class LabTruthIT {
             "seed=" + SEED + "&clicks=0.by-itself,600.kill.w1,2000.start.w1,2400.slow-disk.w2,3100.pause.w3,"
                     + "7000.resume.w3,7200.mend-disk.w2,8600.isolate.w1,12000.reconnect.w1,13000.lose-disk.w2,17000.power-off.w3,19000.by-hand";
 
-    /** One line for each worker, then the controller, the lines that are cut, and the messages between workers. */
+    /** Returns one line for each worker, then the controller, the cut links and the messages between workers. */
     private static final String READ_THE_STAGE = """
       stage => {
         const all = (within, what) => [...within.querySelectorAll(what)];
@@ -45,7 +45,7 @@ class LabTruthIT {
           box.querySelector(".role").textContent.replace("learner", "follower"),
           ...all(box, ".term, .holds").map((each) => each.textContent),
           ...all(box, ".slot").map(slot),
-          ...(box.textContent.match(/paused|waits out|lease(?= \\d)/g) ?? []),
+          ...(box.textContent.match(/paused|awaits lease|lease(?= \\d)/g) ?? []),
         ].join(" ");
         const ways = all(stage, ".flight").map((each) => each.dataset.way).filter((way) => /w.>w/.test(way));
         const cut = all(stage, ".cut .knot").map((knot) => knot.dataset.line);
@@ -86,7 +86,7 @@ class LabTruthIT {
         }
         assertThat(compared).hasSizeGreaterThan(MOMENTS / 2);
         assertThat(compared.toString())
-                .contains("down", "paused", "lease", "waits out", "electing", "elected", "w1.w2", "w1>w2")
+                .contains("down", "paused", "lease", "awaits lease", "electing", "elected", "w1.w2", "w1>w2")
                 .containsPattern("#\\d+m");
     }
 
@@ -142,7 +142,7 @@ class LabTruthIT {
                                 replica.last().index(),
                                 replica.durable().index(),
                                 replica.applied().index())
-                        + (worker.isPaused() ? " paused" : "") + (replica.awaitsPromise() ? " waits out" : "")
+                        + (worker.isPaused() ? " paused" : "") + (replica.awaitsPromise() ? " awaits lease" : "")
                         + (replica.wouldReadAt(worker.now().monotonicNanos()) ? " lease" : ""))
                 .orElse("spare");
     }

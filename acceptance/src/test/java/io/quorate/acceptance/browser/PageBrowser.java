@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A browser, and what its person does on the web page of a cluster. */
+/** A browser, with the common user actions on the web console. */
 final class PageBrowser implements AutoCloseable {
     private static final List<String> CHROMIUM_FLAGS = List.of(
             "--no-sandbox",
@@ -38,19 +38,18 @@ final class PageBrowser implements AutoCloseable {
                         .setArgs(CHROMIUM_FLAGS));
     }
 
-    /** A page that shows nothing yet. */
     Page blank() {
         return browser.newPage();
     }
 
-    /** The web page that the first controller of a cluster serves. */
+    /** Opens the console that the cluster's first controller serves. */
     Page open(ClusterUnderTest cluster, ColorScheme scheme) {
         Page page = browser.newPage(new Browser.NewPageOptions().setColorScheme(scheme));
         page.navigate(cluster.address("c1") + "/");
         return page;
     }
 
-    /** The section with that heading. */
+    /** Returns the section with this heading. */
     static Locator card(Page page, String title) {
         return page.locator("section")
                 .filter(new Locator.FilterOptions()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A process of {@code quorate lab}. */
+/** A running {@code quorate lab} process. */
 final class RunningLab implements AutoCloseable {
     private static final Pattern OPEN = Pattern.compile("open at (\\S+)\n");
 
@@ -31,7 +31,7 @@ final class RunningLab implements AutoCloseable {
                 .group(1);
     }
 
-    /** Opens its address with that ending, and waits for the run. */
+    /** Opens the lab's address with this suffix, and waits until the run is loaded. */
     void show(Page page, String ending) {
         page.navigate("about:blank");
         page.navigate(address + ending);
@@ -45,7 +45,7 @@ final class RunningLab implements AutoCloseable {
                         .setTimeout(90_000));
     }
 
-    /** Drags the time line to that share of the run; returns the moment in milliseconds. */
+    /** Drags the timeline to this fraction of the run, and returns the time in milliseconds. */
     static double drag(Page page, double share) {
         return Double.parseDouble(page.evaluate("""
         share => {

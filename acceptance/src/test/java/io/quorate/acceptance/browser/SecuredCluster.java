@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** The time for which people can sign in to a cluster. Its users are {@code root}, and {@code ann}, who may read {@code app/}. */
+/**
+ * Enables authentication on a cluster until closed. The users are {@code root}, and {@code ann}, who can read {@code
+ * app/}.
+ */
 final class SecuredCluster implements AutoCloseable {
     static final String PASSWORD = "secret";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -26,12 +29,12 @@ final class SecuredCluster implements AutoCloseable {
         security("optional");
     }
 
-    /** Makes a user with that role, or gives one back what they had. */
+    /** Creates or replaces a user with this role. */
     int user(String name, String role) {
         return send("PUT", "/admin/users/" + name, "{\"password\":\"" + PASSWORD + "\",\"roles\":[\"" + role + "\"]}");
     }
 
-    /** Does something as the administrator. */
+    /** Sends a request as the administrator. */
     int send(String method, String path, String body) {
         String root = Base64.getEncoder().encodeToString(("root:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         return adminPage

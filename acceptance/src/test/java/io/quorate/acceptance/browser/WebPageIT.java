@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The web page in a real browser, on a real cluster. */
+/** Tests the web console in a real browser, on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageIT {
     private ClusterUnderTest cluster;
@@ -47,7 +47,7 @@ class WebPageIT {
             PageBrowser.field(card, "Key").fill("page-key");
             PageBrowser.button(card, "Read").click();
             assertThat(card).containsText("page-value");
-            assertThat(card).containsText("Answered by");
+            assertThat(card).containsText("Served by");
             assertThat(card).containsText(Pattern.compile("leader|follower"));
             assertThat(card).containsText("local");
         }
@@ -58,12 +58,12 @@ class WebPageIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             PageBrowser.write(page, "copied", "thrice");
             page.navigate(page.url());
-            Locator card = PageBrowser.card(page, "Where is a key?");
+            Locator card = PageBrowser.card(page, "Replicas of a key");
             PageBrowser.field(card, "Key").fill("copied");
 
-            assertThat(card).containsText("3 copies agree");
+            assertThat(card).containsText("3 replicas agree");
             assertThat(card.getByText("thrice")).hasCount(3);
-            assertThat(card.getByText("no copy")).hasCount(1);
+            assertThat(card.getByText("no replica")).hasCount(1);
             assertThat(card.locator(".is-leader"))
                     .containsText(cluster.get("c1", "/map?key=copied")
                             .json()
@@ -101,7 +101,7 @@ class WebPageIT {
         }
     }
 
-    /** A partition as the page knows it: copies are 1 when they are healthy, else 0. */
+    /** Returns a partition in the console's format. A replica is 1 if it is healthy, otherwise 0. */
     private static String partition(String state, int... copies) {
         String replicas = IntStream.range(0, copies.length)
                 .mapToObj(worker -> "[%d, { healthy: %b }]".formatted(worker, copies[worker] == 1))
@@ -109,8 +109,10 @@ class WebPageIT {
         return "{ state: '%s', byWorker: new Map([%s]) }".formatted(state, replicas);
     }
 
-    /** The colour, the sentence and the counts for that partition, after its condition has lasted for so long. */
-    private static String standing(Page page, String partition, int lastedMillis, String worker) {
+    /**
+     * Returns the colour, headline and condition shown after the partition has been in its state for the given time.
+     */
+    private static String headline(Page page, String partition, int lastedMillis, String worker) {
         return page.evaluate("""
             async () => {
               const { conditionsOf, headlineOf } = await import("/ui/cluster.js");
@@ -128,18 +130,18 @@ class WebPageIT {
     void onlyAHealthyClusterIsGreenAndOnlyUnwritablePartitionsAreRed() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             String whole = partition("healthy", 1, 1, 1);
-            assertThat(standing(page, whole, 0, "up")).isEqualTo("good: All 1 partition healthy; healthy");
-            assertThat(standing(page, whole, 0, "down")).isEqualTo("warn: w1 is down; healthy");
-            assertThat(standing(page, partition("moving", 1, 1, 1), 9_000, "up"))
-                    .isEqualTo("busy: Rearranging 1 partition; changing");
-            assertThat(standing(page, partition("electing", 1, 1, 1), 1_000, "up"))
-                    .isEqualTo("busy: Rearranging 1 partition; changing");
-            assertThat(standing(page, partition("electing", 1, 1, 1), 2_000, "up"))
-                    .isEqualTo("bad: 1 partition cannot be written; unwritable");
-            assertThat(standing(page, partition("moving", 1, 1, 0), 2_000, "down"))
+            assertThat(headline(page, whole, 0, "up")).isEqualTo("good: All 1 partition healthy; healthy");
+            assertThat(headline(page, whole, 0, "down")).isEqualTo("warn: w1 is down; healthy");
+            assertThat(headline(page, partition("moving", 1, 1, 1), 9_000, "up"))
+                    .isEqualTo("busy: Reconfiguring 1 partition; changing");
+            assertThat(headline(page, partition("electing", 1, 1, 1), 1_000, "up"))
+                    .isEqualTo("busy: Reconfiguring 1 partition; changing");
+            assertThat(headline(page, partition("electing", 1, 1, 1), 2_000, "up"))
+                    .isEqualTo("bad: 1 partition not writable; unwritable");
+            assertThat(headline(page, partition("moving", 1, 1, 0), 2_000, "down"))
                     .isEqualTo("warn: 1 partition under-replicated; under");
-            assertThat(standing(page, partition("under-replicated", 1, 0, 0), 2_000, "up"))
-                    .isEqualTo("bad: 1 partition cannot be written; unwritable");
+            assertThat(headline(page, partition("under-replicated", 1, 0, 0), 2_000, "up"))
+                    .isEqualTo("bad: 1 partition not writable; unwritable");
         }
     }
 
@@ -156,7 +158,7 @@ class WebPageIT {
             PageBrowser.field(card, "Key").fill("kept-elsewhere");
             PageBrowser.field(card, "From worker").selectOption(other);
             PageBrowser.button(card, "Read").click();
-            assertThat(card).containsText(other + " keeps no copy of this key.");
+            assertThat(card).containsText(other + " has no replica of this key.");
             card.getByText(", the leader").click();
             assertThat(card).containsText("here");
         }
@@ -166,7 +168,7 @@ class WebPageIT {
     void theWriteTimelineFitsItsColumnAndAPhoneShowsTheSummaryFirst() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.setViewportSize(1_440, 900);
-            PageBrowser.field(PageBrowser.card(page, "Write a key"), "Show how it went")
+            PageBrowser.field(PageBrowser.card(page, "Write a key"), "Show replication timeline")
                     .check();
             PageBrowser.write(page, "explained", "x");
             Locator timeline = page.locator(".timeline");
@@ -183,7 +185,7 @@ class WebPageIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
             page.route("**/ui/api/cluster", Route::abort);
-            assertThat(page.getByRole(AriaRole.ALERT)).containsText("The workers go on");
+            assertThat(page.getByRole(AriaRole.ALERT)).containsText("Workers keep serving");
         }
     }
 
@@ -232,7 +234,7 @@ class WebPageIT {
     }
 
     private static void signIn(Page page, String name, String password) {
-        page.getByLabel("Name").fill(name);
+        page.getByLabel("Username").fill(name);
         page.getByLabel("Password").fill(password);
         page.keyboard().press("Enter");
     }
@@ -242,7 +244,7 @@ class WebPageIT {
         try (SecuredCluster _ = new SecuredCluster(cluster, browser);
                 Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.getByText("Sign in").click();
-            assertThat(page.getByLabel("Name")).isFocused();
+            assertThat(page.getByLabel("Username")).isFocused();
             signIn(page, "root", "wrong");
             assertThat(page.getByRole(AriaRole.ALERT)).containsText("is not right");
             assertThat(page.getByLabel("Password")).isFocused();
@@ -264,15 +266,15 @@ class WebPageIT {
             Locator keys = PageBrowser.card(page, "Keys");
             PageBrowser.button(keys, "app/1").click();
             assertThat(PageBrowser.card(page, "Read a key")).containsText("mine");
-            assertThat(page.getByText("You may read keys that begin with app/."))
+            assertThat(page.getByText("You can read keys with prefix app/."))
                     .isVisible();
             assertThat(PageBrowser.card(page, "Workers")).isHidden();
-            PageBrowser.field(keys, "Begin with").fill("signed");
+            PageBrowser.field(keys, "Prefix").fill("signed");
             assertThat(keys).containsText("The roles of ann do not allow this.");
 
             Locator watch = PageBrowser.card(page, "Watch");
             PageBrowser.button(watch, "Start").click();
-            assertThat(watch).containsText("Watching keys that begin with app/");
+            assertThat(watch).containsText("Watching keys with prefix app/");
             List<String> watches = new ArrayList<>();
             page.route("**/ui/api/watch*", route -> {
                 watches.add(route.request().url());
@@ -280,7 +282,7 @@ class WebPageIT {
             });
             page.route("**/ui/api/whoami", route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
             secured.send("DELETE", "/admin/users/ann", "");
-            assertThat(page.getByRole(AriaRole.ALERT)).hasText("Your session has ended.");
+            assertThat(page.getByRole(AriaRole.ALERT)).hasText("Your session has ended. Sign in again.");
             assertThat(page.getByLabel("Password")).isFocused();
             assertThat(watches).hasSizeLessThan(2);
         }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Keys that the web page lists, and changes that it watches, in a real browser on a real cluster. */
+/** Tests listing and watching keys in the web console, in a real browser on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WebPageKeysIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -62,7 +62,7 @@ class WebPageKeysIT {
         }
     }
 
-    /** Writes it once, whoever has to be asked how often. */
+    /** Writes the key exactly once, retrying with an idempotency key. */
     private void put(String worker, String keyAndQuery, String value) {
         await(keyAndQuery + " is written")
                 .atMost(TIMEOUT)
@@ -79,13 +79,13 @@ class WebPageKeysIT {
 
     private static Locator list(Page page, String prefix) {
         Locator card = card(page, "Keys");
-        field(card, "Begin with").fill(prefix);
+        field(card, "Prefix").fill(prefix);
         return card;
     }
 
     private static Locator watch(Page page, String prefix) {
         Locator card = card(page, "Watch");
-        field(card, "Keys that begin with").fill(prefix);
+        field(card, "Prefix").fill(prefix);
         button(card, "Start").click();
         return card;
     }
@@ -117,7 +117,7 @@ class WebPageKeysIT {
             button(card, "Previous").click();
             assertThat(found(page).first()).containsText("paged/050");
             button(card, "Count all").click();
-            assertThat(card).containsText("120 keys in all.");
+            assertThat(card).containsText("120 keys in total.");
             list(page, "paged/11");
             assertThat(found(page)).hasCount(10);
             assertThat(card).containsText("Keys 1 to 10");
@@ -127,7 +127,7 @@ class WebPageKeysIT {
     @Test
     void aPrefixWithoutKeysShowsAnEmptyMessage() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
-            assertThat(list(page, "nobody/")).containsText("No key begins with this prefix.");
+            assertThat(list(page, "nobody/")).containsText("No keys have this prefix.");
             assertThat(found(page)).hasCount(0);
         }
     }
@@ -146,7 +146,7 @@ class WebPageKeysIT {
             Locator read = card(page, "Read a key");
             assertThat(field(read, "Key")).hasValue("shown/a");
             assertThat(read).containsText("a value");
-            assertThat(read).containsText("Time to live");
+            assertThat(read).containsText("TTL");
             assertThat(read).containsText(Pattern.compile("\\d+ min left"));
         }
     }
@@ -206,8 +206,8 @@ class WebPageKeysIT {
         String holder = cluster.get("c1", "/map?key=held/a").text("primaryId");
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             Locator card = list(page, "held/");
-            field(card, "Held by").selectOption(holder);
-            assertThat(card).containsText("Keys held by the replicas on " + holder);
+            field(card, "Stored on").selectOption(holder);
+            assertThat(card).containsText("Keys in the replicas on " + holder);
             assertThat(button(card, "held/a")).isVisible();
         }
     }
@@ -228,7 +228,7 @@ class WebPageKeysIT {
             put("w3", "seen/b?ttl=1s", "short");
             assertThat(changes(page)).hasCount(4, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
             assertThat(changes(page).first()).containsText("expire");
-            assertThat(card).containsText("4 changes seen");
+            assertThat(card).containsText("4 changes received");
             button(card, "Stop").click();
             assertThat(button(card, "Start")).isVisible();
             button(card, "seen/b").first().click();
@@ -253,7 +253,7 @@ class WebPageKeysIT {
                     .orElseThrow();
             put(other, "kept/meanwhile", "v");
             put(other, "kept/after", "v");
-            assertThat(card).containsText("3 changes seen", withLongTimeout());
+            assertThat(card).containsText("3 changes received", withLongTimeout());
             assertThat(changes(page).first()).containsText("kept/after");
             assertThat(changes(page)).hasCount(3);
             assertThat(card).not().containsText("missed");
@@ -293,8 +293,8 @@ class WebPageKeysIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> route.fulfill(lines(HEARTBEAT)));
             Locator card = watch(page, "ending/");
-            assertThat(card).containsText("Trying again in 2 s", withLongTimeout());
-            assertThat(card).containsText("Trying again in 4 s", withLongTimeout());
+            assertThat(card).containsText("Retrying in 2 s", withLongTimeout());
+            assertThat(card).containsText("Retrying in 4 s", withLongTimeout());
         }
     }
 
@@ -326,7 +326,7 @@ class WebPageKeysIT {
                                 .formatted(type, status, detail, retryable));
     }
 
-    /** An answer that ends after these lines. */
+    /** Returns a response that ends after these lines. */
     private static Route.FulfillOptions lines(String... lines) {
         return new Route.FulfillOptions()
                 .setStatus(200)

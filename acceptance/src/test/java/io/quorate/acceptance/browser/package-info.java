@@ -1,4 +1,4 @@
-/** The web page in a real browser, on a cluster of real processes. */
+/** Browser tests of the web console and the lab. */
 @NullMarked
 package io.quorate.acceptance.browser;
 

@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The committed entries of one partition, as the first replica to apply each showed them, and what they make of keys. */
+/**
+ * The reference log of one partition: each committed entry as it was first applied by any replica, and the resulting
+ * versions of every key.
+ */
 public final class CommittedLog {
     private final int partition;
     private final List<Entry> entries = new ArrayList<>();
@@ -38,7 +41,7 @@ public final class CommittedLog {
         this.partition = partition;
     }
 
-    /** Notes that a replica applied an entry, which must be the one that others applied there. */
+    /** Records that a replica applied an entry, and checks that other replicas applied the same entry at that index. */
     public void applied(Entry entry, String worker) {
         if (entry.index() <= entries.size()) {
             Entry before = entries.get((int) entry.index() - 1);
@@ -54,7 +57,7 @@ public final class CommittedLog {
         } else {
             throw new Violation(
                     Invariant.COMMITTED_IS_FINAL,
-                    "%s applied %s of partition %d before anybody applied what precedes it"
+                    "%s applied %s of partition %d before any replica applied the previous entry"
                             .formatted(worker, entry, partition));
         }
     }
@@ -74,7 +77,7 @@ public final class CommittedLog {
                 if (!idempotencyRecords.add(stateKey)) {
                     throw new Violation(
                             Invariant.REPEATED_IS_DONE_ONCE,
-                            "partition %d: %s is at %d and again at %d"
+                            "partition %d: %s is recorded at index %d and again at %d"
                                     .formatted(
                                             partition,
                                             stateKey,
@@ -107,25 +110,25 @@ public final class CommittedLog {
     }
 
     /**
-     * Whether a write was decided again after its idempotency key had expired. Clients retry for a short time only, so
-     * that takes a leader that has started with a clock set forward; {@link TimeChecks} allows no other jump.
+     * Whether a write was executed again after its idempotency key had expired. Clients retry only briefly, so this
+     * requires a leader that started with its clock set forward; {@link TimeChecks} allows no other jump.
      */
     public boolean wasReexecuted(Bytes writeId) {
         return reexecuted.contains(writeId);
     }
 
-    /** The keys that such writes may have changed. One call with two effects has no place in a linear history. */
+    /** Returns the keys that re-executed writes may have changed. A call with two effects is not linearizable. */
     public Set<Bytes> reexecutedKeys() {
         return reexecutedKeys;
     }
 
-    /** A session that is written in has not ended, and decides each of its writes once. */
+    /** Checks that the session has not expired and executes each sequence number only once. */
     private void checkSessionWrite(long index, StateKey session, Record renewed) {
         Optional<Record> before = state(session, index - 1).filter(record -> !record.expiredAt(logTime(index)));
         if (before.isEmpty()) {
             throw new Violation(
                     Invariant.REPEATED_IS_DONE_ONCE,
-                    "partition %d: %d is of session %s, which had ended at log time %d"
+                    "partition %d: entry %d uses session %s, which had expired at log time %d"
                             .formatted(partition, index, session, logTime(index)));
         }
         Set<Long> known = session(before.get()).outcomes().keySet();
@@ -133,13 +136,13 @@ public final class CommittedLog {
             if (!known.contains(sequence) && !executed.add(WriteIds.numbered(session.key(), sequence))) {
                 throw new Violation(
                         Invariant.REPEATED_IS_DONE_ONCE,
-                        "partition %d: number %d of session %s is decided again at %d"
+                        "partition %d: sequence number %d of session %s is executed again at %d"
                                 .formatted(partition, sequence, session, index));
             }
         }
     }
 
-    /** What a record says of its session. */
+    /** Decodes the session state in a record. */
     public static SessionState session(Record record) {
         return SessionStateCodecV1.decode(record.value().bytes());
     }
@@ -149,7 +152,7 @@ public final class CommittedLog {
         if (before.filter(record -> record.expiredAt(logTime(index))).isEmpty()) {
             throw new Violation(
                     Invariant.CONDITIONS_FOLLOW_THE_LOG,
-                    "partition %d: %d removes %s at log time %d as expired, but there is %s"
+                    "partition %d: entry %d expires %s at log time %d, but the record is %s"
                             .formatted(partition, index, stateKey, logTime(index), before));
         }
     }
@@ -166,7 +169,7 @@ public final class CommittedLog {
         history.put(index, record);
     }
 
-    /** Leaders of different terms never make the same entry, so term and index say it all; changes are compared too. */
+    /** Term and index identify an entry; the changes are compared as well, to detect a bug that breaks this. */
     private static boolean same(Entry one, Entry other) {
         return one.position().equals(other.position()) && one.changes().equals(other.changes());
     }
@@ -183,49 +186,49 @@ public final class CommittedLog {
         return entries;
     }
 
-    /** The keys that clients have written. */
+    /** Returns the keys that clients have written. */
     public List<StateKey> keys() {
         return keys;
     }
 
-    /** Whether all keys were removed at once after that entry, up to and with {@code upTo}. */
+    /** Whether the partition was cleared at an index in {@code (after, upTo]}. */
     public boolean wasCleared(long after, long upTo) {
         Long next = cleared.higher(after);
         return next != null && next <= upTo;
     }
 
-    /** Whether a write of that name was ever decided; see {@link WriteIds}. */
+    /** Whether the write with this ID was ever executed; see {@link WriteIds}. */
     public boolean wasExecuted(Bytes writeId) {
         return executed.contains(writeId);
     }
 
-    /** The idempotency keys and sessions that the whole log leaves in the state. */
+    /** Returns the idempotency keys and sessions that remain after the whole log is applied. */
     Set<StateKey> idempotencyRecords() {
         return idempotencyRecords;
     }
 
-    /** Log time once everything up to an index is applied. */
+    /** Returns the log time at the applied index. */
     public long logTime(long index) {
         return at(index).map(Entry::logTimeMillis).orElse(Long.MIN_VALUE);
     }
 
-    /** What a replica holds once everything up to an index is applied, expired or not. */
+    /** Returns the stored record at the applied index, even if it has expired. */
     public Optional<Record> state(StateKey stateKey, long index) {
         Map.Entry<Long, Optional<Record>> version = versions(stateKey).floorEntry(index);
         return version == null ? Optional.empty() : version.getValue();
     }
 
-    /** What a reader of a key sees at an index. */
+    /** Returns the record that a read at the index sees. */
     public Optional<Record> visible(Bytes key, long index) {
         return visible(key, index, logTime(index));
     }
 
-    /** What is there of a key for an entry of that log time which follows the index. */
+    /** Returns the record as seen by the entry after {@code index}, which has the given log time. */
     public Optional<Record> visible(Bytes key, long index, long logTimeMillis) {
         return state(new StateKey(Space.KEYS, key), index).filter(record -> !record.expiredAt(logTimeMillis));
     }
 
-    /** Whether a key was not there for somebody at some index from that one on, as far as the log is known. */
+    /** Whether the key was absent or expired at some index from {@code from} to the end of the log. */
     public boolean wasAbsent(Bytes key, long from) {
         NavigableMap<Long, Optional<Record>> all = versions(new StateKey(Space.KEYS, key));
         Long first = all.floorKey(from);
@@ -239,7 +242,7 @@ public final class CommittedLog {
         });
     }
 
-    /** What became of a key after {@code from}, up to and with {@code to}. */
+    /** Returns the versions of the key at indexes in {@code (from, to]}. */
     public NavigableMap<Long, Optional<Record>> versions(Bytes key, long from, long to) {
         return versions(new StateKey(Space.KEYS, key)).subMap(from, false, Math.max(from, to), true);
     }

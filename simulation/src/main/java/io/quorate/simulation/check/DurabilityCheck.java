@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether whatever fence completes next meets every acknowledged write and every committed entry, and finds it in the
- * log that wins: looked at with each of them, each decision of the controllers, and each loss.
+ * Checks that no possible election can lose an acknowledged write or a committed entry: whichever fence quorum replies,
+ * the winning log must contain it. Runs on each acknowledgement, metadata commit and disk loss.
  *
- * <p>Logs that share an entry share what precedes it, so the last acknowledged entry of a partition stands for all.
+ * <p>Logs that share an entry also share all earlier entries, so only the last one of each partition is checked.
  */
 public final class DurabilityCheck {
     private final SimulatedCluster cluster;
@@ -28,12 +28,12 @@ public final class DurabilityCheck {
         this.cluster = cluster;
     }
 
-    /** A client was told of this revision. */
+    /** Records that a write was acknowledged to a client. */
     public void acknowledged(int partition, Revision revision) {
         committed(partition, new LogPosition(revision.term(), revision.index()));
     }
 
-    /** A replica has applied everything up to here. */
+    /** Records that a replica has applied all entries up to the position. */
     void committed(int partition, LogPosition position) {
         if (position.index() > last.getOrDefault(partition, LogPosition.START).index()) {
             last.put(partition, position);
@@ -57,16 +57,14 @@ public final class DurabilityCheck {
             if (!survives || lastLeaderIsMissing(state, position)) {
                 throw new Violation(
                         Invariant.ACKNOWLEDGED_IS_FENCE_PROOF,
-                        "partition %d: %s is committed, and a fence of term %d would complete without it; kept are %s"
-                                .formatted(partition, position, state.term(), state.retained()));
+                        "partition %d: %s is committed, but an election for term %d could lose it;"
+                                + " retained configurations: %s"
+                                        .formatted(partition, position, state.term(), state.retained()));
             }
         });
     }
 
-    /**
-     * A fence that misses it is one in which the log that is farthest lacks it: fewer than a fence needs can answer with
-     * a log that is not beyond that of any one that lacks it.
-     */
+    /** A member that is missing the entry can win only if a fence quorum has logs that are not ahead of its own. */
     private boolean survivesEveryElection(Configuration configuration, int partition, LogPosition position) {
         List<Member> voters = configuration.members().stream()
                 .filter(member -> cluster.worker(member.worker()).runsOn(member))
@@ -86,7 +84,7 @@ public final class DurabilityCheck {
         return cluster.worker(member.worker()).lastOnDisk(partition);
     }
 
-    /** The leader elected last may answer a fence alone. */
+    /** The most recently elected leader can complete a fence alone, so it must have the entry. */
     private boolean lastLeaderIsMissing(PartitionState state, LogPosition position) {
         Member leader = state.retained().getLast().elected().leader();
         return state.retained().getLast().hadLeader()

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether a drain leaves every partition with as many copies as it had: looked at with each decision. */
+/** Checks after each metadata commit that a drain never reduces the number of up-to-date replicas. */
 public final class RedundancyCheck {
     private record Seen(PartitionState state, long committedIndex, Set<String> drained) {}
 
@@ -24,7 +24,6 @@ public final class RedundancyCheck {
         this.replicas = replicas;
     }
 
-    /** Something was decided about the partition. */
     public void check(int partition) {
         ClusterState decided = cluster.controllers().decided();
         PartitionState now = decided.partition(partition).orElseThrow();
@@ -47,8 +46,13 @@ public final class RedundancyCheck {
                     && worker.lastOnDisk(partition).index() < before.committedIndex) {
                 throw new Violation(
                         Invariant.DRAIN_COPIES_FIRST,
-                        "partition %d: %s takes a drained replica's place with %s, but %d was committed"
-                                .formatted(partition, worker.id, worker.lastOnDisk(partition), before.committedIndex));
+                        "partition %d: %s replaces a drained replica with its log at %s, but %d was"
+                                + " committed"
+                                        .formatted(
+                                                partition,
+                                                worker.id,
+                                                worker.lastOnDisk(partition),
+                                                before.committedIndex));
             }
         }
     }

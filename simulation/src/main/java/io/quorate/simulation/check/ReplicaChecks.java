@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of every replica after every turn of its worker; the first breach ends the run. */
+/** Checks the safety invariants of every replica after each event loop iteration of its worker. */
 public final class ReplicaChecks {
     private static final int IDEMPOTENCY_CHECK_INTERVAL = 8;
 
     private record PartitionTerm(int partition, long term) {}
 
-    /** What was seen of a replica last. */
+    /** The state of a replica at the previous check. */
     private static final class Observed {
         Member member;
         long processEpoch;
@@ -51,7 +51,7 @@ public final class ReplicaChecks {
     private final List<TimeChecks> times = new ArrayList<>();
     private final SimulatedCluster cluster;
 
-    /** The worker whose turn ended last: the entries that are being written are its effects. */
+    /** The worker whose iteration ended last. The entries now being written are its effects. */
     private @Nullable SimulatedWorker currentWorker;
 
     public ReplicaChecks(SimulatedCluster cluster, int partitions) {
@@ -68,14 +68,14 @@ public final class ReplicaChecks {
         return committed.get(partition);
     }
 
-    /** Whether a client that read at an index was shown the stored record, with its times converted. */
+    /** Whether a read at the index returned the stored record, with its times converted to wall-clock time. */
     public boolean matchesStored(int partition, long index, Optional<Record> stored, Optional<Record> returned) {
         return (stored.isEmpty() || returned.isEmpty())
                 ? stored.equals(returned)
                 : times.get(partition).matchesStored(committed(partition).at(index), stored.get(), returned.get());
     }
 
-    /** A worker writes an entry to its log. */
+    /** Records that a worker writes an entry to its log. */
     public void written(int partition, Entry entry) {
         if (currentWorker != null) {
             times.get(partition).written(currentWorker, entry);
@@ -85,7 +85,7 @@ public final class ReplicaChecks {
         }
     }
 
-    /** The greatest term whose leader has served. */
+    /** Returns the highest term whose leader has committed its barrier. */
     public long establishedTerm(int partition) {
         return establishedTerms.get(partition);
     }
@@ -136,13 +136,13 @@ public final class ReplicaChecks {
             if (before != null && !before.equals(name)) {
                 throw new Violation(
                         Invariant.ONE_LEADER_PER_TERM,
-                        "partition %d: %s and %s lead term %d"
+                        "partition %d: both %s and %s lead term %d"
                                 .formatted(replica.partition(), before, name, replica.term()));
             }
         }
     }
 
-    /** Whoever led before has no lease any more, so that it cannot answer a read without asking. */
+    /** Checks that no earlier leader still holds a lease, with which it could serve stale reads. */
     private void checkNoOlderLease(SimulatedWorker worker, ReplicaInspector established) {
         for (SimulatedWorker other : cluster.workers()) {
             other.core()
@@ -179,7 +179,7 @@ public final class ReplicaChecks {
         }
     }
 
-    /** A leader counts acknowledgements for entries of its own term alone; with such a one what precedes it is committed. */
+    /** A leader counts acknowledgements only for entries of its own term. Earlier entries are committed with them. */
     private static void checkCommitInOwnTerm(SimulatedWorker worker, ReplicaInspector replica, Observed before) {
         LogPosition applied = replica.applied();
         if (replica.leads() && applied.index() > before.appliedAtTermStart && applied.term() < replica.term()) {
@@ -250,7 +250,7 @@ public final class ReplicaChecks {
         if (!actual.equals(expected)) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
-                    "%s: %s of partition %d is %s at %d, but the committed log makes it %s"
+                    "%s: %s of partition %d is %s at %d, but should be %s according to the committed log"
                             .formatted(worker.id, stateKey, replica.partition(), actual, applied, expected));
         }
     }

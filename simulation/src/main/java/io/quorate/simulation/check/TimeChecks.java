@@ -18,20 +18,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that the TTLs of one partition run in true time, whatever the wall clocks do.
+ * Checks that the TTLs of one partition run in true time, regardless of the wall clocks.
  *
- * <p>Keys expire by log time, so it is enough that log time keeps its distance from true time, within a term and from
- * one term to the next. The exception is a leader that has seen no entry since it started. It can only measure the
- * outage by its wall clock, and must do so.
+ * <p>Keys expire by log time, so it suffices that log time stays at a constant distance from true time, within a term
+ * and across terms. The exception is a leader that has received no entry since it started. It can measure the outage
+ * only by its wall clock, and must do so.
  */
 public final class TimeChecks {
-    /** Covers delayed messages, and the steps of less than a second that log time follows. */
+    /** Allows for delayed messages, and for clock steps of less than a second, which log time follows. */
     private static final long SLACK_MILLIS = 10_000;
 
-    /** The most by which an entry's time, converted by its offset, may differ from its leader's wall clock. */
+    /** Maximum difference between an entry's time, converted by its offset, and its leader's wall clock. */
     private static final long OFFSET_SLACK_MILLIS = 2_000;
 
-    /** An entry at the moment at which its leader made it. */
+    /** The times at which a leader created an entry. */
     private record Created(long nanos, long logTimeMillis, long offsetMillis, boolean hasOffsets) {
         long distanceMillis() {
             return logTimeMillis - nanos / Now.NANOS_PER_MILLI;
@@ -48,7 +48,7 @@ public final class TimeChecks {
     private final TreeMap<Long, Created> barriers = new TreeMap<>();
     private final Map<WorkerProcess, Long> startedNanos = new HashMap<>();
 
-    /** The processes that have written an entry of a term that was made while they were running. */
+    /** For each process, the terms from which it has written an entry that was created after it started. */
     private final Set<Follower> received = new HashSet<>();
 
     TimeChecks(int partition, Timeline time) {
@@ -56,12 +56,12 @@ public final class TimeChecks {
         this.time = time;
     }
 
-    /** Notes that a worker's process is running. */
+    /** Records when a worker's process is first seen running. */
     void running(SimulatedWorker worker) {
         startedNanos.putIfAbsent(new WorkerProcess(worker.id, worker.processEpoch()), time.nanos());
     }
 
-    /** Notes that a worker writes an entry. The first to write an entry is its leader. */
+    /** Records that a worker writes an entry. The first worker to write an entry is its leader. */
     void written(SimulatedWorker worker, Entry entry) {
         WorkerProcess process = new WorkerProcess(worker.id, worker.processEpoch());
         Created created = entries.get(entry.position());
@@ -81,7 +81,7 @@ public final class TimeChecks {
         long errorMillis =
                 created.logTimeMillis() - created.offsetMillis() - leader.now().wallMillis();
         if (created.hasOffsets() && Math.abs(errorMillis) > OFFSET_SLACK_MILLIS) {
-            throw violation(leader, entry, "an offset that misses its wall clock by " + errorMillis + " ms");
+            throw violation(leader, entry, "an offset that differs from its wall clock by " + errorMillis + " ms");
         }
         Created barrier = barriers.putIfAbsent(entry.term(), created);
         Created previous = entries.get(new LogPosition(entry.previousTerm(), entry.index() - 1));
@@ -96,7 +96,7 @@ public final class TimeChecks {
         }
     }
 
-    /** Whether a barrier continues the log time of the entry before it, or of a term that left no entry in its log. */
+    /** Whether a barrier continues the log time of the previous entry, or of a term that left no entry in this log. */
     private boolean continuesLogTime(Entry barrier, Created created) {
         LongSummaryStatistics before = barriers.subMap(barrier.previousTerm(), barrier.term()).values().stream()
                 .mapToLong(Created::distanceMillis)
@@ -105,7 +105,7 @@ public final class TimeChecks {
                 && created.distanceMillis() <= before.getMax() + SLACK_MILLIS;
     }
 
-    /** Whether the leader had only its wall clock and the logged offset to go by, and went by them. */
+    /** Whether the leader could rely only on its wall clock and the logged offset, and used them. */
     private boolean restartsFromWallClock(SimulatedWorker leader, Entry barrier, Created created, Created previous) {
         long expected = Math.max(previous.logTimeMillis(), leader.now().wallMillis() + previous.offsetMillis());
         return !received.contains(
@@ -125,9 +125,9 @@ public final class TimeChecks {
     }
 
     /**
-     * Whether a client was shown the stored record with the wall-clock times that follow from the applied entry. If a
-     * clock was stepped after that entry was made, the leader may have used an offset that is not logged yet. A leader
-     * of a later term uses its own offset, even before its barrier is applied.
+     * Whether a client received the stored record with the wall-clock times that follow from the applied entry. If a
+     * clock was stepped after that entry was created, the leader may have used an offset that is not logged yet. A
+     * leader of a later term uses its own offset, even before its barrier is applied.
      */
     public boolean matchesStored(Optional<Entry> applied, Record stored, Record returned) {
         boolean isCurrent = applied.map(entry -> entries.get(entry.position()))
@@ -145,7 +145,7 @@ public final class TimeChecks {
                         .anyMatch(barrier -> barrier.offsetMillis() == offsetMillis);
     }
 
-    /** What remains of a record whatever the clock offset is: its times are replaced by its TTL. */
+    /** Replaces the times of a record by its TTL, which is independent of the clock offset. */
     public static Record withoutOffset(Record record) {
         long ttl = record.expiresMillis() == Record.NEVER
                 ? Record.NEVER

@@ -8,7 +8,7 @@ import io.quorate.core.log.IdempotencyIds;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What tells a named write from every other one. */
+/** Unique IDs of idempotent writes. */
 public final class WriteIds {
     private WriteIds() {}
 
@@ -19,7 +19,7 @@ public final class WriteIds {
         });
     }
 
-    /** Names a write by its session and number. */
+    /** Returns the ID of a write in a session. */
     static Bytes numbered(Bytes session, long sequence) {
         return Bytes.wrap(ByteBuffer.allocate(session.length() + Long.BYTES)
                 .put(session.asBuffer())

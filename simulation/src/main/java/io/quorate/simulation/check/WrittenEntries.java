@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The entries of one partition that workers have written to their logs and nobody has applied yet: a replica that applies
- * much in one turn may have let go of the first of it when the turn ends.
+ * The entries of one partition that are logged but not yet applied by any replica. The checks need them because a
+ * replica that applies many entries in one iteration may already have discarded the first ones.
  */
 final class WrittenEntries {
     private final NavigableMap<Long, List<Entry>> byIndex = new TreeMap<>();
@@ -24,12 +24,11 @@ final class WrittenEntries {
         }
     }
 
-    /** Entries up to that index have been applied by somebody. */
     void discardUpTo(long index) {
         byIndex.headMap(index, true).clear();
     }
 
-    /** The entries that lead to that position and end with it, as far back as they are here. */
+    /** Returns the available entries that precede the position, and the entry at it, in log order. */
     List<Entry> leadingTo(LogPosition end) {
         Deque<Entry> found = new ArrayDeque<>();
         Optional<Entry> entry = at(end);

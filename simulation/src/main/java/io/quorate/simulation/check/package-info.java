@@ -1,6 +1,7 @@
 /**
- * What must hold of the replicas: {@link io.quorate.simulation.check.ReplicaChecks#check} looks at a worker after each of
- * its turns, and {@link io.quorate.simulation.check.DurabilityCheck#check} at whether an election could lose what was committed.
+ * Safety checks of the replicas. {@link io.quorate.simulation.check.ReplicaChecks#check} runs after each event loop
+ * iteration of a worker, and {@link io.quorate.simulation.check.DurabilityCheck#check} verifies that no election could
+ * lose a committed entry.
  */
 @NullMarked
 package io.quorate.simulation.check;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The history of the clients' calls, as they saw it: nothing that only the cluster knows is in it. */
+/** Records the history of calls for the linearizability check, using only what clients can observe. */
 public final class CallRecorder {
     private static final LinearizabilityChecker CHECKER = new LinearizabilityChecker(200_000);
 
@@ -38,7 +38,7 @@ public final class CallRecorder {
         this.partitioning = partitioning;
     }
 
-    /** Records each command of a write as a call of its own that was under way at the same time. */
+    /** Records each command of a write as a separate, concurrent operation. */
     public void written(PendingCall pending, Outcome outcome, long nowNanos) {
         for (int item = 0; item < pending.commands().size(); item++) {
             if (pending.commands().get(item) instanceof Command.Clear) {
@@ -49,7 +49,7 @@ public final class CallRecorder {
         }
     }
 
-    /** Each key of the partition was deleted, and nobody was told whether it was there. */
+    /** Records a clear as a delete of every key of the partition, without reporting whether the key existed. */
     private void cleared(PendingCall pending, Outcome outcome, long endNanos) {
         Result result = switch (outcome) {
             case Outcome.Applied done ->
@@ -114,10 +114,10 @@ public final class CallRecorder {
     }
 
     void unanswered(PendingCall pending) {
-        written(pending, new Outcome.Unknown("it was never answered"), Operation.NEVER);
+        written(pending, new Outcome.Unknown("no response"), Operation.NEVER);
     }
 
-    /** What was not told is no read. */
+    /** Skips a read that returned no result. */
     private void add(PendingCall pending, int item, Result result, long endNanos) {
         Command command = pending.commands().get(item);
         if (command instanceof Command.Get && !(result instanceof Result.ReadValue)) {
@@ -139,7 +139,7 @@ public final class CallRecorder {
         }
     }
 
-    /** Keys with conditions or lifetimes that a history cannot say are left to the check against the log. */
+    /** Keys with conditions or TTLs that a history cannot express are checked only against the log. */
     private Call call(Command command) {
         return switch (command) {
             case Command.Put put
@@ -179,7 +179,7 @@ public final class CallRecorder {
         return value.bytes().toString();
     }
 
-    /** Leaves a key to the check against the log. */
+    /** Excludes a key from the linearizability check. */
     void exclude(Bytes key) {
         excluded.add(key.toString());
     }

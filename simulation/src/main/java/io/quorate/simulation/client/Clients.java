@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Clients that write and read through any worker, and repeat what they may. */
+/** Simulated clients that write and read through any worker, and retry idempotent writes. */
 public final class Clients {
     private static final long TIMEOUT_NANOS = 2_000 * Now.NANOS_PER_MILLI;
     private static final double SCANS = 0.05;
@@ -66,12 +66,12 @@ public final class Clients {
         this.recorder = new CallRecorder(partitioning);
     }
 
-    /** How many writes were acknowledged. */
+    /** Returns the number of acknowledged writes. */
     public int applied() {
         return applied;
     }
 
-    /** How many reads were answered. */
+    /** Returns the number of served reads. */
     public int served() {
         return served;
     }
@@ -80,7 +80,7 @@ public final class Clients {
         return operations;
     }
 
-    /** One operation, or a burst of them, on a worker that is up; a calm one has no reason to fail. */
+    /** Sends one operation, or a burst, to a running worker. If {@code faultFree}, they must succeed. */
     public void operate(boolean faultFree) {
         Optional<SimulatedWorker> up = anyWorker();
         if (up.isEmpty()) {
@@ -157,10 +157,9 @@ public final class Clients {
         }
     }
 
-    /** Asks another worker if the first ended before it answered. */
     private void retryIfWorkerLost(PendingCall call) {
         if (call.worker().processEpoch() != call.processEpoch() && inFlight.remove(call.requestId(), call)) {
-            retryOrRecord(call, new Outcome.Unknown("the worker is gone"));
+            retryOrRecord(call, new Outcome.Unknown("the worker stopped"));
         }
     }
 
@@ -242,21 +241,20 @@ public final class Clients {
         recorder.read(call, outcome, cluster.time.nanos());
     }
 
-    /** Checks, without faults, that every watch gets to the end of what it watches. */
+    /** Checks that, without faults, every watch catches up with the log. */
     public void awaitWatches() {
         watches.awaitEnd();
     }
 
     /**
-     * Checks at the end that nothing hangs, that nothing refused was applied, and that an order of all calls explains
-     * their answers.
+     * Checks at the end of a run that no call hangs, no rejected write was applied, and the history is linearizable.
      */
     public void check() {
         long now = cluster.time.nanos();
         inFlight.values().forEach(call -> {
             boolean due = now - call.sentNanos() > TIMEOUT_NANOS + GRACE_NANOS;
             if (due && call.worker().processEpoch() == call.processEpoch()) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "never answered: " + call);
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + call);
             }
             if (!retries.isDuplicate(call)) {
                 recorder.unanswered(call);

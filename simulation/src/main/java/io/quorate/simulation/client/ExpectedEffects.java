@@ -17,11 +17,11 @@ import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.check.WriteIds;
 import java.util.Optional;
 
-/** What the log must hold of a command, written a second time and apart from the core. */
+/** The expected log changes of each command, implemented independently of the core. */
 final class ExpectedEffects {
     private ExpectedEffects() {}
 
-    /** Whether the command has a reason to write over what is there. */
+    /** Whether the command's condition holds for the previous record. */
     static boolean holds(Command command, Optional<Record> before) {
         return switch (command) {
             case Command.Replicate replicate -> before.isEmpty() || newer(replicate, before.get());
@@ -39,7 +39,7 @@ final class ExpectedEffects {
                 : command.origin().compareTo(before.origin()) > 0;
     }
 
-    /** Whether the entry has what an acknowledged write must have put there. */
+    /** Whether the entry contains the changes of an acknowledged write. */
     static boolean isInEntry(
             Entry entry, PendingCall call, Command command, Outcome.Applied done, Optional<Record> before) {
         boolean recorded = call.write()
@@ -108,7 +108,7 @@ final class ExpectedEffects {
         return Long.parseLong(value.bytes().toString());
     }
 
-    /** Whether the log has the write, as far as that can be told. */
+    /** Whether the log contains the write. Returns false for writes that cannot be identified. */
     static boolean isInLog(CommittedLog log, PendingCall call) {
         Optional<Bytes> writeId = call.write().flatMap(WriteIds::of);
         if (writeId.isPresent()) {

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A call of a client that is under way, and what was known when it began.
+ * An in-flight client call, with the facts that held when it started.
  *
  * @param requestId of this attempt
  * @param write empty for a read
- * @param read what a read asks for; of a write, nothing that matters
- * @param processEpoch of the worker that took it
- * @param startNanos when it was asked for first
- * @param sentNanos when this attempt was made
- * @param attempt from 1; only a write that may be repeated has further ones
- * @param acknowledged the last revision of the key that anybody was told of before
- * @param establishedTerm the greatest term in which a leader of the partition had served before
- * @param faultFree whether there is no reason for it to fail
+ * @param read ignored for a write
+ * @param processEpoch of the worker when it received the call
+ * @param startNanos time of the first attempt
+ * @param sentNanos time of this attempt
+ * @param attempt starts at 1; only idempotent writes are retried
+ * @param acknowledged the key's last revision acknowledged to any client
+ * @param establishedTerm the highest term in which a leader of the partition had served
+ * @param faultFree whether the call must succeed
  */
 public record PendingCall(
         long requestId,
@@ -38,7 +38,7 @@ public record PendingCall(
         Revision acknowledged,
         long establishedTerm,
         boolean faultFree) {
-    /** What it asks for, in this order; none for a read. */
+    /** Returns the commands of a write; empty for a read. */
     List<Command> commands() {
         return write.map(WriteRequest::commands).orElse(List.of());
     }
@@ -51,7 +51,7 @@ public record PendingCall(
         return write.isEmpty() && read.consistency() == Consistency.LINEARIZABLE;
     }
 
-    /** Whether the worker is asked for its replica as it is, however old. */
+    /** Whether this is a local read that accepts any staleness. */
     boolean local() {
         return read.consistency() == Consistency.LOCAL && read.minRevision().equals(Revision.NONE);
     }
@@ -60,7 +60,7 @@ public record PendingCall(
         return write.filter(WriteRequest::isRepeatable).isPresent();
     }
 
-    /** The call as it is repeated at another worker. */
+    /** Returns the next attempt, addressed to the given worker. */
     PendingCall retry(long newRequestId, SimulatedWorker target, long nowNanos) {
         return new PendingCall(
                 newRequestId,

@@ -15,18 +15,18 @@ import io.quorate.simulation.machine.Violation;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What kinds of reads clients ask for, and what those see that are not linearizable. */
+/** Chooses the consistency of reads, and checks the guarantees of bounded and local reads. */
 public final class ReadCalls {
     private static final long MAX_STALENESS_MILLIS = 3_000;
 
-    /** A worker's clock may be slow, and then so long is longer. */
+    /** A slow clock stretches the staleness bound by this factor. */
     private static final double SLOW_CLOCK_FACTOR = 1 / (1 - SimulatedClock.MAX_DRIFT_PPM / 1e6);
 
     private static final long RETENTION_NANOS = 4 * MAX_STALENESS_MILLIS * Now.NANOS_PER_MILLI;
 
     private final SimulatedCluster cluster;
 
-    /** By partition and time, the greatest revision acknowledged by then. */
+    /** The highest acknowledged revision, by partition and time. */
     private final Map<Integer, TreeMap<Long, Revision>> acknowledged = new TreeMap<>();
 
     public ReadCalls(SimulatedCluster cluster) {
@@ -34,9 +34,9 @@ public final class ReadCalls {
     }
 
     /**
-     * A read of a key.
+     * Returns a read request for the key.
      *
-     * @param sample from 0 to 0.4, of which kind
+     * @param sample a random number from 0 to 0.4 that selects the consistency
      */
     ReadRequest request(Bytes key, int partition, double sample) {
         if (sample < 0.04) {
@@ -54,7 +54,7 @@ public final class ReadCalls {
         return ReadRequest.linearizable(key);
     }
 
-    /** A write of that partition was acknowledged just now. */
+    /** Records that a write was just acknowledged. */
     void acknowledged(int partition, Revision revision) {
         long now = cluster.time.nanos();
         TreeMap<Long, Revision> known = acknowledged.computeIfAbsent(partition, _ -> new TreeMap<>());
@@ -76,13 +76,13 @@ public final class ReadCalls {
         outcome.answeredBy().ifPresent(served -> check(call, served));
         if (outcome instanceof ReadOutcome.NotServed(Problem problem, String detail)
                 && problem == Problem.BAD_REQUEST) {
-            throw new Violation(Invariant.READ_SEES_ITS_MINIMUM, "%s was refused: %s".formatted(call, detail));
+            throw new Violation(Invariant.READ_SEES_ITS_MINIMUM, "%s was rejected: %s".formatted(call, detail));
         }
     }
 
     private void check(PendingCall call, ReadOutcome.Served served) {
         if (served.applied().compareTo(call.read().minRevision()) < 0) {
-            throw new Violation(Invariant.READ_SEES_ITS_MINIMUM, "%s was answered by %s".formatted(call, served));
+            throw new Violation(Invariant.READ_SEES_ITS_MINIMUM, "%s was served by %s".formatted(call, served));
         }
         if (served.consistency() == Consistency.BOUNDED) {
             cluster.coverage().record(Coverage.RareEvent.BOUNDED_READ_BY_FOLLOWER);
@@ -91,13 +91,13 @@ public final class ReadCalls {
             if (served.applied().compareTo(required) < 0) {
                 throw new Violation(
                         Invariant.BOUNDED_READ_IS_FRESH_ENOUGH,
-                        "%s was answered by %s, but %s had been acknowledged so long before"
+                        "%s was served by %s, but %s was acknowledged before the staleness bound"
                                 .formatted(call, served, required));
             }
         }
         if (served.consistency().compareTo(call.read().consistency()) > 0) {
             throw new Violation(
-                    Invariant.READ_IS_FRESH, "%s was answered less consistently, by %s".formatted(call, served));
+                    Invariant.READ_IS_FRESH, "%s was served with weaker consistency by %s".formatted(call, served));
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares what clients were told with the committed log. */
+/** Checks the responses that clients receive against the committed log. */
 public final class ResponseChecks {
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
@@ -53,7 +53,7 @@ public final class ResponseChecks {
 
     private static void requireFaults(PendingCall call, String response) {
         if (call.faultFree()) {
-            throw new Violation(Invariant.CALM_SUCCEEDS, "without faults %s was answered %s".formatted(call, response));
+            throw new Violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(call, response));
         }
     }
 
@@ -88,7 +88,7 @@ public final class ResponseChecks {
                     .isEmpty()) {
                 throw new Violation(
                         Invariant.ACKNOWLEDGED_IS_COMMITTED,
-                        "%s was acknowledged as %s over %s but %s is committed there"
+                        "%s was acknowledged as %s with previous record %s, but the committed entry is %s"
                                 .formatted(call, applied, before, entry));
             }
             if (command instanceof Command.Clear) {
@@ -98,7 +98,7 @@ public final class ResponseChecks {
                     || !ExpectedEffects.holds(command, shown)) {
                 throw new Violation(
                         Invariant.CONDITIONS_FOLLOW_THE_LOG,
-                        "%s was told %s, but before it there was %s".formatted(call, applied, before));
+                        "%s returned %s, but the previous record was %s".formatted(call, applied, before));
             }
         }
         durability.acknowledged(call.partition(), applied.revision());
@@ -114,7 +114,7 @@ public final class ResponseChecks {
         }
     }
 
-    /** A leader that is asked to make room for another answers with what it knows, and without faults too. */
+    /** During a leadership transfer, the old leader responds with the acknowledgements it has, even without faults. */
     private boolean isReplaced(int partition, long term) {
         return cluster.workers().stream()
                 .flatMap(worker -> worker.core().stream())
@@ -122,12 +122,12 @@ public final class ResponseChecks {
                 .anyMatch(replica -> replica.partition() == partition && replica.term() > term);
     }
 
-    /** The result of each command of a write. */
+    /** Returns the result of each command of a write. */
     static List<ItemResult> items(PendingCall call, Outcome.Applied applied) {
         return ItemResultsV1.of(call.write().orElseThrow(), applied);
     }
 
-    /** No other command of the write is about its key. */
+    /** Assumes that no other command of the write touches the same key. */
     private static boolean returnsPreviousValue(Command command, ItemResult item, Optional<Record> before) {
         return item.found().equals(command instanceof Command.Get ? before : Optional.empty());
     }
@@ -151,11 +151,11 @@ public final class ResponseChecks {
         if (!correct) {
             throw new Violation(
                     Invariant.CONDITIONS_FOLLOW_THE_LOG,
-                    "%s was answered %s, and that was not so".formatted(call, failed));
+                    "%s returned %s, which contradicts the committed log".formatted(call, failed));
         }
     }
 
-    /** A refusal logs nothing, so the clock offset with which a time was compared is not known. */
+    /** A rejected write is not logged, so the clock offset used to compare its time is unknown. */
     private boolean mayDependOnOffset(Command command) {
         return command instanceof Command.Replicate && cluster.time.lastClockStepNanos() > 0;
     }
@@ -178,7 +178,7 @@ public final class ResponseChecks {
         if (!invariants.matchesStored(call.partition(), applied, log.visible(call.key(), applied), record)) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
-                    "%s saw %s at %s, but the log makes it %s"
+                    "%s saw %s at %s, but the log implies %s"
                             .formatted(call, record, served, log.visible(call.key(), applied)));
         }
         if (served.consistency() != Consistency.LINEARIZABLE) {
@@ -187,22 +187,22 @@ public final class ResponseChecks {
         if (served.applied().term() < call.establishedTerm()) {
             throw new Violation(
                     Invariant.READ_UNDER_LEASE,
-                    "%s was answered by %s after a leader of term %d had served"
+                    "%s was served by %s after a leader of term %d had started serving"
                             .formatted(call, served, call.establishedTerm()));
         }
         if (applied < call.acknowledged().index()) {
             throw new Violation(
                     Invariant.READ_IS_FRESH,
-                    "%s was answered by %s, after %s was acknowledged".formatted(call, served, call.acknowledged()));
+                    "%s was served by %s after %s was acknowledged".formatted(call, served, call.acknowledged()));
         }
     }
 
-    /** Checks at the end that no write that was refused as surely not applied is in the committed log. */
+    /** Checks at the end of a run that no write reported as not applied is in the committed log. */
     public void checkRejected() {
         for (PendingCall call : rejected) {
             CommittedLog log = invariants.committed(call.partition());
             if (ExpectedEffects.isInLog(log, call)) {
-                throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "refused, and committed: " + call);
+                throw new Violation(Invariant.REFUSED_IS_NOT_APPLIED, "rejected, but committed: " + call);
             }
         }
     }

@@ -12,7 +12,10 @@ import io.quorate.simulation.machine.Violation;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What clients repeat: writes of which they do not know what became, and some of which they do. */
+/**
+ * The retry policy of the clients. They retry writes with an unknown outcome, and resend some completed writes to test
+ * deduplication.
+ */
 final class Retries {
     private static final int MAX_ATTEMPTS = 6;
     private static final long MAX_RETRY_NANOS = 8_000 * Now.NANOS_PER_MILLI;
@@ -22,7 +25,7 @@ final class Retries {
     private final ReplicaChecks invariants;
     private final Map<Id, Outcome> firstOutcomes = new HashMap<>();
 
-    /** Tells writes apart; sessions of different partitions may be opened at the same place. */
+    /** Includes the partition, because sessions of different partitions can have the same ID. */
     private record Id(int partition, Bytes writeId) {}
 
     Retries(SimulatedCluster cluster, ReplicaChecks invariants) {
@@ -30,7 +33,7 @@ final class Retries {
         this.invariants = invariants;
     }
 
-    /** Whether the client does not know what became of a write that it may repeat. */
+    /** Whether the write is idempotent and its outcome is still unknown. */
     boolean isUnresolved(PendingCall call, Outcome outcome) {
         return call.isIdempotent()
                 && ((outcome instanceof Outcome.Unknown unknown && !unknown.forgotten())
@@ -44,7 +47,7 @@ final class Retries {
                 && cluster.time.nanos() - call.startNanos() < MAX_RETRY_NANOS;
     }
 
-    /** Whether a client repeats a write though it was answered. */
+    /** Decides whether to resend a write that already has an outcome. */
     boolean shouldDuplicate(PendingCall call, Outcome outcome) {
         boolean decided = outcome instanceof Outcome.Applied || outcome instanceof Outcome.ConditionFailed;
         if (!decided || !mayRetry(call)) {
@@ -60,7 +63,7 @@ final class Retries {
         return repeats;
     }
 
-    /** Whether it repeats a write that was answered. */
+    /** Whether the call resends a write that already has an outcome. */
     boolean isDuplicate(PendingCall call) {
         return call.isIdempotent() && firstOutcomes.containsKey(id(call));
     }
@@ -69,7 +72,7 @@ final class Retries {
         return new Id(call.partition(), call.write().flatMap(WriteIds::of).orElseThrow());
     }
 
-    /** The answer to a repetition is the first. */
+    /** Checks that a duplicate gets the same outcome as the original. */
     void check(PendingCall call, Outcome outcome) {
         Outcome first = firstOutcomes.get(id(call));
         boolean same = switch (outcome) {
@@ -84,7 +87,7 @@ final class Retries {
         if (!same && !invariants.committed(call.partition()).wasReexecuted(id(call).writeId())) {
             throw new Violation(
                     Invariant.REPEATED_IS_DONE_ONCE,
-                    "%s was answered %s first and %s when it was repeated".formatted(call, first, outcome));
+                    "%s returned %s at first, but %s when retried".formatted(call, first, outcome));
         }
         if (outcome instanceof Outcome.Applied done) {
             cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED);

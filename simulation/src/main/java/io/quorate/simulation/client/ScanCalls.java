@@ -26,19 +26,16 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Clients that scan partitions, and what the pages they get must show. */
+/** Sends scans and checks the returned pages against the committed log. */
 final class ScanCalls {
     private static final List<Bytes> PREFIXES =
             List.of(Bytes.EMPTY, Bytes.utf8("key-"), Bytes.utf8("brief-"), Bytes.utf8("compared-1"));
     private static final int MAX_KEYS = 6;
 
     /**
-     * A scan that is under way.
+     * An in-flight scan. See {@link PendingCall} for the other components.
      *
-     * @param processEpoch of the worker that took it
-     * @param acknowledgedIndex the last entry of the partition of which anybody was told before
-     * @param establishedTerm the greatest term in which a leader of the partition had served before
-     * @param faultFree whether there is no reason for it to fail
+     * @param acknowledgedIndex the partition's last index acknowledged to any client
      */
     record Scan(
             ScanRequest request,
@@ -63,7 +60,7 @@ final class ScanCalls {
         this.partitions = partitions;
     }
 
-    /** Somebody was told that this entry is applied. */
+    /** Records that the entry was acknowledged to a client. */
     void acknowledged(int partition, long index) {
         acknowledged.merge(partition, index, Math::max);
     }
@@ -100,8 +97,7 @@ final class ScanCalls {
             case ScanOutcome.Page page -> check(scan, page);
             case ScanOutcome.NotServed not -> {
                 if (scan.faultFree()) {
-                    throw new Violation(
-                            Invariant.CALM_SUCCEEDS, "without faults %s was answered %s".formatted(scan, not));
+                    throw new Violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(scan, not));
                 }
             }
         }
@@ -124,18 +120,18 @@ final class ScanCalls {
         if (!correct) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
-                    "%s was answered %s, but the log makes it %s".formatted(scan, page, expected));
+                    "%s returned %s, but the log implies %s".formatted(scan, page, expected));
         }
         if (served.applied().term() < scan.establishedTerm()) {
             throw new Violation(
                     Invariant.READ_UNDER_LEASE,
-                    "%s was answered by %s after a leader of term %d had served"
+                    "%s was served by %s after a leader of term %d had started serving"
                             .formatted(scan, served, scan.establishedTerm()));
         }
         if (served.applied().index() < scan.acknowledgedIndex()) {
             throw new Violation(
                     Invariant.READ_IS_FRESH,
-                    "%s was answered by %s, after more was acknowledged".formatted(scan, served));
+                    "%s was served by %s after a later entry was acknowledged".formatted(scan, served));
         }
     }
 
@@ -151,13 +147,13 @@ final class ScanCalls {
                                                 Optional.of(returned.get(i).record())));
     }
 
-    /** Whether going on there would leave a key out or show one twice. */
+    /** Whether resuming at {@code next} would skip or repeat a key. */
     private static boolean skipsOrRepeats(Bytes next, List<KeyedRecord> expected, int returned) {
         return (returned > 0 && expected.get(returned - 1).key().compareTo(next) >= 0)
                 || (returned < expected.size() && expected.get(returned).key().compareTo(next) < 0);
     }
 
-    /** All keys of the range as they were at an index of the log. */
+    /** Returns all keys of the range at a log index. */
     private List<KeyedRecord> expected(ScanRequest request, long index) {
         CommittedLog log = invariants.committed(request.partition());
         List<KeyedRecord> expected = new ArrayList<>();
@@ -180,12 +176,12 @@ final class ScanCalls {
         return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
     }
 
-    /** Checks at the end that no scan was left without an answer. */
+    /** Checks at the end of a run that every scan got a response. */
     void check(long graceNanos) {
         for (Scan scan : inFlight.values()) {
             boolean due = cluster.time.nanos() - scan.sentNanos() > graceNanos;
             if (due && scan.worker().processEpoch() == scan.processEpoch()) {
-                throw new Violation(Invariant.ANSWERED_IN_TIME, "never answered: " + scan);
+                throw new Violation(Invariant.ANSWERED_IN_TIME, "no response: " + scan);
             }
         }
     }

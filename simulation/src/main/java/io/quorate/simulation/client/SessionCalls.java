@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A client that has a session for each partition: it opens them, numbers writes, and says which are answered. */
+/** A client with one session per partition. It opens sessions, assigns sequence numbers and tracks completed writes. */
 final class SessionCalls {
     private static final long OPENING_NANOS = 4_000 * Now.NANOS_PER_MILLI;
     private static final double ABANDON_PROBABILITY = 0.01;
 
-    /** The numbers of the writes in the session of one partition. */
+    /** The sequence numbers of one partition's session. */
     private static final class Sequencer {
         final long sentNanos;
         Optional<Session> session = Optional.empty();
@@ -43,7 +43,7 @@ final class SessionCalls {
         this.cluster = cluster;
     }
 
-    /** Opens a session for the key's partition, if there is none. */
+    /** Opens a session for the partition if there is none, and occasionally replaces an existing one. */
     void ensureSession(SimulatedWorker worker, Bytes key, int partition, long requestId, long timeoutNanos) {
         Sequencer sequencer = current.get(partition);
         boolean waits = sequencer != null
@@ -56,7 +56,7 @@ final class SessionCalls {
         }
     }
 
-    /** Takes in what came of an opening, if it is one. */
+    /** Handles the outcome of opening a session. Returns false if the request was something else. */
     boolean opened(long requestId, Outcome outcome) {
         Integer partition = openings.remove(requestId);
         if (partition == null) {
@@ -69,7 +69,7 @@ final class SessionCalls {
         return true;
     }
 
-    /** The name of a further write, if there is a session for it. */
+    /** Returns the ID of the next write, if a session is open and has a free sequence number. */
     Optional<WriteName> nextWriteId(int partition, Bytes content) {
         Sequencer sequencer = current.get(partition);
         if (sequencer == null || sequencer.session.isEmpty()) {
@@ -85,7 +85,7 @@ final class SessionCalls {
         return Optional.of(SessionSequence.of(sequencer.session.get(), sequence, lowest, content));
     }
 
-    /** The client asks no more for what became of a write. */
+    /** Records that the client will not retry the write. */
     void onCompleted(PendingCall call, Outcome outcome) {
         call.write().flatMap(WriteRequest::name).ifPresent(name -> {
             Sequencer sequencer = current.get(call.partition());

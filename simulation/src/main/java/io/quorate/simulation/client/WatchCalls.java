@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
-/** Clients that watch, each through some worker, from which they go to another one with the position that they have. */
+/** Runs the watchers. Each polls one worker, and resumes from its position when it reconnects to another. */
 final class WatchCalls {
     private static final List<Bytes> PREFIXES = List.of(Bytes.EMPTY, Bytes.utf8("key-"));
     private static final UUID CLUSTER = new UUID(0, 1);
@@ -43,7 +43,7 @@ final class WatchCalls {
         this.requestIds = requestIds;
     }
 
-    /** Looks after the watchers: some are sent to another worker, and some have lost theirs. */
+    /** Reconnects the watchers that lost their worker, and a few others at random. */
     void maintain(SimulatedWorker any) {
         while (watchers.size() < PREFIXES.size()) {
             watchers.add(new Watcher(cluster, invariants, CLUSTER, partitions, PREFIXES.get(watchers.size()), any));
@@ -79,7 +79,7 @@ final class WatchCalls {
         });
     }
 
-    /** Checks at the end, without faults, that every watch gets to where the log is now. */
+    /** Checks that, without faults, every watch reaches the current end of the log. */
     void awaitEnd() {
         long[] ends = new long[partitions];
         for (int partition = 0; partition < partitions; partition++) {

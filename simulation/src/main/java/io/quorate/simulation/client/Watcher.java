@@ -25,16 +25,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A client that watches keys, and what it must be shown: every committed change of them, once and in order. */
+/** A watching client. It checks that it receives every committed change of its keys exactly once, in order. */
 final class Watcher {
     private static final int WAIT_MILLIS = 1_000;
     private static final double SLOW = 0.1;
     private static final double BUFFER_FULL = 0.02;
 
-    /** The place after the last entry is always kept. */
+    /** The position after the last entry is always retained. */
     private static final long MIN_ENTRIES_BEHIND = 1;
 
-    /** The last change that was shown, or the last entry before the watch began. */
+    /** The last delivered change, or the last entry before the watch started. */
     private record Position(long index, int item) {}
 
     private final SimulatedCluster cluster;
@@ -68,7 +68,7 @@ final class Watcher {
         return worker;
     }
 
-    /** Which of its stays at workers this is: answers to an earlier one are not for it. */
+    /** Returns the number of the current connection. Responses on earlier connections are ignored. */
     long connection() {
         return connection;
     }
@@ -77,7 +77,7 @@ final class Watcher {
         return worker.processEpoch() == processEpoch;
     }
 
-    /** Goes on at another worker, with nothing but the text of the position if it has one. */
+    /** Resumes at another worker, using only the text form of the position, if there is one. */
     void reconnect(SimulatedWorker other) {
         boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
         start(other, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
@@ -116,7 +116,7 @@ final class Watcher {
         }
     }
 
-    /** Some of what there is, or all: a client that is slow leaves in the middle of an entry now and then. */
+    /** Consumes the available changes. A slow client sometimes stops in the middle of an entry. */
     private void consume() {
         int max = cluster.time.chance(SLOW) ? cluster.time.random().nextInt(3) : Integer.MAX_VALUE;
         for (int taken = 0; taken < max; taken++) {
@@ -128,7 +128,7 @@ final class Watcher {
         }
     }
 
-    /** A place that was shown is refused for no other reason than that it is not kept. */
+    /** A delivered position may be rejected only if it is no longer retained, or the partition was cleared. */
     private void checkFailure(int partition, WatchOutcome.NotServed failure) {
         if (failure.problem() != Problem.POSITION_GONE) {
             return;
@@ -144,7 +144,7 @@ final class Watcher {
         if (!justified || entriesBehind < MIN_ENTRIES_BEHIND) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,
-                    "a place that was shown, %d entries ago, is refused: %s".formatted(entriesBehind, failure));
+                    "a position delivered %d entries ago was rejected: %s".formatted(entriesBehind, failure));
         }
     }
 
@@ -154,7 +154,7 @@ final class Watcher {
         if (!expected.map(Watcher::withoutOffset).equals(Optional.of(withoutOffset(given.change())))) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,
-                    "a watch of partition %d after %s was shown %s where the log has %s"
+                    "a watch of partition %d after %s received %s, but the log has %s"
                             .formatted(given.partition(), delivered[given.partition()], given.change(), expected));
         }
         delivered[given.partition()] =
@@ -170,12 +170,13 @@ final class Watcher {
         };
     }
 
-    /** All up to the position was shown. */
+    /** Checks that every change up to the watch's position was delivered. */
     private void checkPosition(int partition) {
         Revision upTo = watch.position().after(partition).orElseThrow();
         if (upTo.index() > invariants.committed(partition).last()) {
             throw new Violation(
-                    Invariant.WATCH_IS_WHOLE, "a watch of partition %d got to %s".formatted(partition, upTo));
+                    Invariant.WATCH_IS_WHOLE,
+                    "a watch of partition %d reached %s, which is not committed".formatted(partition, upTo));
         }
         if (delivered[partition] == null) {
             delivered[partition] = new Position(upTo.index(), Integer.MAX_VALUE);
@@ -183,23 +184,23 @@ final class Watcher {
         if (wasCleared(partition, upTo.index())) {
             throw new Violation(
                     Invariant.WATCH_IS_WHOLE,
-                    "a watch of partition %d got to %s, and not by way of all keys' end".formatted(partition, upTo));
+                    "a watch of partition %d reached %s and skipped a clear".formatted(partition, upTo));
         }
         next(partition, watch.isAtEntryBoundary(partition) ? upTo.index() : upTo.index() - 1)
                 .ifPresent(missed -> {
                     throw new Violation(
                             Invariant.WATCH_IS_WHOLE,
-                            "a watch of partition %d got to %s and missed %s".formatted(partition, upTo, missed));
+                            "a watch of partition %d reached %s and missed %s".formatted(partition, upTo, missed));
                 });
     }
 
-    /** Whether all keys were removed at once after what was shown, up to that entry. */
+    /** Whether the partition was cleared after the last delivered change, up to the index. */
     private boolean wasCleared(int partition, long upTo) {
         Position after = delivered[partition];
         return after != null && invariants.committed(partition).wasCleared(after.index(), upTo);
     }
 
-    /** The next change after what was shown, up to that entry. */
+    /** Returns the first undelivered change up to the index. */
     private Optional<KeyChange> next(int partition, long upTo) {
         Position after = delivered[partition];
         if (after == null) {
@@ -235,12 +236,12 @@ final class Watcher {
         return change.filter(found -> found.key().startsWith(prefix));
     }
 
-    /** What it has not got to yet of that. */
+    /** Describes a partition in which the watch has not reached the given index. */
     Optional<String> behind(long[] ends) {
         for (int partition = 0; partition < ends.length; partition++) {
             long upTo = watch.position().after(partition).map(Revision::index).orElse(0L);
             if (upTo < ends[partition] || !watch.isAtEntryBoundary(partition)) {
-                return Optional.of("without faults a watch of partition %d at %s stays at %d of %d"
+                return Optional.of("without faults, a watch of partition %d on %s is stuck at %d of %d"
                         .formatted(partition, worker.id, upTo, ends[partition]));
             }
         }

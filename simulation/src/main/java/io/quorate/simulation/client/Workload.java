@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What clients ask for: every kind of write, each kind on keys of its own. */
+/** Generates writes of every kind. Each kind has its own keys. */
 final class Workload {
     private static final int PLAIN = 9;
     private static final int MOVED = 3;
@@ -32,7 +32,7 @@ final class Workload {
     private static final double EXPLAINED = 0.03;
     private static final int MAX_TTL_MILLIS = 4_000;
 
-    /** These keys have one tag, and so one partition. */
+    /** These keys share a hash tag, and therefore a partition. */
     private static final String PAIRED_KIND = "{paired}";
 
     private final RandomGenerator random;
@@ -45,7 +45,7 @@ final class Workload {
         return key(random.nextInt(ALL_KEYS));
     }
 
-    /** All keys that clients use. */
+    /** Returns all keys that clients use. */
     static Stream<Bytes> keys() {
         return IntStream.range(0, ALL_KEYS).mapToObj(Workload::key);
     }
@@ -71,11 +71,11 @@ final class Workload {
     }
 
     /**
-     * A write of a key.
+     * Returns a random write of the key.
      *
-     * @param callId no other call has it
-     * @param last the last revision of a key that anybody was told of
-     * @param numbered names a write of that content in a session, if there is one
+     * @param callId unique among all calls
+     * @param last returns a key's last acknowledged revision
+     * @param numbered returns a session write ID for the given content, if a session is open
      */
     WriteRequest write(
             Bytes key,
@@ -99,7 +99,7 @@ final class Workload {
                 .explained(random.nextDouble() < EXPLAINED);
     }
 
-    /** Two or three commands, each on a key of its own, some of them with a condition. */
+    /** Returns two or three commands on different keys, some with a condition. */
     private List<Command> atomicBatch(Bytes key, long callId, Function<Bytes, Revision> last) {
         int first = PLAIN + MOVED + COUNTED + COMPARED + BRIEF;
         int from = Integer.parseInt(key.toString().substring(PAIRED_KIND.length() + 1)) - first;

@@ -1,9 +1,9 @@
 /**
- * Clients that write, read, scan and watch, and repeat what they may.
+ * Simulated clients that write, read, scan, watch and retry.
  *
- * <p>{@link io.quorate.simulation.client.Clients#operate} makes the next call. Each answer is compared with the committed
- * log, and at the end {@link io.quorate.simulation.client.Clients#check} looks for an order of all calls that explains
- * their answers.
+ * <p>{@link io.quorate.simulation.client.Clients#operate} sends the next call. Each response is checked against the
+ * committed log, and {@link io.quorate.simulation.client.Clients#check} finally checks that the history is
+ * linearizable.
  */
 @NullMarked
 package io.quorate.simulation.client;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The rules of a controller, one of them made wrong if there is a plant. */
+/** The controller rules, with the injected bug if there is one. */
 record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRules {
     private boolean is(InjectedBug candidate) {
         return bug.filter(candidate::equals).isPresent();
@@ -78,7 +78,7 @@ record BuggyControllerRules(Optional<InjectedBug> bug) implements ControllerRule
                 .toList());
     }
 
-    /** So few that partitions wait for their turn, though there are only four. */
+    /** Low enough that repairs are queued even with only four partitions. */
     @Override
     public int maxConcurrentRepairs() {
         return 2;

@@ -6,7 +6,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import io.quorate.core.replica.rules.Rules;
 
-/** The rules of a replica, one of them made wrong. */
+/** The replica rules with one injected bug. */
 record BuggyRules(InjectedBug bug) implements Rules {
     private static final int TOO_LONG = 8;
 

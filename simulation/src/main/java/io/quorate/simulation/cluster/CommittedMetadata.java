@@ -8,7 +8,7 @@ import io.quorate.core.controller.state.StateChanges;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the controllers have decided for good: the committed commands applied as any of them applies them. */
+/** The committed cluster metadata, built by applying committed commands as every controller does. */
 final class CommittedMetadata {
     private final Coverage coverage;
     private final ClusterState state = new ClusterState();
@@ -22,7 +22,7 @@ final class CommittedMetadata {
         return state;
     }
 
-    /** Applies a command; answers what it changed. */
+    /** Applies a command and returns its changes. */
     StateChanges committed(Bytes command, long epoch) {
         StateChanges changes = state.apply(MetadataCodec.decodeCommand(command), epoch);
         if (changes.settingsChanged() && !state.partitions().isEmpty()) {

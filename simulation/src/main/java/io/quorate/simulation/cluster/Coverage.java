@@ -16,121 +16,114 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which faults met which steps of the protocol, and what else happened; of one run or of many. */
+/** Counts which faults hit which protocol steps, and how often rare events occurred, in one or many runs. */
 public final class Coverage {
-    /** A step in the middle of which a fault may come. */
+    /** A protocol step that a fault can interrupt. */
     public enum Step {
-        /** A leader serves. */
+        /** A leader is serving. */
         LEADING,
         /** A leader has not committed its barrier yet. */
         BEFORE_BARRIER,
-        /** A leader does not know yet that a greater term has started. */
+        /** A leader is unaware that a higher term has started. */
         SUPERSEDED,
-        /** A follower takes entries. */
+        /** A follower is accepting entries. */
         FOLLOWING,
         /** The log has entries that are not committed. */
         UNCOMMITTED_TAIL,
         /** The disk has not synced everything that was written. */
         UNSYNCED_TAIL,
-        /** So much waits for the disk that entries of other leaders are not taken. */
+        /** The disk backlog is so large that entries from other leaders are rejected. */
         DISK_BEHIND,
-        /** A granted lease has not run out. */
+        /** A granted lease has not expired. */
         LEASE_GRANTED,
-        /** A fence waits for a lease to run out. */
+        /** A fence is waiting for a lease to expire. */
         FENCE_AWAITS_LEASE,
         /** A key is being read from the store. */
         LOADING,
-        /** A checkpoint is under way. */
+        /** A checkpoint is in progress. */
         CHECKPOINT,
         /** A snapshot is being sent. */
         SENDING_SNAPSHOT,
-        /** Entries are kept for a replica that got a snapshot and has not caught up. */
+        /** Entries are retained for a replica that received a snapshot and has not caught up. */
         CATCHING_UP,
-        /** Pieces of a snapshot have arrived. */
+        /** Some chunks of a snapshot have arrived. */
         RECEIVING_SNAPSHOT,
-        /** A snapshot is being made the state. */
+        /** A snapshot is being installed. */
         INSTALLING_SNAPSHOT,
         /** A term has no leader yet. */
         ELECTION,
-        /** Fewer than a fence needs have answered it. */
+        /** Some members have replied to a fence, but not a fence quorum. */
         MINORITY_FENCED,
         /** Several configurations have to be fenced. */
         SEVERAL_CONFIGURATIONS,
-        /** Learners are being fed for a replacement. */
+        /** Learners are catching up to replace replicas. */
         LEARNING,
         /** A replacement's new configuration is not established yet. */
         NEW_CONFIGURATION
     }
 
-    /** Something that is rare enough to be counted. */
+    /** A rare event that the seeds must cover. */
     public enum RareEvent {
-        /** A worker was busy, and what arrived meanwhile made one turn. */
+        /** Inputs that arrived while a worker was busy were handled in one iteration. */
         INPUTS_BATCHED,
         /** A term ended before it had a leader. */
         TERM_WITHOUT_LEADER,
         /** A leader never committed its barrier. */
         LEADER_NEVER_ESTABLISHED,
-        /** A replacement was carried out. */
+        /** A replica replacement completed. */
         REPLACEMENT_DONE,
-        /** A replacement was given up. */
+        /** A replica replacement was aborted. */
         REPLACEMENT_ABORTED,
-        /** A snapshot was installed. */
         SNAPSHOT_INSTALLED,
-        /** An entry that waited for long to be applied was written again at the log's end. */
+        /** An entry that stayed unapplied for long was rewritten at the end of the log. */
         ENTRY_REWRITTEN,
-        /** A worker was told that its disk is an old copy. */
+        /** The controller reported a stale disk to a worker. */
         STALE_DISK_DETECTED,
-        /** A damaged log was found by the worker that started on it. */
+        /** A worker detected a corrupt log at startup. */
         CORRUPTION_DETECTED,
-        /** A client was told that the fate of its write is unknown. */
+        /** A write returned an unknown outcome. */
         OUTCOME_UNKNOWN,
-        /** A write was refused as surely not applied. */
+        /** A write was rejected as not applied. */
         WRITE_REJECTED,
-        /** A write was refused because the disk was full. */
+        /** A write was rejected because the disk was full. */
         REJECTED_DISK_FULL,
-        /** A condition did not hold. */
         CONDITION_FAILED,
-        /** A bounded read was answered by a replica that need not lead. */
+        /** A read was served with bounded staleness. */
         BOUNDED_READ_BY_FOLLOWER,
-        /** All keys of a partition were removed at once. */
         PARTITION_CLEARED,
-        /** A write was answered with fewer acknowledgements than it wanted. */
+        /** A write returned fewer acknowledgements than requested. */
         TOO_FEW_ACKS,
-        /** A client was told how its write went. */
+        /** A write returned its timing breakdown. */
         WRITE_EXPLAINED,
-        /** A page of a scan was answered. */
         PAGE_SCANNED,
-        /** A change was shown to a watch. */
+        /** A change was delivered to a watch. */
         CHANGE_WATCHED,
-        /** A watch was told that the place at which it wanted to go on is not kept. */
+        /** A watch tried to resume at a position that is no longer retained. */
         WATCH_POSITION_GONE,
-        /** A record was removed because it had expired. */
         KEY_EXPIRED,
-        /** The repetition of a write was answered. */
+        /** A retried write returned an outcome. */
         RETRY_DEDUPLICATED,
-        /** The repetition of a write was answered by another leader than the one that logged it. */
+        /** A retried write returned the outcome that an earlier leader had logged. */
         RETRY_DEDUPLICATED_AFTER_FAILOVER,
-        /** A write was refused because too many were remembered. */
+        /** A write was rejected because the limit of idempotency records was reached. */
         IDEMPOTENCY_FULL,
-        /** A write was refused because its session had ended. */
+        /** A write was rejected because its session had expired. */
         SESSION_ENDED,
-        /** A write was repeated that its session had forgotten. */
+        /** A write was retried after its session had discarded the outcome. */
         OUTCOME_DISCARDED,
-        /** Somebody's change of REPLICAS or WRITE_QUORUM was decided. */
+        /** A change of REPLICAS or WRITE_QUORUM was committed. */
         SETTINGS_CHANGED,
-        /** A drained worker had given everything away, and was stopped. */
+        /** A drained worker had no replicas left and was stopped. */
         DRAIN_DONE,
-        /** A drain was called off while the worker was still needed. */
+        /** A drain was cancelled before it completed. */
         DRAIN_CANCELLED,
-        /** A controller joined the group. */
         CONTROLLER_ADDED,
-        /** A controller left the group. */
         CONTROLLER_REMOVED,
-        /** A process went back to the older release. */
+        /** A node was rolled back to the older release. */
         UPGRADE_ROLLED_BACK,
-        /** The last process of the older release was replaced. */
+        /** The last node on the older release was upgraded. */
         UPGRADE_DONE,
-        /** The cluster went on after the loss of its controllers. */
+        /** The cluster was salvaged after losing its controllers. */
         SALVAGED
     }
 
@@ -141,24 +134,22 @@ public final class Coverage {
     private final Map<RareEvent, Long> rareEvents = new EnumMap<>(RareEvent.class);
     private final Map<Integer, Fenced> fenced = new HashMap<>();
 
-    /** How often a fault of that kind met that step. */
+    /** Returns how often this kind of fault hit the step. */
     public long hits(FaultKind kind, Step step) {
         return hits.getOrDefault(kind, Map.of()).getOrDefault(step, 0L);
     }
 
-    /** How often any fault met that step. */
+    /** Returns how often any fault hit the step. */
     public long hits(Step step) {
         return hits.values().stream()
                 .mapToLong(each -> each.getOrDefault(step, 0L))
                 .sum();
     }
 
-    /** How many faults of that kind were made. */
     public long injected(FaultKind kind) {
         return injected.getOrDefault(kind, 0L);
     }
 
-    /** How many faults were made. */
     public int injected() {
         return (int) injected.values().stream().mapToLong(Long::longValue).sum();
     }
@@ -167,7 +158,7 @@ public final class Coverage {
         return rareEvents.getOrDefault(rareEvent, 0L);
     }
 
-    /** Adds what another run covered. */
+    /** Adds the counts of another run. */
     public void add(Coverage other) {
         other.injected.forEach((kind, count) -> injected.merge(kind, count, Long::sum));
         other.rareEvents.forEach((rareEvent, count) -> rareEvents.merge(rareEvent, count, Long::sum));
@@ -179,7 +170,7 @@ public final class Coverage {
         rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
-    /** Takes in a worker's answer to an order. */
+    /** Records a worker's reply to a directive. */
     void answered(DirectiveReply answer) {
         if (answer instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
@@ -194,10 +185,10 @@ public final class Coverage {
     }
 
     /**
-     * A fault is about to meet a worker as it is now.
+     * Records a fault that is about to hit a worker.
      *
      * @param core empty while the worker is down
-     * @param unsynced whether its disk has not synced everything that was written
+     * @param unsynced whether its disk has unsynced writes
      */
     public void recordFault(
             FaultKind kind, Member member, Optional<WorkerCore> core, boolean unsynced, ClusterState state) {
@@ -210,7 +201,7 @@ public final class Coverage {
         recordHits(kind, steps);
     }
 
-    /** A fault is about to meet those who decide. */
+    /** Records a cluster-wide fault. */
     public void recordFault(FaultKind kind, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
         state.partitions().values().forEach(partition -> stepsOf(partition, steps));
@@ -223,14 +214,14 @@ public final class Coverage {
                 hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, 1L, Long::sum));
     }
 
-    /** Whether the controllers are in the middle of the step with some partition. */
+    /** Whether any partition is in this controller-side step. */
     public boolean isIn(Step step, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
         state.partitions().values().forEach(partition -> stepsOf(partition, steps));
         return steps.contains(step);
     }
 
-    /** Whether a worker is in the middle of the step. */
+    /** Whether any replica of the worker is in the step. */
     public static boolean isIn(WorkerCore core, Step step, ClusterState state) {
         for (ReplicaInspector replica : core.inspect()) {
             if (isIn(core, replica, step, state)) {

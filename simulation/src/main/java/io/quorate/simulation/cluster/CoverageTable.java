@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What was covered, as lines for a person: a row for each fault, a column for each step. */
+/** Formats coverage as a table, with a row for each fault kind and a column for each step. */
 public final class CoverageTable {
     private CoverageTable() {}
 
-    /** The table, what its columns are, and what happened besides. */
+    /** Returns the table, its legend and the counts of rare events. */
     public static List<String> of(Coverage coverage) {
         List<String> lines = new ArrayList<>();
-        StringBuilder head = new StringBuilder("%-17s %7s".formatted("fault", "made"));
+        StringBuilder head = new StringBuilder("%-17s %7s".formatted("fault", "count"));
         for (int i = 0; i < Step.values().length; i++) {
             head.append(" %6s".formatted(letter(i)));
         }
@@ -27,7 +27,7 @@ public final class CoverageTable {
         }
         int column = 0;
         for (Step step : Step.values()) {
-            lines.add("%s  %s, met %d times".formatted(letter(column++), label(step), coverage.hits(step)));
+            lines.add("%s %s, hit %d times".formatted(letter(column++), label(step), coverage.hits(step)));
         }
         for (RareEvent rareEvent : RareEvent.values()) {
             lines.add("%d times: %s".formatted(coverage.count(rareEvent), label(rareEvent)));

@@ -4,61 +4,61 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What can go wrong. Each run draws some of them. */
+/** The kinds of faults. Each run uses a random subset. */
 public enum FaultKind {
-    /** A worker ends at once and soon starts again; of what it had not synced, a prefix survives. */
+    /** A worker crashes and soon restarts. A prefix of its unsynced log survives. */
     CRASH(20),
-    /** A worker is away for long enough to be replaced. */
+    /** A worker is down long enough to be replaced. */
     ABSENCE(4),
-    /** All workers end at once. */
+    /** All workers crash. */
     CRASH_ALL(3),
-    /** All workers but one end, and start again at once; at times nobody reaches that one meanwhile. */
+    /** All workers but one crash and restart immediately. The remaining one is sometimes isolated. */
     CRASH_OTHERS(3),
-    /** Messages go one way only between two workers. */
+    /** Messages between two workers are dropped in one direction. */
     CUT(8),
-    /** A worker reaches nobody, or no controller, or no other worker. */
+    /** A worker is cut off from the controllers, the other workers or both. */
     ISOLATION(8),
-    /** The workers fall apart into two groups. */
+    /** A network partition splits the nodes into two groups. */
     SPLIT(4),
-    /** Messages between two workers take long, and overtake each other. */
+    /** Messages between two workers are delayed and reordered. */
     SLOW_LINK(6),
-    /** A worker does nothing for a while, longer than a lease at times. */
+    /** A worker is paused, sometimes for longer than a lease. */
     PAUSE(8),
-    /** A worker's wall clock jumps, by up to hours, and its monotonic clock goes at another rate from then on. */
+    /** A worker's wall clock jumps by up to hours, and its monotonic clock changes its rate. */
     CLOCK(4),
     /** The wall clocks of all nodes and clients are stepped together by hours, or corrected. */
     ALL_CLOCKS(2),
-    /** A worker's disk takes long for every write. */
+    /** Every write to a worker's disk is slow. */
     SLOW_DISK(5),
     /** A worker's disk is nearly full. */
     FULL_DISK(4),
-    /** A worker comes back on an empty disk. */
+    /** A worker restarts with an empty disk. */
     LOST_DISK(3),
-    /** A block of a worker's log does not read back. */
+    /** A block of a worker's log is corrupted. */
     DAMAGED_LOG(3),
-    /** Some records of a worker's store do not read back. */
+    /** Some records of a worker's store are corrupted. */
     DAMAGED_STORE(0),
     /** A worker's disk is rolled back to a snapshot, and the worker may then be in a crash loop. */
     OLD_COPY(3),
-    /** A further worker joins. */
+    /** A new worker joins. */
     JOIN(2),
-    /** A controller ends at once and starts again. */
+    /** A controller crashes and restarts. */
     CONTROLLER_CRASH(5),
-    /** A controller does nothing for a while. */
+    /** A controller is paused. */
     CONTROLLER_PAUSE(4),
-    /** Another controller becomes active although the first is well. */
+    /** Another controller becomes active although the current one is healthy. */
     TAKEOVER(3),
-    /** Somebody changes REPLICAS and WRITE_QUORUM. */
+    /** An operator changes REPLICAS and WRITE_QUORUM. */
     SETTINGS(2),
-    /** Somebody drains a worker, and calls that off or stops it once it is empty. */
+    /** An operator drains a worker, then cancels the drain or stops the empty worker. */
     DRAIN(0),
-    /** Somebody wants controllers to join or to leave, wisely or not. */
+    /** An operator adds or removes controllers, safely or not. */
     GROUP(0),
-    /** Processes are replaced one by one with the present release, and some with the older one again. */
+    /** A rolling upgrade, in which some nodes are rolled back. */
     RELEASE(0),
-    /** All controllers are gone but one, which lacks the latest decisions; somebody salvages the cluster. */
+    /** All controllers are lost except one with stale metadata, and an operator salvages the cluster. */
     LOST_CONTROLLERS(0),
-    /** A worker brings its store up to its log, and its log forgets. */
+    /** A worker takes a checkpoint and truncates its log. */
     CHECKPOINT(8),
     /** A worker compares its replicas with their leaders. */
     COMPARISON(3);
@@ -69,12 +69,12 @@ public enum FaultKind {
         this.weight = weight;
     }
 
-    /** How often it is drawn, beside the others; 0 for what is drawn by itself. */
+    /** Returns the relative probability of this kind; 0 if it is planned separately. */
     public int weight() {
         return weight;
     }
 
-    /** Whether it meets no worker of its own. */
+    /** Whether the fault has no single worker as its target. */
     public boolean isClusterWide() {
         return switch (this) {
             case CONTROLLER_CRASH,
@@ -92,12 +92,11 @@ public enum FaultKind {
         };
     }
 
-    /** The name on the command line. */
     public String cliName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The kind with that name. */
+    /** Returns the kind with this command-line name. */
     public static Optional<FaultKind> named(String name) {
         return Arrays.stream(values())
                 .filter(kind -> kind.cliName().equals(name))

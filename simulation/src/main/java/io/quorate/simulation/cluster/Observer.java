@@ -5,20 +5,17 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.worker.WorkerCore;
 
-/** Hears what a simulated cluster does: the clients, the checks and the faults. */
+/** Receives the events of a simulated cluster on behalf of the clients, checks and fault injector. */
 public interface Observer {
-    /** A call of a client was answered. */
     default void onResponse(long requestId, ClientReply answer) {}
 
-    /** A worker writes an entry to its log. */
     default void onEntryWritten(int partition, Entry entry) {}
 
-    /** A worker has taken in what had arrived; what it wants done because of that is still to come. */
+    /** A worker has handled its inputs, and the resulting effects have not been executed yet. */
     default void onIterationEnd(SimulatedWorker worker, WorkerCore core) {}
 
-    /** A worker that runs on an old copy of its disk was registered, and votes from now on. */
+    /** A worker with a stale disk was registered and can now vote. */
     default void onStaleDiskRegistered(SimulatedWorker worker) {}
 
-    /** The controllers decided something for good. */
     default void onMetadataCommitted(StateChanges changes) {}
 }

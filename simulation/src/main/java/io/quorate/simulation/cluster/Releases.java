@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Which release each process runs. All run the present code; an older release reports a lower level, and must never be
- * given anything above it.
+ * Tracks which release each node runs. All nodes run the current code, but an older release reports a lower feature
+ * level and must never receive data of a higher level.
  */
 public final class Releases {
     private final int olderLevel;
     private final Set<String> older = new TreeSet<>();
 
-    /** A third of the seeds begin on an older release. */
+    /** A third of the seeds start on an older release. */
     Releases(long seed, Stream<String> processes) {
         olderLevel = Math.floorMod(seed / 7, 3 * FeatureLevel.CURRENT);
         processes.filter(_ -> olderLevel < FeatureLevel.CURRENT).forEach(older::add);
@@ -27,12 +27,12 @@ public final class Releases {
         return new Software("simulated", older.contains(process) ? olderLevel : FeatureLevel.CURRENT);
     }
 
-    /** The processes that run the older release. */
+    /** Returns the nodes that run the older release. */
     public List<String> older() {
         return List.copyOf(older);
     }
 
-    /** Gives a process the present release; answers whether it had the older one. */
+    /** Upgrades a node, and returns whether it ran the older release. */
     public boolean upgrade(String process) {
         return older.remove(process);
     }
@@ -45,7 +45,8 @@ public final class Releases {
         processes.filter(process -> of(process).level() < level).findFirst().ifPresent(process -> {
             throw new Violation(
                     Invariant.EVERY_PROCESS_READS,
-                    "level %d is written while %s has level %d".formatted(level, process, olderLevel));
+                    "feature level %d is written while %s supports only level %d"
+                            .formatted(level, process, olderLevel));
         });
     }
 }

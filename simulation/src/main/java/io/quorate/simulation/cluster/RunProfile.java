@@ -4,14 +4,14 @@ import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.simulation.machine.Timeline;
 
 /**
- * What differs from one seed to another beside the faults.
+ * The parameters that vary between seeds, apart from faults.
  *
- * @param maxSyncMicros of a write to any disk; some seeds have slow disks everywhere
- * @param maxCallPauseMicros between two calls of clients
- * @param maxIdempotencyRecords writes that a partition remembers
- * @param appendBytes how much a leader sends a follower in one message
- * @param busyProbability how often an event loop is busy after a turn, with what the simulation does not show
- * @param steady whether nothing is made hard: the product's settings, disks at an even pace, one region
+ * @param maxSyncMicros maximum latency of a disk write; some seeds have slow disks everywhere
+ * @param maxCallPauseMicros maximum time between two client calls
+ * @param maxIdempotencyRecords per partition
+ * @param appendBytes maximum size of an append message
+ * @param busyProbability probability that an event loop is busy with unmodelled work after an iteration
+ * @param steady whether to use production settings, even disk latency and a single region
  */
 public record RunProfile(
         long maxSyncMicros,
@@ -21,7 +21,7 @@ public record RunProfile(
         double busyProbability,
         boolean steady) {
 
-    /** For a cluster that a person watches. */
+    /** The profile of the lab. */
     public static final RunProfile STEADY = new RunProfile(
             8_000, 0, WorkerSettings.STANDARD.maxIdempotencyRecords(), WorkerSettings.STANDARD.appendBytes(), 0, true);
 
@@ -47,7 +47,7 @@ public record RunProfile(
                 false);
     }
 
-    /** Little is retained, so that snapshots are needed often. */
+    /** Unless steady, uses small limits so that snapshots and backpressure are frequent. */
     WorkerSettings workerSettings() {
         WorkerSettings standard = WorkerSettings.STANDARD;
         if (steady) {

@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Workers and controllers with production cores, on simulated machines and one simulated network. */
+/** Workers and controllers that run the production core on simulated machines and a simulated network. */
 public final class SimulatedCluster {
     private static final int MAX_ADDED_WORKERS = 2;
 
@@ -38,9 +38,7 @@ public final class SimulatedCluster {
     private final SnapshotChunks chunks = new SnapshotChunks();
     private Observer observer = new Observer() {};
 
-    /**
-     * @param drift whether monotonic clocks go at different rates
-     */
+    /** @param drift whether monotonic clocks run at different rates */
     public SimulatedCluster(
             long seed,
             Topology topology,
@@ -63,7 +61,7 @@ public final class SimulatedCluster {
         this.releases = new Releases(seed, this.profile.steady() ? Stream.empty() : processes);
     }
 
-    /** Starts every process; from now on somebody hears what they do. */
+    /** Starts all nodes and reports their events to the listener. */
     public void start(Observer listener) {
         observer = listener;
         controllers.start();
@@ -78,19 +76,11 @@ public final class SimulatedCluster {
         return worker;
     }
 
-    /**
-     * How large a cluster is.
-     *
-     * @param workers their number at the beginning
-     * @param controllers their number
-     * @param partitions PARTITIONS
-     * @param replicas REPLICAS at the beginning
-     * @param writeQuorum WRITE_QUORUM at the beginning
-     */
+    /** The size and settings of a cluster at the start of a run. */
     public record Topology(int workers, int controllers, int partitions, int replicas, int writeQuorum) {
         private static final int MIN_WORKERS = 4;
 
-        /** A shape that follows from a seed. */
+        /** Derives a topology from a seed. */
         public static Topology of(long seed) {
             int replicas = 1 + (int) Math.floorMod(seed, 5L);
             int writeQuorum = 1 + (int) Math.floorMod(seed / 5, (long) replicas);
@@ -128,7 +118,7 @@ public final class SimulatedCluster {
         return bug.filter(candidate::equals).isPresent();
     }
 
-    /** Whether a start takes notice of a record of the log. */
+    /** Whether recovery reads this log record. */
     boolean recovers(LogRecord record) {
         return !(record instanceof LogRecord.TermRaised) || !hasBug(InjectedBug.FORGET_TERM_AT_RESTART);
     }
@@ -148,7 +138,7 @@ public final class SimulatedCluster {
                 .orElseThrow();
     }
 
-    /** A further worker joins, unless there are enough. */
+    /** Adds a worker, unless the limit is reached. */
     public void join() {
         if (workers.size() < topology.workers() + MAX_ADDED_WORKERS) {
             SimulatedWorker worker = newWorker(workers.size() + 1);
@@ -162,8 +152,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Whether a worker may lose its disk: every configuration that it is in has another copy of each acknowledged write
-     * by its W, and no other disk has been lost since that was so.
+     * Whether losing the worker's disk is within the fault model: each of its configurations has a write quorum above
+     * 1, and all their members still have their disks.
      */
     public boolean mayLoseDisk(SimulatedWorker worker) {
         return !controllers.isStale()

@@ -16,7 +16,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** A worker's heartbeats to the active controller: regular, at once when something is wrong, one under way. */
+/**
+ * Sends a worker's heartbeats to the active controller: periodically, and immediately on a problem. At most one is in
+ * flight.
+ */
 final class SimulatedHeartbeats {
     private static final long INTERVAL_MILLIS = 200;
     private static final long TIMEOUT_NANOS = 1_500 * Now.NANOS_PER_MILLI;
@@ -174,15 +177,15 @@ final class SimulatedHeartbeats {
         }
     }
 
-    /** Takes in a refusal. A worker that comes back on another disk too soon tries again; an old copy is given up. */
+    /** A worker that returns with a new disk too soon retries. A stale disk is discarded. */
     private void onRejected(HeartbeatResponse.Rejected refused) {
         switch (refused.kind()) {
             case DUPLICATE_ID -> {}
             case OLD_COPY -> worker.restartEmpty();
             case OTHER_CLUSTER, OTHER_SETTINGS -> {
-                // A worker that the cluster did not count on may have been left behind by an upgrade.
+                // An upgrade may have skipped a worker that the cluster did not know.
                 if (!cluster.releases().upgrade(worker.id)) {
-                    throw new Violation(Invariant.CORE_CHECK, worker.id + " was refused: " + refused);
+                    throw new Violation(Invariant.CORE_CHECK, worker.id + " was rejected: " + refused);
                 }
             }
         }

@@ -4,7 +4,7 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.state.Effect;
 
-/** Writes a worker's log to its disk, one block at a time: what was appended before a block began is in it. */
+/** Syncs a worker's log one block at a time. A block contains the records appended before its write started. */
 final class SimulatedLogWriter {
     private static final long MIN_SYNC_NANOS = 100_000;
 
@@ -17,7 +17,6 @@ final class SimulatedLogWriter {
         this.cluster = cluster;
     }
 
-    /** Begins with a start of the worker's process. */
     void start() {
         syncing = false;
     }

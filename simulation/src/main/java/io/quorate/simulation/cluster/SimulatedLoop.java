@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The event loop of a worker: what arrives while it is busy makes one turn together afterwards, as it does in the
- * product.
- */
+/** A worker's event loop. As in production, inputs that arrive while it is busy are handled in one iteration. */
 final class SimulatedLoop {
     private static final long MIN_BUSY_NANOS = 1_000;
     private static final long MAX_BUSY_NANOS = 3_000_000;
@@ -27,7 +24,7 @@ final class SimulatedLoop {
         this.time = cluster.time;
     }
 
-    /** Loses what waited, as the process ended. */
+    /** Discards the queued inputs when the process stops. */
     void stop() {
         queued.clear();
         busyUntilNanos = 0;
@@ -43,19 +40,18 @@ final class SimulatedLoop {
         return time.nanos() < pausedUntilNanos;
     }
 
-    /** Ends a pause before its time. */
     void resume() {
         pausedUntilNanos = 0;
         busyUntilNanos = 0;
         scheduleDrain();
     }
 
-    /** Takes no input for that long. */
+    /** Queues all inputs for this long. */
     void busyFor(long nanos) {
         busyUntilNanos = Math.max(busyUntilNanos, time.nanos() + nanos);
     }
 
-    /** Takes an input into a turn, at once or later together with others. */
+    /** Handles the input immediately, or queues it if the loop is busy. */
     void submit(Consumer<WorkerCore> input) {
         if (queued.isEmpty() && !isBusy()) {
             runIteration(List.of(input));

@@ -2,11 +2,11 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.core.cluster.Now;
 
-/** What a worker looks at once in a while: how full its disk is, and how long its log has become. */
+/** A worker's periodic checks of free disk space and log size. */
 final class SimulatedMaintenance {
     private static final long CHECK_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
-    /** With more records than this in its log a worker takes no writes; with half as many it begins a checkpoint. */
+    /** Above this many log records a worker rejects writes. Above half as many it starts a checkpoint. */
     private static final int MAX_RECORDS = 400;
 
     private final SimulatedWorker worker;
@@ -19,7 +19,6 @@ final class SimulatedMaintenance {
         this.cluster = cluster;
     }
 
-    /** Begins with a start of the worker's process. */
     void start() {
         reportDiskState();
         schedule();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a worker's process does with the store on its disk: one thing after the other, loads beside it. */
+/** Executes a worker's store operations sequentially. Loads and scans run concurrently with them. */
 final class SimulatedStore {
     private static final int CHUNKS = 3;
     private static final int SCAN_BATCH = 2;
@@ -138,7 +138,7 @@ final class SimulatedStore {
         }
     }
 
-    /** The switch to the new state is one write. */
+    /** Switches to the new state in one atomic write. */
     private void install(Effect.InstallSnapshot install) {
         Map<StateKey, Record> records =
                 Optional.ofNullable(staged.remove(install.partition())).orElseThrow();

@@ -30,7 +30,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A worker's production core between a simulated disk and a simulated network; it can crash and start again. */
+/**
+ * Runs a worker's production core against a simulated disk and network, and executes its effects. The worker can crash
+ * and restart.
+ */
 public final class SimulatedWorker {
     private static final long NORMAL_SYNC_MICROS = 1_500;
     private static final long BATCHING_NANOS = 100_000;
@@ -59,7 +62,7 @@ public final class SimulatedWorker {
     private long maxSyncMicros = NORMAL_SYNC_MICROS;
     private @Nullable Image restored;
 
-    /** A copy of a disk as it was. */
+    /** A snapshot of the disk. */
     private record Image(SimulatedDisk disk, long incarnation, long confirmed) {}
 
     SimulatedWorker(String id, SimulatedCluster cluster, UUID diskId) {
@@ -83,17 +86,17 @@ public final class SimulatedWorker {
         return clock.now();
     }
 
-    /** The incarnation of its last start from this disk. */
+    /** Returns the incarnation of the last startup from this disk. */
     long incarnation() {
         return incarnation;
     }
 
-    /** Grows with every start and every end. */
+    /** Returns a counter that increases at every start and stop of the process. */
     public long processEpoch() {
         return processEpoch;
     }
 
-    /** How many turns its cores have taken; between two, a core does not change. */
+    /** Returns the number of event loop iterations. The core changes only during an iteration. */
     public long iterations() {
         return iterations;
     }
@@ -110,17 +113,17 @@ public final class SimulatedWorker {
         return disk;
     }
 
-    /** Whether that disk itself, not an old copy of it, is in this machine, be it up or not. */
+    /** Whether this machine has the member's disk and it is not stale. The worker may be down. */
     public boolean runsOn(Member member) {
         return restored == null && member.equals(member());
     }
 
-    /** Whether it was started on an old copy and has not been told so yet. */
+    /** Whether the disk was restored from a snapshot and the controller has not detected this yet. */
     public boolean hasStaleDisk() {
         return restored != null;
     }
 
-    /** Whether its disk, as it is now, has that entry of that partition. */
+    /** Whether the entry is durable on this worker's disk. */
     public boolean holdsOnDisk(int partition, LogPosition position) {
         return isUp()
                 ? inspect(partition)
@@ -131,7 +134,7 @@ public final class SimulatedWorker {
                         .isPresent();
     }
 
-    /** The end of the log of that partition on its disk, as it is now. */
+    /** Returns the last durable position of the partition's log. */
     public LogPosition lastOnDisk(int partition) {
         Optional<LogPosition> last = isUp()
                 ? inspect(partition).map(ReplicaInspector::durable)
@@ -139,14 +142,14 @@ public final class SimulatedWorker {
         return last.orElse(LogPosition.START);
     }
 
-    /** Its replica of that partition, while it runs. */
+    /** Returns the replica of the partition, if the worker is running. */
     public Optional<ReplicaInspector> inspect(int partition) {
         return core().flatMap(running -> running.inspect().stream()
                 .filter(replica -> replica.partition() == partition)
                 .findFirst());
     }
 
-    /** While it is down: what a start would find of that partition. */
+    /** Returns the replica that a restart would recover. The worker must be down. */
     public Optional<RecoveredReplica> recoverable(int partition) {
         Map<Integer, RecoveredReplica> found = recoveredWhileDown;
         if (found == null) {
@@ -185,7 +188,7 @@ public final class SimulatedWorker {
         maintenance.start();
     }
 
-    /** Suspends the process for a while; what arrives waits and is taken in one turn. */
+    /** Suspends the process. Inputs are queued, and handled in one iteration afterwards. */
     public void pause(long nanos) {
         loop.pause(nanos);
     }
@@ -194,7 +197,7 @@ public final class SimulatedWorker {
         loop.resume();
     }
 
-    /** What arrives from now on is taken together, a moment later. */
+    /** Briefly queues inputs, so that they are handled in one iteration. */
     public void batchNextInputs() {
         loop.busyFor(BATCHING_NANOS);
     }
@@ -203,13 +206,13 @@ public final class SimulatedWorker {
         return loop.isPaused();
     }
 
-    /** Ends the process at once. Of what was not synced, some prefix of the log may survive. */
+    /** Kills the process. A prefix of the unsynced log may survive. */
     public void crash() {
         stop(disk.lastSequence() - time.random().nextLong(0, 6));
         refuseConnections();
     }
 
-    /** Nothing survives that was not synced, and nobody is told: no machine is left to refuse a connection. */
+    /** Loses all unsynced data. Peers are not notified, because no machine is left to refuse connections. */
     public void losePower() {
         stop(0);
     }
@@ -225,7 +228,7 @@ public final class SimulatedWorker {
         heartbeats.stop();
     }
 
-    /** The others find that its process is gone. */
+    /** Notifies the other nodes that this process is gone. */
     public void refuseConnections() {
         cluster.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
         cluster.workers().forEach(other -> {
@@ -234,7 +237,7 @@ public final class SimulatedWorker {
         });
     }
 
-    /** While it is down its disk is replaced by an empty one. */
+    /** Replaces the disk with an empty one. The worker must be down. */
     public void loseDisk(UUID newDisk) {
         disk = new SimulatedDisk();
         diskId = newDisk;
@@ -246,7 +249,7 @@ public final class SimulatedWorker {
         heartbeats.forgetCluster();
     }
 
-    /** Starts on an empty disk, as the worker was told that its disk is an old copy. */
+    /** Restarts with an empty disk after the controller has detected a stale one. */
     void restartEmpty() {
         cluster.coverage().record(Coverage.RareEvent.STALE_DISK_DETECTED);
         crash();
@@ -254,7 +257,7 @@ public final class SimulatedWorker {
         start();
     }
 
-    /** Takes a snapshot of the disk, whether the worker runs or not. */
+    /** Takes a snapshot of the disk, whether or not the worker is running. */
     public void takeImage() {
         if (restored == null) {
             images.addFirst(new Image(disk.durableCopy(), incarnation, confirmed));
@@ -264,17 +267,17 @@ public final class SimulatedWorker {
         }
     }
 
-    /** How many of the disk's snapshots are certain to be recognized as old copies. */
+    /** Returns the number of disk snapshots that are certain to be detected as stale. */
     public int staleImages() {
         return (int) images.stream().filter(this::isDetectable).count();
     }
 
-    /** Whether the newest snapshot lacks something that the controllers have recorded. */
+    /** Whether the newest snapshot is below the watermark that the controllers have recorded. */
     public boolean isLastImageStale() {
         return !images.isEmpty() && isBelowWatermark(images.getFirst());
     }
 
-    /** While the worker is down, rolls its disk back to one of the {@link #staleImages}, counted from the newest. */
+    /** Rolls the disk back to one of the {@link #staleImages}, counted from the newest. The worker must be down. */
     public void restoreImage(int number) {
         Image copy = images.stream()
                 .filter(this::isDetectable)
@@ -295,33 +298,33 @@ public final class SimulatedWorker {
                 || Incarnation.isLater(cluster.controllers().decided().incarnationOf(member()), image.incarnation());
     }
 
-    /** Whether the snapshot is outside the window that the manual describes: it lacks something that was recorded. */
+    /** Whether the snapshot is older than the recorded watermark, and so outside the undetectable window. */
     private boolean isBelowWatermark(Image image) {
         Watermark recorded = cluster.controllers().decided().watermarkOf(member());
         return image.confirmed() < recorded.confirmed() || image.disk().lastSequence() < recorded.sequence();
     }
 
     /**
-     * Whether a restart is within the assumptions. Before the feature level has watermarks, an old copy is recognized
-     * by its count of starts alone, which a restart raises.
+     * Whether a restart is within the fault model. At feature levels without watermarks, a stale disk is detected only
+     * by its incarnation, which a restart raises.
      */
     public boolean mayRestart() {
         return restored == null || isBelowWatermark(restored);
     }
 
-    /** Whether a controller has confirmed the registration of this start. */
+    /** Whether a controller has confirmed the registration of this incarnation. */
     boolean isConfirmed() {
         return confirmed == incarnation;
     }
 
-    /** What the next heartbeat says of the disk. */
+    /** Returns the watermark for the next heartbeat. */
     Watermark watermark(WorkerCore running) {
         return cluster.releases().of(id).level() < FeatureLevel.V0_3
                 ? Watermark.NONE
                 : new Watermark(confirmed, running.durableSequence());
     }
 
-    /** Every write to its disk takes up to so long; 0 for as long as usual. */
+    /** Sets the maximum latency of disk writes; 0 restores the default. */
     public void slowDisk(long micros) {
         maxSyncMicros = micros == 0 ? NORMAL_SYNC_MICROS : micros;
     }
@@ -364,14 +367,14 @@ public final class SimulatedWorker {
         submit(running -> running.request(requestId, request, now().monotonicNanos() + timeoutNanos, now()));
     }
 
-    /** Gives the core an input, unless it is down. */
+    /** Submits an input to the core, unless the worker is down. */
     public void submit(Consumer<WorkerCore> input) {
         if (core != null) {
             loop.submit(input);
         }
     }
 
-    /** Gives the core its inputs, then carries their effects out. */
+    /** Passes the inputs to the core, then executes the resulting effects. */
     void runIteration(List<Consumer<WorkerCore>> inputs) {
         WorkerCore running = core;
         if (running == null) {
@@ -390,7 +393,7 @@ public final class SimulatedWorker {
         }
     }
 
-    /** Does nothing if an earlier one was planned since: that one looked what to wake for next. */
+    /** Ignores a tick that was superseded by an earlier one, which has scheduled the next wake-up. */
     private void tick(long planned) {
         if (planned == plannedTick) {
             wakeAt = Long.MAX_VALUE;
@@ -398,7 +401,7 @@ public final class SimulatedWorker {
         }
     }
 
-    /** Does something later, unless this process ends before. */
+    /** Schedules an action that is cancelled if the process stops first. */
     void whileAlive(long nanos, Runnable action) {
         long now = processEpoch;
         time.after(nanos, () -> {
@@ -437,7 +440,8 @@ public final class SimulatedWorker {
             case Effect.PullDone done -> {
                 if (done.repaired() > 0) {
                     throw new Violation(
-                            Invariant.STATE_FOLLOWS_FROM_LOG, id + " differed from a leader at one index: " + done);
+                            Invariant.STATE_FOLLOWS_FROM_LOG,
+                            id + " differed from its leader at the same index: " + done);
                 }
             }
         }

@@ -1,10 +1,10 @@
 /**
- * Workers and controllers with their production cores on simulated machines.
+ * Workers and controllers that run the production core on simulated machines.
  *
- * <p>{@link io.quorate.simulation.cluster.SimulatedCluster#start} starts every process. An
- * {@link io.quorate.simulation.cluster.Observer} hears of each answer, turn and decision. A
- * {@link io.quorate.simulation.cluster.InjectedBug} is a rule made wrong on purpose, and
- * {@link io.quorate.simulation.cluster.Coverage} counts which faults met which steps of the protocol.
+ * <p>{@link io.quorate.simulation.cluster.SimulatedCluster#start} starts all nodes, and an {@link
+ * io.quorate.simulation.cluster.Observer} receives their events. {@link io.quorate.simulation.cluster.InjectedBug}
+ * lists the deliberate bugs, and {@link io.quorate.simulation.cluster.Coverage} counts which faults hit which protocol
+ * steps.
  */
 @NullMarked
 package io.quorate.simulation.cluster;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Makes what is planned go wrong, each at its time. */
+/** Injects the planned faults at their scheduled times. */
 public final class FaultInjector {
     private static final int MAX_REPLICAS = 5;
     private static final int MAX_CRASH_LOOP = 4;
@@ -66,7 +66,7 @@ public final class FaultInjector {
                 .ifPresentOrElse(step -> arm(planned, step, random), () -> inject(planned, anyWorker(random), random));
     }
 
-    /** What concerns the whole cluster strikes that, whatever worker it waited for. */
+    /** A cluster-wide fault ignores the worker that triggered it. */
     private void inject(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
         if (planned.kind().isClusterWide()) {
             injectIntoCluster(planned, random);
@@ -94,14 +94,14 @@ public final class FaultInjector {
         injectIntoWorker(planned.kind(), worker, random);
     }
 
-    /** Strikes the first worker that is in the middle of a step, or after a while none. */
+    /** Arms a fault for the first worker that reaches the step. It is dropped after a timeout. */
     private void arm(FaultPlan.Planned planned, Coverage.Step step, RandomGenerator random) {
         Armed armed = new Armed(planned, step, random);
         waiting.add(armed);
         time.after(TIMEOUT_NANOS, () -> waiting.remove(armed));
     }
 
-    /** Strikes if the worker is in the middle of a step that a fault waits for. */
+    /** Fires an armed fault if the worker is in its trigger step. */
     public void afterIteration(SimulatedWorker worker, WorkerCore core) {
         for (Armed armed : waiting) {
             if (Coverage.isIn(core, armed.step(), cluster.controllers().decided())) {
@@ -171,7 +171,7 @@ public final class FaultInjector {
         }
     }
 
-    /** The controllers decided something: whom it meets before it is heard is struck at once. */
+    /** Fires armed faults whose step a metadata commit has started, before the workers learn of it. */
     public void afterMetadataCommit() {
         if (waiting.isEmpty()) {
             return;
@@ -219,7 +219,7 @@ public final class FaultInjector {
                 .forEach(controller -> crash(controller, random));
     }
 
-    /** A stale controller cannot tell an old copy of a disk, and may go back to a write quorum of one. */
+    /** A controller with stale metadata cannot detect a stale disk, and may revert to a write quorum of one. */
     private void loseControllers(RandomGenerator random) {
         if (cluster.releases().older().isEmpty()
                 && isNothingDamaged()
@@ -255,7 +255,7 @@ public final class FaultInjector {
         }
     }
 
-    /** A worker that finds its log damaged gives up everything and starts empty. */
+    /** A worker that detects a corrupt log discards all its data and restarts empty. */
     private void damageLog(SimulatedWorker worker, RandomGenerator random) {
         if (worker.isUp() && mayLose(worker)) {
             worker.crash();
@@ -268,7 +268,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Damages a store, unless the only copy that is left could be this one: nobody knows of the damage yet. */
+    /** Corrupts a store, unless it could become the only replica while the corruption is undetected. */
     private void damageStore(SimulatedWorker worker, RandomGenerator random) {
         boolean replicated = cluster.controllers()
                 .decided()
@@ -285,7 +285,7 @@ public final class FaultInjector {
                 .allMatch(worker -> worker.disk().damaged().isEmpty());
     }
 
-    /** A damaged replica counts as lost until it is whole again. */
+    /** A corrupt replica counts as lost until it is repaired. */
     private boolean mayLose(SimulatedWorker worker) {
         return cluster.mayLoseDisk(worker)
                 && cluster.workers().stream()
@@ -294,8 +294,8 @@ public final class FaultInjector {
     }
 
     /**
-     * Takes a snapshot of the disk, at times during a restart. Then rolls the disk back: to any earlier snapshot, or to
-     * this one at the first moment at which it is outside the window that cannot be detected.
+     * Takes a snapshot of the disk, sometimes during a restart. Then rolls the disk back, either to an earlier snapshot
+     * or to this one as soon as it is detectably stale.
      */
     private void staleDisk(SimulatedWorker worker, RandomGenerator random) {
         if (random.nextInt(3) == 0) {
@@ -327,7 +327,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Starts the worker, after some starts that end before any controller hears of them. */
+    /** Starts the worker after some startups that crash before reaching a controller. */
     private static void crashLoop(SimulatedWorker worker, int failedStarts) {
         for (int i = 0; i < failedStarts && !worker.isUp() && worker.mayRestart(); i++) {
             worker.start();
@@ -356,7 +356,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Mends everything, and makes no further faults. */
+    /** Repairs all faults and stops injecting new ones. */
     public void stop() {
         stopped = true;
         operator.stop();

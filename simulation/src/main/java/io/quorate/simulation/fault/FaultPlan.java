@@ -14,14 +14,14 @@ import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Stream;
 
 /**
- * Everything that is to go wrong in a run: drawn from the seed before the run begins, so that any of it can be left out
- * without another draw for the rest.
+ * The faults of a run. They are generated from the seed in advance, so that any of them can be omitted without changing
+ * the others.
  *
- * @param faults in the order in which they were drawn
- * @param lossProbability of each message
- * @param duplicationProbability of each message that may be repeated
+ * @param faults in generation order
+ * @param lossProbability per message
+ * @param duplicationProbability per message that may be duplicated
  * @param maxDelayMicros of a message
- * @param drift whether monotonic clocks go at different rates
+ * @param drift whether monotonic clocks run at different rates
  */
 public record FaultPlan(
         List<Planned> faults,
@@ -37,7 +37,7 @@ public record FaultPlan(
     private static final long MAX_RARE_NANOS = 20_000 * Now.NANOS_PER_MILLI;
     private static final double SHARE_OF_TARGETED = 0.3;
 
-    /** What matters most in the middle of something. */
+    /** The faults that are most likely to expose bugs when they interrupt a protocol step. */
     private static final Set<FaultKind> TARGETABLE = EnumSet.of(
             FaultKind.CRASH,
             FaultKind.ABSENCE,
@@ -50,7 +50,7 @@ public record FaultPlan(
             FaultKind.CONTROLLER_PAUSE,
             FaultKind.TAKEOVER);
 
-    /** Steps that are over so soon that chance alone would hardly ever meet them. */
+    /** Steps so short that randomly timed faults would rarely hit them. */
     private static final List<Step> WORKER_TRIGGERS = List.of(
             Step.BEFORE_BARRIER,
             Step.LOADING,
@@ -61,7 +61,7 @@ public record FaultPlan(
             Step.FENCE_AWAITS_LEASE,
             Step.SUPERSEDED);
 
-    /** What a controller that takes over may find half done. */
+    /** Steps that a newly active controller may find incomplete. */
     private static final List<Step> CONTROLLER_TRIGGERS =
             List.of(Step.ELECTION, Step.MINORITY_FENCED, Step.SEVERAL_CONFIGURATIONS, Step.NEW_CONFIGURATION);
 
@@ -72,12 +72,12 @@ public record FaultPlan(
     }
 
     /**
-     * One thing that goes wrong.
+     * One planned fault.
      *
-     * @param number its place in the plan
+     * @param number its index in the plan
      * @param atNanos simulated time
-     * @param trigger from then on it waits a while for a worker in the middle of this step
-     * @param seed decides everything else about it
+     * @param trigger if present, the fault waits from {@code atNanos} for a node to reach this step
+     * @param seed determines all other details of the fault
      */
     public record Planned(int number, long atNanos, FaultKind kind, Optional<Step> trigger, long seed) {
         RandomGenerator random() {
@@ -89,7 +89,7 @@ public record FaultPlan(
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
-    /** The plan of a seed for so long. */
+    /** Generates the seed's plan for the given duration. */
     public static FaultPlan of(long seed, long nanos) {
         RandomGenerator random = generator(seed ^ SALT);
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
@@ -122,7 +122,7 @@ public record FaultPlan(
         return new FaultPlan(planned, loss, duplication, delay, drift);
     }
 
-    /** Plans, in some runs, what is rare because it takes a while to be over. */
+    /** Plans, in some runs, a kind of fault that is rare because recovery from it takes long. */
     private static void planRare(
             FaultKind kind, long maxPauseNanos, RandomGenerator random, long nanos, List<Planned> planned) {
         if (random.nextDouble() >= SHARE_OF_RARE) {
@@ -155,7 +155,7 @@ public record FaultPlan(
         throw new IllegalStateException("weights");
     }
 
-    /** The plan with only those faults; the network and the clocks stay as they are. */
+    /** Returns the plan with only the matching faults. Network and clock parameters are unchanged. */
     public FaultPlan only(Predicate<Planned> filter) {
         return new FaultPlan(
                 faults.stream().filter(filter).toList(),

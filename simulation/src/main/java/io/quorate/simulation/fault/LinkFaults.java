@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What goes wrong between processes. */
+/** Network faults. */
 final class LinkFaults {
     private final SimulatedCluster cluster;
     private final Timeline time;
@@ -33,12 +33,12 @@ final class LinkFaults {
         later(random, 500_000, 5_000_000, () -> cluster.network.slow(one.id, other.id, 0));
     }
 
-    /** A worker reaches nobody, or no controller, or no worker, and is reached by none of them; clients reach it. */
+    /** Cuts a worker off from the controllers, the other workers or both. Clients still reach it. */
     void isolate(SimulatedWorker worker, RandomGenerator random) {
         isolate(worker, random.nextInt(3), random);
     }
 
-    /** A worker reaches nobody, and is reached by clients alone. */
+    /** Cuts a worker off from all other nodes. Clients still reach it. */
     void isolateFromAll(SimulatedWorker worker, RandomGenerator random) {
         isolate(worker, 0, random);
     }
@@ -55,7 +55,7 @@ final class LinkFaults {
         separate(List.of(worker.id), others, random.nextLong(300_000, 8_000_000));
     }
 
-    /** Some workers and controllers do not reach the others. */
+    /** Splits workers and controllers randomly into two groups that cannot reach each other. */
     void split(RandomGenerator random) {
         List<String> one = new ArrayList<>();
         List<String> other = new ArrayList<>();
@@ -82,7 +82,7 @@ final class LinkFaults {
         });
     }
 
-    /** Whoever reaches whom learns that there is a link. */
+    /** Notifies every worker of its working links. */
     void announceAll() {
         for (SimulatedWorker one : cluster.workers()) {
             for (SimulatedWorker other : cluster.workers()) {

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Somebody who drains, upgrades and salvages by the manual, while everything else goes wrong. */
+/** A simulated operator who drains, upgrades and salvages as the manual describes, concurrently with faults. */
 public final class Operator {
     private static final long POLL_NANOS = 500 * Now.NANOS_PER_MILLI;
     private static final int MAX_DRAIN_POLLS = 60;
@@ -35,7 +35,7 @@ public final class Operator {
         this.controllers = cluster.controllers();
     }
 
-    /** Drains the worker, and stops it if it is empty before patience runs out; otherwise calls the drain off. */
+    /** Drains the worker, and stops it once it is empty. Cancels the drain after a random timeout. */
     void drain(SimulatedWorker worker, RandomGenerator random, Runnable stop) {
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
         long untilNanos =
@@ -57,7 +57,7 @@ public final class Operator {
         });
     }
 
-    /** Without faults, drains a worker if one can be spared: within a while it holds nothing. */
+    /** Checks that, without faults, a drain that the controller accepts completes in time. */
     public void checkDrainCompletes() {
         SimulatedWorker worker = cluster.workers().getFirst();
         controllers.active().ifPresent(active -> active.drain(worker.id, true));
@@ -82,7 +82,7 @@ public final class Operator {
         }
     }
 
-    /** Replaces one process after the other, each when the active controller has seen the one before. */
+    /** Performs a rolling upgrade. Each step waits until the active controller has seen the previous one. */
     void upgrade(RandomGenerator random, Consumer<String> restart) {
         Releases releases = cluster.releases();
         List<String> all = releases.older();
@@ -114,7 +114,7 @@ public final class Operator {
                 .allMatch(id -> known.containsKey(id) && known.get(id).level() < FeatureLevel.CURRENT);
     }
 
-    /** Confirms the salvage when its plan says that nothing is lost, or every worker is heard: then all promises hold. */
+    /** Confirms the salvage only if its plan loses nothing or all workers are up, so that all invariants still hold. */
     void loseControllers(RandomGenerator random) {
         controllers.loseMajority(random);
         pollUntil(() -> {
@@ -128,13 +128,13 @@ public final class Operator {
         });
     }
 
-    /** Begins nothing further, and calls every drain off. */
+    /** Starts no further operations and cancels all drains. */
     void stop() {
         stopped = true;
         pollUntil(() -> {
             List<String> drained = List.copyOf(controllers.decided().drained());
             controllers.active().ifPresent(active -> drained.forEach(id -> active.drain(id, false)));
-            // A forgotten worker that returns is drained when it registers.
+            // A removed worker that returns is drained when it registers.
             return drained.isEmpty()
                     && controllers.decided().workers().size()
                             == cluster.workers().size();

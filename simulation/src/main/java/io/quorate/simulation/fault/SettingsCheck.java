@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Somebody changes the cluster's settings while nothing is wrong, so that nothing else brings them to a partition. */
+/** Checks that a settings change reaches every partition in a healthy cluster, where no failover propagates it. */
 public final class SettingsCheck {
     private static final int MAX_REPLICAS = 5;
     private static final int POLLS = 80;
@@ -22,13 +22,13 @@ public final class SettingsCheck {
     private final SimulatedCluster cluster;
     private final RandomGenerator random;
 
-    /** @param seed of values of its own, so that the run before is the same with it and without */
+    /** @param seed seeds a separate generator, so that this check does not affect the preceding run */
     public SettingsCheck(SimulatedCluster cluster, long seed) {
         this.cluster = cluster;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
-    /** Another write quorum, often with as many replicas as before. */
+    /** Changes the write quorum, often without changing the number of replicas. */
     public void change() {
         int max = Math.min(MAX_REPLICAS, cluster.workers().size());
         int replicas = random.nextBoolean() ? settings().replicas() : random.nextInt(1, max + 1);
@@ -37,7 +37,7 @@ public final class SettingsCheck {
         cluster.time.runUntil(cluster.time.nanos() + PAUSE_NANOS);
     }
 
-    /** Within a while every partition has them. */
+    /** Waits until every partition has the new settings. */
     public void await() {
         Optional<PartitionState> unconverged = behind();
         for (int attempt = 1; attempt < POLLS && unconverged.isPresent(); attempt++) {
@@ -47,7 +47,7 @@ public final class SettingsCheck {
         unconverged.ifPresent(partition -> {
             throw new Violation(
                     Invariant.SETTINGS_REACH_ALL,
-                    "after a calm time %s is not as %s ask".formatted(partition, settings()));
+                    "after the recovery period, %s does not match %s".formatted(partition, settings()));
         });
     }
 

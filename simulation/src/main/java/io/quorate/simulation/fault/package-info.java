@@ -1,6 +1,6 @@
 /**
- * What goes wrong: {@link io.quorate.simulation.fault.FaultPlan#of} draws it from the seed before the run begins, so that
- * any of it can be left out, and {@link io.quorate.simulation.fault.FaultInjector} makes it happen.
+ * Fault injection. {@link io.quorate.simulation.fault.FaultPlan#of} generates the faults from the seed before the run,
+ * and {@link io.quorate.simulation.fault.FaultInjector} injects them.
  */
 @NullMarked
 package io.quorate.simulation.fault;

@@ -1,22 +1,21 @@
 package io.quorate.simulation.history;
 
-/** What a client asked of a key. */
+/** A client request on one key. */
 public sealed interface Call {
-    /** Reads the value. */
     record Read() implements Call {}
 
-    /** Stores the value, whatever was there. */
+    /** Stores the value unconditionally. */
     record Put(String value) implements Call {}
 
-    /** Remove the key, if it is there. */
+    /** Deletes the key if it exists. */
     record Delete() implements Call {}
 
-    /** Store the value if the key is at this version. */
+    /** Stores the value if the key has the expected version. */
     record PutIf(Version expected, String value) implements Call {}
 
-    /** Remove the key if it is at this version. */
+    /** Deletes the key if it has the expected version. */
     record DeleteIf(Version expected) implements Call {}
 
-    /** Add to the number that is there, in one step; a key that does not exist counts as 0. */
+    /** Atomically adds to the stored integer. A missing key counts as 0. */
     record Add(long amount) implements Call {}
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** JSON objects of texts, whole numbers and flags, and of nothing else (a part of RFC 8259). */
+/** Reads and writes JSON objects whose values are strings, integers or booleans (a subset of RFC 8259). */
 final class FlatJson {
     private final String text;
     private int at;
@@ -13,7 +13,7 @@ final class FlatJson {
         this.text = text;
     }
 
-    /** The members of an object; each is taken once. */
+    /** The members of an object. Reading a member removes it. */
     static final class Fields {
         private final Map<String, Object> remaining;
 
@@ -43,7 +43,7 @@ final class FlatJson {
 
         void requireNoMore() {
             if (!remaining.isEmpty()) {
-                throw new IllegalArgumentException("these do not belong here: " + remaining.keySet());
+                throw new IllegalArgumentException("unexpected members: " + remaining.keySet());
             }
         }
 
@@ -60,7 +60,7 @@ final class FlatJson {
         }
     }
 
-    /** The object in one line; members are texts, longs and booleans. */
+    /** Formats the object on one line. Values must be strings, longs or booleans. */
     static String write(Map<String, Object> fields) {
         StringBuilder json = new StringBuilder("{");
         fields.forEach((name, value) -> {
@@ -76,7 +76,7 @@ final class FlatJson {
         return json.append('}').toString();
     }
 
-    /** @throws IllegalArgumentException when the text is anything but one such object */
+    /** @throws IllegalArgumentException if the text is not exactly one such object */
     static Fields read(String text) {
         return new FlatJson(text).object();
     }
@@ -104,14 +104,14 @@ final class FlatJson {
                 String name = string();
                 expect(':');
                 if (members.put(name, value()) != null) {
-                    throw syntaxError("'" + name + "' stands twice");
+                    throw syntaxError("duplicate member '" + name + "'");
                 }
             } while (accept(','));
             expect('}');
         }
         skipSpace();
         if (at < text.length()) {
-            throw syntaxError("something follows the object");
+            throw syntaxError("unexpected text after the object");
         }
         return new Fields(members);
     }
@@ -136,7 +136,7 @@ final class FlatJson {
                 throw syntaxError(word + " is too large");
             }
         }
-        throw syntaxError("a text, a whole number, true or false is expected");
+        throw syntaxError("expected a string, an integer, true or false");
     }
 
     private String string() {
@@ -145,12 +145,12 @@ final class FlatJson {
         while (at < text.length() && text.charAt(at) != '"') {
             char c = text.charAt(at++);
             if (c < ' ') {
-                throw syntaxError("a control character is not escaped");
+                throw syntaxError("unescaped control character");
             }
             string.append(c == '\\' ? escaped() : c);
         }
         if (at == text.length()) {
-            throw syntaxError("a text has no end");
+            throw syntaxError("unterminated string");
         }
         at++;
         return string.toString();
@@ -166,14 +166,14 @@ final class FlatJson {
             case 'r' -> '\r';
             case 't' -> '\t';
             case 'u' -> unicode();
-            default -> throw syntaxError("an unknown escape");
+            default -> throw syntaxError("unknown escape sequence");
         };
     }
 
     private char unicode() {
         int end = at + 4;
         if (end > text.length() || !text.substring(at, end).matches("[0-9a-fA-F]{4}")) {
-            throw syntaxError("four hexadecimal digits are expected");
+            throw syntaxError("expected four hexadecimal digits");
         }
         char c = (char) Integer.parseInt(text, at, end, 16);
         at = end;
@@ -182,7 +182,7 @@ final class FlatJson {
 
     private void expect(char c) {
         if (!accept(c)) {
-            throw syntaxError("'" + c + "' is expected");
+            throw syntaxError("expected '" + c + "'");
         }
     }
 

@@ -7,14 +7,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All calls of all clients in a run, which began with no key in existence. */
+/** All client operations of a run that started with an empty store. */
 public record History(List<Operation> operations) {
-    /** The most operations of a history. */
     public static final int MAX_OPERATIONS = 1_000_000;
 
-    /**
-     * @throws IllegalArgumentException when two operations share an id, or there are too many
-     */
+    /** @throws IllegalArgumentException if two operations have the same ID, or there are too many */
     public History {
         operations = List.copyOf(operations);
         if (operations.size() > MAX_OPERATIONS) {
@@ -28,7 +25,6 @@ public record History(List<Operation> operations) {
         }
     }
 
-    /** The operations of each key. */
     SortedMap<String, List<Operation>> byKey() {
         SortedMap<String, List<Operation>> keys = new TreeMap<>();
         for (Operation operation : operations) {

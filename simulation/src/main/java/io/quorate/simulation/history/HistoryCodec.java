@@ -11,23 +11,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The text form of a history: one JSON object per line for each operation, in version 1.
+ * The file format of a history, version 1: one JSON object per line and operation.
  *
- * <p>A line has {@code v}, {@code id}, {@code client}, {@code key}, {@code call}, {@code start}, {@code end} unless it
- * was never answered, and {@code result}. The call brings {@code value}, {@code expected}, {@code amount}; the result
- * brings {@code found}, {@code revision}, {@code existed}, {@code total}, {@code current}, as far as they are known.
- * Empty lines are skipped; what has another form is refused.
+ * <p>A line has {@code v}, {@code id}, {@code client}, {@code key}, {@code call}, {@code start}, {@code result}, and
+ * {@code end} if there was a response. Depending on the call it has {@code value}, {@code expected} or {@code amount}.
+ * Depending on the result it has {@code found}, {@code revision}, {@code existed}, {@code total} or {@code current}, if
+ * known. Blank lines are skipped, and malformed lines are rejected.
  */
 public final class HistoryCodec {
-    /** The version that is written, and the only one that is read. */
+    /** The only supported version. */
     public static final long VERSION = 1;
 
-    /** The longest line that is read. */
     public static final int MAX_LINE_CHARS = 4 << 20;
 
     private HistoryCodec() {}
 
-    /** The line of an operation, without a line end. */
+    /** Formats an operation, without a line terminator. */
     public static String line(Operation operation) {
         Map<String, Object> fields = new TreeMap<>();
         fields.put("v", VERSION);
@@ -51,9 +50,9 @@ public final class HistoryCodec {
     }
 
     /**
-     * Reads lines to the end; does not close the reader.
+     * Reads all lines without closing the reader.
      *
-     * @throws MalformedHistoryException when a line has another form, with its number
+     * @throws MalformedHistoryException with the line number, if a line is malformed
      */
     public static History read(Reader reader) throws IOException {
         List<Operation> operations = new ArrayList<>();
@@ -84,7 +83,7 @@ public final class HistoryCodec {
             Fields fields = FlatJson.read(line);
             long version = fields.number("v");
             if (version != VERSION) {
-                throw new IllegalArgumentException("version %d; only %d is known".formatted(version, VERSION));
+                throw new IllegalArgumentException("unsupported version %d; expected %d".formatted(version, VERSION));
             }
             Operation operation = new Operation(
                     fields.number("id"),
@@ -185,6 +184,6 @@ public final class HistoryCodec {
 
     private static Revision revision(String text) {
         return Revision.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no revision <term>-<index>"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a revision <term>-<index>"));
     }
 }

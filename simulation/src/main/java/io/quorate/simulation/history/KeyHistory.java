@@ -12,21 +12,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The operations of one key, made ready for the search.
+ * The operations of one key, preprocessed for the search.
  *
- * <p>Without {@link Call.Add}, a value that one write alone stores tells whose it is: a read of it with its revision
- * reveals the revision of the write. Writes of known revisions have one possible order, which is what makes the search
- * short.
+ * <p>Without {@link Call.Add}, a value stored by only one write identifies that write, so a read that returns the value
+ * and its revision reveals the write's revision. Writes with known revisions have only one possible order, which keeps
+ * the search short.
  *
- * <p>A write of unknown fate whose value nobody read may matter still: it makes a key exist, replaces a value, fails a
- * condition. So it stays, but which of several such writes it was makes no difference. All of them get the value of
- * the first, which gives them equal steps; the search uses writes with equal steps in the order of their starts.
+ * <p>A write with an unknown outcome can matter even if its value was never read: it may create the key, overwrite a
+ * value or make a condition fail. Such writes are interchangeable, so all of them get the value of the first. Their
+ * steps are then equal, and the search tries writes with equal steps only in start order.
  */
 final class KeyHistory {
-    /** Operations that every order contains, by their starts. */
+    /** Operations that every linearization contains, sorted by start time. */
     final List<Operation> decided;
 
-    /** Writes that an order may contain, by their starts. */
+    /** Writes that a linearization may contain, sorted by start time. */
     final List<Operation> optional;
 
     private final Map<Operation, Step> steps = new HashMap<>();
@@ -46,12 +46,12 @@ final class KeyHistory {
     Step step(Operation operation) {
         Step step = steps.get(operation);
         if (step == null) {
-            throw new IllegalArgumentException("not of this history: " + operation.line());
+            throw new IllegalArgumentException("not in this history: " + operation.line());
         }
         return step;
     }
 
-    /** For each optional write the one before it with an equal step, or -1. */
+    /** Returns, for each optional write, the previous write with an equal step, or -1. */
     int[] previousEquivalent() {
         Map<Step, Integer> last = new HashMap<>();
         int[] twins = new int[optional.size()];
@@ -62,12 +62,12 @@ final class KeyHistory {
         return twins;
     }
 
-    /** For each decided operation the decided write of the next older known revision, if it makes one itself; or -1. */
+    /** Returns, for each decided operation, the decided write with the next lower known revision, or -1. */
     int[] olderOfDecided() {
         return older(decided);
     }
 
-    /** For each optional write the decided write of the next older known revision, or -1. */
+    /** Returns the same for each optional write. */
     int[] olderOfOptional() {
         return older(optional);
     }
@@ -125,7 +125,7 @@ final class KeyHistory {
         return new Step(call, operation.result(), revision);
     }
 
-    /** The revisions that reads reveal of values that one write alone stores. */
+    /** Returns the revisions that reads reveal for values stored by only one write. */
     private static Map<String, Revision> revealed(List<Operation> operations) {
         Map<String, Integer> writers = new HashMap<>();
         for (Operation operation : operations) {

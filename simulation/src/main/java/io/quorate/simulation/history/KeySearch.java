@@ -10,18 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The search for one order of a key's operations that explains every answer.
+ * A backtracking search for a linearization of one key's operations.
  *
- * <p>It puts one operation after another into the order, among those that start before any other open one ends, and
- * goes back where none fits. Writes of unknown fate are tried last, only where they change something, and never have
- * to be used: whatever an unused one could do now it can do later.
+ * <p>It repeatedly places an operation that starts before any other pending operation ends, and backtracks if none
+ * fits. Writes with an unknown outcome are tried last and only if they change the state. They never have to be placed,
+ * because an unplaced one can still take effect later.
  *
- * <p>A read, or a write whose condition failed, is placed at once when it fits and leaves the state as it is. In an
- * order that has it later it can be moved here: nothing open has to precede it, no state changes by the move, and
- * there it told nothing that is not known here. So there is nothing to go back to.
+ * <p>A read or a failed conditional write is placed immediately if it fits and leaves the state unchanged. Any
+ * linearization that has it later stays valid if it is moved here: no pending operation must precede it, and it neither
+ * changes the state nor reveals a revision. The search therefore never backtracks over this choice.
  */
 final class KeySearch {
-    /** How a search ended. */
     enum End {
         FOUND,
         NONE,
@@ -29,11 +28,10 @@ final class KeySearch {
     }
 
     /**
-     * Which operations are in the order, whatever their order, and what they lead to: the search from here on is the
-     * same.
+     * The set of placed operations and the resulting state, which together determine the rest of the search.
      *
-     * @param decidedBefore all decided operations below this number are in the order
-     * @param decided further ones, counted from that number
+     * @param decidedBefore all decided operations below this index are placed
+     * @param decided further placed operations, relative to that index
      */
     private record Configuration(int decidedBefore, BitSet decided, BitSet optional, KeyState state) {}
 
@@ -91,12 +89,12 @@ final class KeySearch {
         return End.FOUND;
     }
 
-    /** How many operations were tried. */
+    /** Returns the number of placements tried. */
     long steps() {
         return steps;
     }
 
-    /** The operations that have their place; once an order is found, that order. */
+    /** Returns the placed operations. After a successful search, this is the linearization. */
     List<Operation> order() {
         return order.stream()
                 .map(placed ->
@@ -104,17 +102,17 @@ final class KeySearch {
                 .toList();
     }
 
-    /** As many operations as fit into one order, in that order. */
+    /** Returns the longest valid prefix found. */
     List<Operation> longestPrefix() {
         return longestPrefix;
     }
 
-    /** What the key holds after the longest order. */
+    /** Returns the state of the key after the longest prefix. */
     KeyState reached() {
         return reached;
     }
 
-    /** The operations one of which would have to follow the longest order, and those that must come before them. */
+    /** Returns the candidates to follow the longest prefix, and the writes that must precede them. */
     List<Operation> stuck() {
         return stuck;
     }
@@ -158,12 +156,12 @@ final class KeySearch {
         return false;
     }
 
-    /** Whether the write of the next older revision, if there is one, has its place: it would find none later. */
+    /** Whether the write with the next lower revision, if any, is placed. It could not be placed later. */
     private boolean isPlaced(int older) {
         return older < 0 || placedDecided.get(older);
     }
 
-    /** Marks the operation as placed unless the search was here before. */
+    /** Marks the operation as placed, unless this configuration was already visited. */
     private boolean isNew(BitSet placed, int operation, KeyState next) {
         placed.set(operation);
         int before = placedDecided.nextClearBit(0);
@@ -182,7 +180,7 @@ final class KeySearch {
         nextOptional = 0;
     }
 
-    /** Places all that sees the state as it is. */
+    /** Places every operation that only observes the current state. */
     private void observe() {
         for (cursor = open.first(); !open.isEmpty() && !open.isEnd(cursor); cursor = open.next(cursor)) {
             int operation = open.operation(cursor);
@@ -197,7 +195,7 @@ final class KeySearch {
         cursor = open.first();
     }
 
-    /** Undoes the last choice and all that followed from it. */
+    /** Undoes the last choice and the placements that followed from it. */
     private void backtrack() {
         while (!order.isEmpty()) {
             Placed last = order.removeLast();

@@ -4,19 +4,19 @@ import io.quorate.api.Revision;
 import java.util.Optional;
 
 /**
- * The sequential model of one key: what it holds after some operations in some order.
+ * The sequential model of one key.
  *
- * <p>A revision that nobody has told is open until an operation names it. It must then be newer than every revision
- * known before, so that no two versions ever get the same.
+ * <p>A revision stays unknown until an operation reveals it. It must then be newer than every revision known before, so
+ * that no two versions share a revision.
  *
- * @param value empty when the key does not exist
+ * @param value empty if the key does not exist
  * @param revision of the value, if known
  * @param newest the newest revision known so far
  */
 record KeyState(Optional<String> value, Optional<Revision> revision, Revision newest) {
     static final KeyState ABSENT = new KeyState(Optional.empty(), Optional.empty(), Revision.NONE);
 
-    /** The state after one more operation; empty when that cannot come next. */
+    /** Returns the state after the operation, or empty if the operation cannot come next. */
     Optional<KeyState> after(Step step) {
         return switch (step.call()) {
             case Call.Read _ -> read(step.result());
@@ -44,7 +44,7 @@ record KeyState(Optional<String> value, Optional<Revision> revision, Revision ne
         return at(expected).flatMap(matching -> matching.written(step, next));
     }
 
-    /** This state if the key is at the version, which an open revision then is. */
+    /** Returns this state if the key can have the version. An unknown revision is bound to it. */
     private Optional<KeyState> at(Version version) {
         return switch (version) {
             case Version.Absent _ -> Optional.of(this).filter(state -> value.isEmpty());
@@ -87,7 +87,7 @@ record KeyState(Optional<String> value, Optional<Revision> revision, Revision ne
     @Override
     public String toString() {
         return value.map(held ->
-                        "'" + held + "' at " + revision.map(Revision::toString).orElse("an open revision"))
+                        "'" + held + "' at " + revision.map(Revision::toString).orElse("an unknown revision"))
                 .orElse("absent");
     }
 }

@@ -8,36 +8,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells whether some order of all calls, in which none comes before one that was answered before it started, explains
- * every answer.
+ * Checks whether a history is linearizable: whether some order of all operations that respects real time explains every
+ * response.
  *
- * <p>The search is that of J. Wing and C. Gong, "Testing and Verifying Concurrent Objects" (1993), with the memory of
- * configurations of G. Lowe, "Testing for Linearizability" (2017), the linked list of both, and the division by key
- * of A. Athalye's Porcupine: a history is linearizable if that of each key is (Herlihy and Wing 1990).
+ * <p>The algorithm is from J. Wing and C. Gong, "Testing and Verifying Concurrent Objects" (1993), with the memoization
+ * of G. Lowe, "Testing for Linearizability" (2017) and the linked list that both use. As in A. Athalye's Porcupine,
+ * keys are checked separately: a history is linearizable if the history of each key is (Herlihy and Wing 1990).
  *
- * <p>Writes that surely had no effect take no part, so that a read of such a value has no explanation. A write of
- * unknown fate may have its place anywhere after its start, or none. Revisions grow with every version of a key.
+ * <p>Writes that were definitely not applied are ignored, so reading such a value is a violation. A write with an
+ * unknown outcome may take effect at any time after its start, or never. Revisions increase with every version of a
+ * key.
  *
- * <p>Nothing is kept between checks: an instance may be shared among threads.
+ * <p>Instances are stateless and thread-safe.
  */
 public final class LinearizabilityChecker {
-    /** So many operations are tried for one key before the search is given up, if nothing else is said. */
+    /** The default number of placements to try per key before giving up. */
     public static final long DEFAULT_MAX_STEPS = 2_000_000;
 
     private final long maxStepsPerKey;
 
     /**
-     * @param maxStepsPerKey operations that are tried for one key, above 0; each may keep some 300 bytes until the key
-     *     is done
+     * @param maxStepsPerKey placements to try per key, positive; each may retain about 300 bytes until the key is done
      */
     public LinearizabilityChecker(long maxStepsPerKey) {
         if (maxStepsPerKey <= 0) {
-            throw new IllegalArgumentException("maxStepsPerKey must be above 0: " + maxStepsPerKey);
+            throw new IllegalArgumentException("maxStepsPerKey must be positive: " + maxStepsPerKey);
         }
         this.maxStepsPerKey = maxStepsPerKey;
     }
 
-    /** The verdict on the whole: a key without explanation counts more than one that is undecided. */
+    /** Checks all keys. A violation takes precedence over an undecided key. */
     public Verdict check(History history) {
         Optional<Verdict> undecided = Optional.empty();
         for (Map.Entry<String, List<Operation>> key : history.byKey().entrySet()) {
@@ -54,7 +54,7 @@ public final class LinearizabilityChecker {
         return undecided.orElseGet(Linearizable::new);
     }
 
-    /** An order of one key's operations that explains what was answered up to a moment; empty if none is found. */
+    /** Returns a linearization of one key's operations up to the given time, or an empty list if none is found. */
     public List<Operation> order(List<Operation> operations, long upToNanos) {
         KeySearch search = search(upTo(upToNanos, operations));
         return search.run() == KeySearch.End.FOUND ? search.order() : List.of();
@@ -64,7 +64,7 @@ public final class LinearizabilityChecker {
         return new KeySearch(new KeyHistory(operations), maxStepsPerKey);
     }
 
-    /** What was linearizable up to a moment was so at every moment before: halving finds the answer that broke it. */
+    /** Finds the first offending response by binary search: every prefix of a linearizable history is linearizable. */
     private NotLinearizable explain(String key, List<Operation> operations) {
         long[] ends = operations.stream()
                 .filter(Operation::isDecided)
@@ -88,7 +88,7 @@ public final class LinearizabilityChecker {
                 key, ends[to], search.longestPrefix(), search.reached().toString(), search.stuck());
     }
 
-    /** What was known at a moment, except that writes without effect are known from the start. */
+    /** Returns the history as of the given time. Writes that were not applied count as such from the start. */
     private static List<Operation> upTo(long nanos, List<Operation> operations) {
         return operations.stream()
                 .filter(operation -> operation.startNanos() <= nanos)

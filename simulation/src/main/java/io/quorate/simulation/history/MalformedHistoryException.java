@@ -1,6 +1,6 @@
 package io.quorate.simulation.history;
 
-/** A text that is no history; the message says in which line and why. */
+/** Thrown for an invalid history file. The message gives the line and the reason. */
 public final class MalformedHistoryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

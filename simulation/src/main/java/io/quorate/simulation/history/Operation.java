@@ -1,14 +1,14 @@
 package io.quorate.simulation.history;
 
 /**
- * One call of a client, from its start to its answer.
+ * One client call, from its start to its response.
  *
- * @param id unlike that of every other operation of the history
- * @param startNanos when the client sent it; the clock is the same for all clients of a history
- * @param endNanos when the client was answered, not before the start; {@link #NEVER} when it was not
+ * @param id unique within the history
+ * @param startNanos when the client sent it; all clients of a history use the same clock
+ * @param endNanos when the response arrived, not before the start; {@link #NEVER} if there was none
  */
 public record Operation(long id, String client, String key, Call call, long startNanos, long endNanos, Result result) {
-    /** The end of a call that was never answered. */
+    /** The end time of a call without a response. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public Operation {
@@ -16,10 +16,11 @@ public record Operation(long id, String client, String key, Call call, long star
             throw new IllegalArgumentException("operation %d ends before it starts".formatted(id));
         }
         if (endNanos == NEVER && !(result instanceof Result.Unknown)) {
-            throw new IllegalArgumentException("operation %d has a result but was never answered".formatted(id));
+            throw new IllegalArgumentException("operation %d has a result but no end time".formatted(id));
         }
         if (!isValidFor(result, call)) {
-            throw new IllegalArgumentException("operation %d: %s is no answer to %s".formatted(id, result, call));
+            throw new IllegalArgumentException(
+                    "operation %d: %s is not a valid result of %s".formatted(id, result, call));
         }
     }
 
@@ -33,17 +34,17 @@ public record Operation(long id, String client, String key, Call call, long star
         };
     }
 
-    /** Whether it may have taken effect without the client's knowledge. */
+    /** Whether this is a write with an unknown outcome. */
     boolean isUndecidedWrite() {
         return result instanceof Result.Unknown && !(call instanceof Call.Read);
     }
 
-    /** Whether its effect or its answer has a place in every order that explains the history. */
+    /** Whether every linearization must contain this operation. */
     boolean isDecided() {
         return !(result instanceof Result.Unknown) && !(result instanceof Result.NotApplied);
     }
 
-    /** The operation in one line. */
+    /** Formats the operation on one line. */
     String line() {
         String end = endNanos == NEVER ? "never" : Long.toString(endNanos);
         return "#%d %s [%d..%s] %s -> %s".formatted(id, client, startNanos, end, call, result);

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The starts and ends of the operations that have no place in the order yet: a doubly linked list, by time, out of
- * which an operation is lifted and into which it is put back in constant time.
+ * The start and end events of unplaced operations, in a doubly linked list sorted by time. An operation is removed
+ * (lifted) and reinserted in constant time.
  *
- * <p>Starts come before ends of the same moment: what touches may overlap.
+ * <p>At equal times, starts sort before ends, so operations that touch count as concurrent.
  */
 final class PendingOperations {
     private static final int HEAD = 0;
@@ -72,7 +72,7 @@ final class PendingOperations {
         return startOf[operation];
     }
 
-    /** The first end: whatever starts after it cannot come next. */
+    /** Returns the first end event. No operation that starts after it can come next. */
     int firstEnd() {
         int node = first();
         while (!isEnd(node)) {
@@ -86,7 +86,7 @@ final class PendingOperations {
         unlink(endOf[operation]);
     }
 
-    /** Undoes the last {@link #lift} that is not undone. */
+    /** Undoes the most recent {@link #lift} that is still in effect. */
     void unlift(int operation) {
         link(endOf[operation]);
         link(startOf[operation]);

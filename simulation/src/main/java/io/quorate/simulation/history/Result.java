@@ -3,13 +3,13 @@ package io.quorate.simulation.history;
 import io.quorate.api.Revision;
 import java.util.Optional;
 
-/** What a client was told about its call. */
+/** The result of a call, as the client saw it. */
 public sealed interface Result {
     /**
-     * A read was answered.
+     * A successful read.
      *
-     * @param value empty when the key does not exist
-     * @param revision of that value, if the client was told
+     * @param value empty if the key does not exist
+     * @param revision of the value, if returned
      */
     record ReadValue(Optional<String> value, Optional<Revision> revision) implements Result {
         public ReadValue {
@@ -20,20 +20,20 @@ public sealed interface Result {
     }
 
     /**
-     * A write took effect.
+     * A successful write.
      *
-     * @param revision of the entry that it made, if the client was told
-     * @param existed whether the key was there before, if the client was told
-     * @param total what {@link Call.Add} made of the number, if the client was told
+     * @param revision of its log entry, if returned
+     * @param existed whether the key existed before, if returned
+     * @param total the result of {@link Call.Add}, if returned
      */
     record Applied(Optional<Revision> revision, Optional<Boolean> existed, Optional<Long> total) implements Result {}
 
-    /** The condition of a write did not hold; this was there instead. */
+    /** The condition of a write failed, because the key had this version. */
     record ConditionFailed(Version current) implements Result {}
 
-    /** Surely without effect, now and later. */
+    /** The call had no effect and never will. */
     record NotApplied() implements Result {}
 
-    /** A write may take effect at any moment after its start, or never; also what never was answered. */
+    /** A write may take effect at any time after its start, or never. Also used for calls without a response. */
     record Unknown() implements Result {}
 }

@@ -5,21 +5,20 @@ import java.util.List;
 
 /** Whether a history is linearizable. */
 public sealed interface Verdict {
-    /** Some order explains every answer. */
     record Linearizable() implements Verdict {}
 
     /**
-     * No order explains the answers about a key.
+     * The operations on a key have no linearization.
      *
      * @param key the first such key
-     * @param upToNanos when the answer came with which it could not be explained any more
-     * @param prefix as many operations as fit into one order, in that order
-     * @param reached what the key holds after them
-     * @param stuck the operations one of which would have to come next, and none can
+     * @param upToNanos time of the first response that cannot be explained
+     * @param prefix the longest valid order found
+     * @param reached the state of the key after the prefix
+     * @param stuck the operations of which one must come next, but none can
      */
     record NotLinearizable(String key, long upToNanos, List<Operation> prefix, String reached, List<Operation> stuck)
             implements Verdict {
-        /** So many operations of the order are shown, the last ones. */
+        /** Only this many operations at the end of the prefix are printed. */
         public static final int MAX_LINES_OF_PREFIX = 20;
 
         public NotLinearizable {
@@ -27,25 +26,25 @@ public sealed interface Verdict {
             stuck = List.copyOf(stuck);
         }
 
-        /** The verdict in words, line by line. */
+        /** Returns a human-readable explanation. */
         public List<String> explanation() {
             List<String> lines = new ArrayList<>();
-            lines.add("key %s: no order explains what was answered up to %d ns".formatted(key, upToNanos));
+            lines.add("key %s: the history up to %d ns is not linearizable".formatted(key, upToNanos));
             int hidden = Math.max(0, prefix.size() - MAX_LINES_OF_PREFIX);
             lines.add("%d operations fit in this order%s:"
-                    .formatted(prefix.size(), hidden == 0 ? "" : ", of which the last " + MAX_LINES_OF_PREFIX));
+                    .formatted(prefix.size(), hidden == 0 ? "" : ", showing the last " + MAX_LINES_OF_PREFIX));
             prefix.stream().skip(hidden).forEach(operation -> lines.add("  " + operation.line()));
-            lines.add("after them the key is " + reached + ", and none of these can follow:");
+            lines.add("the key is then " + reached + ", and none of these can follow:");
             stuck.forEach(operation -> lines.add("  " + operation.line()));
             return lines;
         }
     }
 
     /**
-     * The search was given up, and nothing else was found wrong.
+     * The search reached its step limit, and no violation was found.
      *
      * @param key the first such key
-     * @param steps after which it was given up
+     * @param steps placements tried
      */
     record Undecided(String key, long steps) implements Verdict {}
 }

@@ -2,7 +2,7 @@ package io.quorate.simulation.history;
 
 import io.quorate.api.Revision;
 
-/** Which version of a key a condition expects, or was found in its place. */
+/** The version of a key that a condition expects or finds. */
 public sealed interface Version {
     /** The key does not exist. */
     record Absent() implements Version {

@@ -1,4 +1,4 @@
-/** What clients asked and were told, and whether one order of it explains every answer. */
+/** Histories of client operations, their file format, and the linearizability checker. */
 @NullMarked
 package io.quorate.simulation.history;
 

@@ -1,6 +1,6 @@
 package io.quorate.simulation.lab;
 
-/** A link that the lab does not play; the message tells a person why. */
+/** Thrown for an invalid lab link. The message is shown to the user. */
 public final class BadLinkException extends Exception {
     private static final long serialVersionUID = 1L;
 

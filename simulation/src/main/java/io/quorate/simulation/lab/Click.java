@@ -9,19 +9,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Something that a person does, written as {@code 1200.cut.w1.w2}.
+ * A user action in the lab, written as {@code 1200.cut.w1.w2}.
  *
- * @param at milliseconds of the film
- * @param targets as many as the kind takes
+ * @param at milliseconds since the start of the recording
+ * @param targets as many as the kind requires
  */
 public record Click(int at, Kind kind, List<String> targets) {
-    /** The workers of the lab. */
     public static final List<String> WORKERS = List.of("w1", "w2", "w3", "w4");
 
     static final List<String> PROCESSES =
             Stream.concat(WORKERS.stream(), Stream.of(Recording.CONTROLLER)).toList();
 
-    /** What a click is aimed at. */
     enum Target {
         NOTHING,
         WORKER,
@@ -29,7 +27,7 @@ public record Click(int at, Kind kind, List<String> targets) {
         LINK
     }
 
-    /** What can be done. */
+    /** The available actions, with their target type and description. */
     public enum Kind {
         WRITE(Target.WORKER, ""),
         READ(Target.WORKER, ""),
@@ -38,23 +36,23 @@ public record Click(int at, Kind kind, List<String> targets) {
         BY_ITSELF(Target.NOTHING, ""),
         BY_HAND(Target.NOTHING, ""),
         KILL(Target.WORKER, "%s is killed. Its machine refuses connections."),
-        POWER_OFF(Target.WORKER, "%s loses power. The others hear only silence."),
-        START(Target.WORKER, "%s starts with what is on its disk."),
-        RESTART(Target.WORKER, "%s restarts with what is on its disk."),
-        PAUSE(Target.WORKER, "%s is paused. Messages wait for it."),
+        POWER_OFF(Target.WORKER, "%s loses power. Its peers are not notified."),
+        START(Target.WORKER, "%s starts from the data on its disk."),
+        RESTART(Target.WORKER, "%s restarts from the data on its disk."),
+        PAUSE(Target.WORKER, "%s is paused. Its messages are queued."),
         RESUME(Target.WORKER, "%s resumes, unaware of what happened meanwhile."),
-        LOSE_DISK(Target.WORKER, "%s loses its disk and restarts on an empty one."),
-        COPY_DISK(Target.WORKER, "%s is stopped, backed up and started again."),
-        OLD_DISK(Target.WORKER, "%s restarts on the backup of its disk."),
+        LOSE_DISK(Target.WORKER, "%s loses its disk and restarts with an empty one."),
+        COPY_DISK(Target.WORKER, "%s is stopped, backed up and restarted."),
+        OLD_DISK(Target.WORKER, "%s restarts from the backup of its disk."),
         FULL_DISK(Target.WORKER, "The disk of %s is nearly full."),
         SLOW_DISK(Target.WORKER, "The disk of %s takes up to a second for each write."),
-        MEND_DISK(Target.WORKER, "The disk of %s is fast and has room again."),
-        ISOLATE(Target.PROCESS, "All lines of %s to the cluster are cut."),
-        RECONNECT(Target.PROCESS, "All lines of %s work again."),
-        CUT(Target.LINK, "The line between %s and %s is cut."),
-        CUT_ONE_WAY(Target.LINK, "Nothing gets from %s to %s any more."),
+        MEND_DISK(Target.WORKER, "The disk of %s is fast and has free space again."),
+        ISOLATE(Target.PROCESS, "All links between %s and the cluster are cut."),
+        RECONNECT(Target.PROCESS, "All links of %s work again."),
+        CUT(Target.LINK, "The link between %s and %s is cut."),
+        CUT_ONE_WAY(Target.LINK, "Messages from %s to %s are dropped."),
         SLOW(Target.LINK, "Messages between %s and %s take a second."),
-        MEND(Target.LINK, "The line between %s and %s works again.");
+        MEND(Target.LINK, "The link between %s and %s works again.");
 
         final Target target;
         private final String sentence;
@@ -64,13 +62,12 @@ public record Click(int at, Kind kind, List<String> targets) {
             this.sentence = sentence;
         }
 
-        /** The name in a link. */
         public String linkName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /** The click of that name, if there is one and it takes those targets. */
+    /** Returns the click, or empty if the name or the targets are invalid. */
     static Optional<Click> of(int at, String name, List<String> targets) {
         return Arrays.stream(Kind.values())
                 .filter(kind -> kind.linkName().equals(name) && fits(kind.target, targets))

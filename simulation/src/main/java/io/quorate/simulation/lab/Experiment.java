@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** One model under a person's clicks. The same seed and clicks give the same run, however its time is cut into steps. */
+/** One model driven by clicks. The same seed and clicks produce the same run, however time is divided into steps. */
 public final class Experiment {
-    /** The name of the prototype's rules; any other name is that of a {@link InjectedBug}. */
+    /** The name of the prototype model. Any other name refers to an {@link InjectedBug}. */
     static final String PROTOTYPE = "prototype";
 
-    /** How often a run looks whether its reel is full. */
+    /** How often to check whether the recording is full. */
     private static final long STRIDE_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private final Model model;
@@ -34,12 +34,12 @@ public final class Experiment {
         model.capture();
     }
 
-    /** Quorate as it is, or with a rule made wrong. */
+    /** Creates an experiment on Quorate, optionally with an injected bug. */
     public static Experiment ofQuorate(long seed, Optional<InjectedBug> bug) {
         return new Experiment(new QuorateModel(seed, bug));
     }
 
-    /** Quorate, and beside it the named rules with the key on the same workers. */
+    /** Returns Quorate and the named model to compare with, both with the key on the same workers. */
     static List<Experiment> pair(long seed, String beside) {
         Experiment quorate = ofQuorate(seed, Optional.empty());
         return List.of(
@@ -49,7 +49,7 @@ public final class Experiment {
                         : ofQuorate(seed, InjectedBug.named(beside)));
     }
 
-    /** The leader, the other members, then the spare. */
+    /** Returns the leader, the other members, then the spare worker. */
     List<String> ring() {
         return Stream.of(
                         List.of(recording.cluster().leader()),
@@ -61,7 +61,7 @@ public final class Experiment {
                 .toList();
     }
 
-    /** The cores, for whoever wants to compare a film with them; none in the prototype. */
+    /** Returns the simulated cluster, so that tests can compare a recording with it. The prototype has none. */
     public Optional<SimulatedCluster> cluster() {
         return model instanceof QuorateModel quorate ? Optional.of(quorate.cluster) : Optional.empty();
     }
@@ -74,7 +74,6 @@ public final class Experiment {
         return client.isAnswered();
     }
 
-    /** Lets everything happen up to that moment of the film. */
     public void runUntil(int millis) {
         long until = millis * Now.NANOS_PER_MILLI;
         while (recording.nanos() < until && isRunning()) {
@@ -83,7 +82,7 @@ public final class Experiment {
         }
     }
 
-    /** Runs up to the click, and does it. One that makes no sense then, such as killing a dead worker, does nothing. */
+    /** Runs until the click and applies it. An inapplicable click, such as killing a dead worker, is ignored. */
     public void apply(Click click) {
         runUntil(click.at());
         if (isRunning() && isApplicable(click)) {
@@ -102,12 +101,12 @@ public final class Experiment {
         return halted.isEmpty() && !recording.isFull();
     }
 
-    /** Under a wrong rule the core may find that its own state is impossible. That ends the run, and is worth seeing. */
+    /** With an injected bug, an assertion in the core may fail. That ends the run, and is shown to the user. */
     private void guarded(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException failed) {
-            halted = "A check of the core has stopped this run: " + failed.getMessage();
+            halted = "An assertion in the core stopped this run: " + failed.getMessage();
         }
     }
 
@@ -151,7 +150,7 @@ public final class Experiment {
         String worker = click.target();
         if (click.kind() == Click.Kind.OLD_DISK && !model.hasBackup(worker)) {
             recording.explain(
-                    worker, "", worker + " has no backup of this disk that the controller could recognize as old.");
+                    worker, "", worker + " has no backup of this disk that the controller could detect as stale.");
             return;
         }
         recording.fault(worker, click.sentence());

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The client of the lab. It repeats nothing, and keeps the history of what it asked and was told. */
+/** The lab's client. It records a history of its calls, and never retries. */
 final class LabClient {
     private static final long TIMEOUT_NANOS = Model.TIMEOUT_NANOS + 200 * Now.NANOS_PER_MILLI;
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
@@ -23,7 +23,7 @@ final class LabClient {
     private final Model model;
     private final LabNetwork links;
     private final RecordingBuilder recording;
-    /** Its own, so that it makes the same calls on every model. */
+    /** A separate generator, so that the client makes the same calls on every model. */
     private final Random random;
 
     private final List<Operation> history = new ArrayList<>();
@@ -42,8 +42,8 @@ final class LabClient {
     }
 
     /**
-     * The calls that the checker needs. A write of unknown fate is left out if no answer shows its value, with or without additions:
-     * it explains nothing, and trying such writes in every order would exhaust the search.
+     * Returns the calls to check. A write with an unknown outcome is omitted if no response shows its value, with or
+     * without additions: it explains nothing, and trying such writes in every order would exhaust the search.
      */
     List<Operation> history() {
         Set<Long> shown =
@@ -64,7 +64,7 @@ final class LabClient {
         };
     }
 
-    /** Each write has a value of its own, so a read tells which one it saw. */
+    /** Each write has a unique value, so a read identifies the write that it saw. */
     void write(String worker) {
         lastValue++;
         call(worker, new Call.Put(Integer.toString(lastValue)), "write a=" + lastValue);
@@ -78,7 +78,7 @@ final class LabClient {
         call(worker, new Call.Add(AMOUNT), "add " + AMOUNT);
     }
 
-    /** Writes and reads in turn, through any worker that is not down. */
+    /** Alternates writes and reads through random workers that are not down. */
     void startAutomatic() {
         next(++generation, true);
     }
@@ -124,14 +124,14 @@ final class LabClient {
                         () -> complete(
                                 number,
                                 new Result.Unknown(),
-                                "The client gives up on " + worker + ": the outcome of “" + text + "” is unknown."));
+                                "The call to " + worker + " times out: the outcome of “" + text + "” is unknown."));
     }
 
     private void respond(int number, String worker, Result result) {
         String text = Captions.answer(Model.KEY, result).text();
         String meaning = switch (result) {
             case Result.Applied _ -> ": the write is acknowledged";
-            case Result.Unknown _ -> ": the write may yet take effect, or never";
+            case Result.Unknown _ -> ": the write may or may not take effect";
             case Result.NotApplied _, Result.ConditionFailed _ -> ": the call had no effect";
             case Result.ReadValue _ -> "";
         };
@@ -139,7 +139,7 @@ final class LabClient {
                 worker,
                 Recording.CLIENT,
                 text,
-                () -> complete(number, result, worker + " answers “" + text + "”" + meaning + "."));
+                () -> complete(number, result, worker + " responds “" + text + "”" + meaning + "."));
     }
 
     private void complete(int number, Result result, String sentence) {

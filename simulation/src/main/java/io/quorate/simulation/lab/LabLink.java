@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The part of a link behind its {@code #}, such as {@code seed=7&beside=prototype&clicks=0.write.w1,900.kill.w1}. It holds numbers,
- * names from fixed lists and the texts of stops, all bounded. docs/lab.md has the form.
+ * The fragment of a lab URL, such as {@code seed=7&beside=prototype&clicks=0.write.w1,900.kill.w1}. It contains only
+ * numbers, names from fixed lists and the texts of stops, all limited in size. See docs/lab.md for the syntax.
  */
 public final class LabLink {
     static final int MAX_CHARS = 16_000;
@@ -32,27 +32,27 @@ public final class LabLink {
 
     private final Map<String, List<String>> parameters = new HashMap<>();
 
-    /** Takes the link apart; each part is checked when it is asked for. */
+    /** Splits the link into parameters. Each is validated when it is read. */
     public LabLink(String text) throws BadLinkException {
         if (text.length() > MAX_CHARS) {
-            throw new BadLinkException("A link has at most " + MAX_CHARS + " characters.");
+            throw new BadLinkException("A link can have at most " + MAX_CHARS + " characters.");
         }
         for (String parameter : split(text, "&")) {
             String[] pair = parameter.split("=", 2);
             if (pair.length < 2 || !NAMES.contains(pair[0])) {
-                throw new BadLinkException("'" + parameter + "' is no part of a link to the lab.");
+                throw new BadLinkException("'" + parameter + "' is not a valid parameter of a lab link.");
             }
             try {
                 parameters
                         .computeIfAbsent(pair[0], _ -> new ArrayList<>())
                         .add(URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
             } catch (IllegalArgumentException _) {
-                throw new BadLinkException("'" + parameter + "' is cut off or wrongly encoded.");
+                throw new BadLinkException("'" + parameter + "' is truncated or incorrectly encoded.");
             }
         }
     }
 
-    /** The link to the moment at which a run of the simulation broke a promise; none if that is beyond the bounds of the lab. */
+    /** Returns a link to the violation in a simulation run, or empty if it exceeds the lab's limits. */
     public static Optional<String> toFailure(String build, SeedRun run, SeedRun.Report report) {
         return report.failure()
                 .filter(_ -> report.simulatedMillis() < RecordingBuilder.MAX_MILLIS)
@@ -81,7 +81,7 @@ public final class LabLink {
         return number("seed", text("seed").orElse("" + DEFAULT_SEED), Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** A number from 0 to {@code most}. */
+    /** Returns a parameter that must be from 0 to {@code max}. */
     int bounded(String name, int max, int otherwise) throws BadLinkException {
         return (int) number(name, text(name).orElse("" + otherwise), 0, max);
     }
@@ -90,12 +90,12 @@ public final class LabLink {
         String name = text("beside").orElse(Experiment.PROTOTYPE);
         if (!name.equals(Experiment.PROTOTYPE) && InjectedBug.named(name).isEmpty()) {
             throw new BadLinkException(
-                    "'" + name + "' is neither the prototype nor one of 'quorate simulate --plants'.");
+                    "'" + name + "' is neither 'prototype' nor a bug listed by 'quorate simulate --plants'.");
         }
         return name;
     }
 
-    /** In the order of their times. */
+    /** Returns the clicks, sorted by time. */
     public List<Click> clicks() throws BadLinkException {
         List<Click> clicks = new ArrayList<>();
         for (String item : split(text("clicks").orElse(""), ",")) {
@@ -107,7 +107,7 @@ public final class LabLink {
                     () -> new BadLinkException("'" + item + "' is not a click such as 900.kill.w1.")));
         }
         if (clicks.size() > MAX_CLICKS) {
-            throw new BadLinkException("A run has at most " + MAX_CLICKS + " clicks.");
+            throw new BadLinkException("A run can have at most " + MAX_CLICKS + " clicks.");
         }
         clicks.sort(Comparator.comparingInt(Click::at));
         return clicks;
@@ -118,14 +118,15 @@ public final class LabLink {
         for (String item : parameters.getOrDefault("stop", List.of())) {
             String[] pair = item.split("\\.", 2);
             if (pair.length < 2 || pair[1].length() > MAX_STOP_CHARS) {
-                throw new BadLinkException("A stop is a time, a dot and at most " + MAX_STOP_CHARS + " characters.");
+                throw new BadLinkException(
+                        "A stop must be a time, a dot and at most " + MAX_STOP_CHARS + " characters.");
             }
-            stops.put(parseTime(pair[0]), new Stop(parseTime(pair[0]), pair[1], List.of("Go on"), -1));
+            stops.put(parseTime(pair[0]), new Stop(parseTime(pair[0]), pair[1], List.of("Continue"), -1));
         }
         return List.copyOf(stops.values());
     }
 
-    /** The run of the simulation that it names, with that rule made wrong. */
+    /** Returns the simulation run that the link describes, with the given bug. */
     SeedRun seedRun(Optional<InjectedBug> bug) throws BadLinkException {
         Set<Integer> faults = new HashSet<>();
         for (String each : split(text("faults").orElse(""), ",")) {
@@ -139,18 +140,18 @@ public final class LabLink {
     }
 
     private static int parseTime(String text) throws BadLinkException {
-        return (int) number("a time in milliseconds", text, 0, RecordingBuilder.MAX_MILLIS);
+        return (int) number("time in milliseconds", text, 0, RecordingBuilder.MAX_MILLIS);
     }
 
     private static long number(String name, String text, long min, long max) throws BadLinkException {
         try {
             long number = Long.parseLong(text);
             if (number < min || number > max) {
-                throw new BadLinkException("For %s, %s is not from %s to %s.".formatted(name, text, min, max));
+                throw new BadLinkException("Invalid %s: %s is not from %s to %s.".formatted(name, text, min, max));
             }
             return number;
         } catch (NumberFormatException _) {
-            throw new BadLinkException("For " + name + ", '" + text + "' is not a whole number.");
+            throw new BadLinkException("Invalid " + name + ": '" + text + "' is not an integer.");
         }
     }
 

@@ -9,14 +9,13 @@ import io.quorate.simulation.recording.WorkerScene;
 import java.util.Random;
 
 /**
- * The network of the lab. Each line keeps an even pace, so messages stay in order and can be followed with the eye. It also
- * carries what is no message of Quorate: calls of the client, and all of the prototype.
+ * The lab's network. Each link has a constant latency, so messages stay in order and are easy to follow. It also
+ * carries the client's calls and the prototype's messages.
  */
 record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingBuilder recording) {
     private static final long MIN_LAG_MICROS = 9_000;
     private static final int LAG_SPREAD_MICROS = 3_000;
 
-    /** Lays all lines. */
     LabNetwork connectAll() {
         network.faults(0, 0, SimulatedNetwork.MIN_DELAY_MICROS);
         for (String one : Click.PROCESSES) {
@@ -27,7 +26,7 @@ record LabNetwork(long seed, Timeline time, SimulatedNetwork network, RecordingB
         return this;
     }
 
-    /** Gives a line the pace that the seed has for it, which is the same in every model. */
+    /** Restores a link with its seed-dependent latency, which is the same in every model. */
     void repair(String from, String to) {
         network.repair(from, to);
         network.lag(from, to, MIN_LAG_MICROS + new Random(seed ^ (from + to).hashCode()).nextInt(LAG_SPREAD_MICROS));

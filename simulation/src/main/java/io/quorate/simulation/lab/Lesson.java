@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A lesson of {@code lessons.txt}, which begins with the words that a script may use.
+ * A lesson from {@code lessons.txt}, whose header documents the script syntax.
  *
- * @param name in a link
- * @param beside the rules that it compares Quorate with
+ * @param name the lesson's ID in links
+ * @param beside the model to compare Quorate with
  */
 public record Lesson(String name, String beside, String title, List<String> script) {
     private static final String HEADING = "lesson ";
 
-    /** In the order in which to take them. */
+    /** Returns the lessons in teaching order. */
     public static List<Lesson> all() {
         List<Lesson> lessons = new ArrayList<>();
         text().replace("\n  ", " ")

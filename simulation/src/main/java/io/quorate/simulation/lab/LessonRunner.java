@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Plays the script of a lesson on both of its models, a millisecond at a time, and notes when each click and stop falls due.
- * Scripts name parts and wait for conditions, so they hold for any seed and for a core with other timing.
+ * Runs a lesson script on both models, one millisecond at a time, and records when each click and stop occurs. Scripts
+ * refer to roles and wait for conditions, so they work for any seed and any timing of the core.
  */
 final class LessonRunner {
     private static final List<String> ROLES = List.of("{L}", "{A}", "{B}", "{S}");
     private static final int TIMEOUT_MILLIS = 30_000;
-    /** Well within a lease. */
+    /** Much shorter than a lease. */
     private static final int READ_EVERY_MILLIS = 160;
 
     private final List<Experiment> both;
@@ -25,7 +25,7 @@ final class LessonRunner {
     private List<String> assignment;
     private int now;
 
-    /** @throws IllegalStateException if what the script waits for does not happen */
+    /** @throws IllegalStateException if a condition of the script times out */
     LessonRunner(Lesson lesson, List<Experiment> both) {
         this.both = both;
         assignment = both.getFirst().ring();
@@ -79,7 +79,7 @@ final class LessonRunner {
 
     private void click(String name, List<String> targets) {
         Click click = Click.of(now, name, targets)
-                .orElseThrow(() -> new IllegalStateException("no click: " + name + targets));
+                .orElseThrow(() -> new IllegalStateException("invalid click: " + name + targets));
         clicks.add(click);
         both.forEach(experiment -> experiment.apply(click));
     }
@@ -93,7 +93,7 @@ final class LessonRunner {
         int deadline = now + TIMEOUT_MILLIS;
         while (!sides.stream().allMatch(side -> holds(side, words.get(1), words.subList(2, words.size())))) {
             if (now == deadline) {
-                throw new IllegalStateException("the lesson waits in vain for " + words);
+                throw new IllegalStateException("the lesson timed out waiting for " + words);
             }
             meanwhile.run();
             tick();
@@ -136,7 +136,7 @@ final class LessonRunner {
                                                         .worker(cluster.leader())
                                                         .copy()
                                                         .log()));
-            default -> throw new IllegalStateException("no condition: " + condition);
+            default -> throw new IllegalStateException("unknown condition: " + condition);
         };
     }
 }

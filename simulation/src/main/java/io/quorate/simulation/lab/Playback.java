@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that the page needs to play a link.
+ * The data that the lab's page needs to play a link. It is sent as JSON, so the component names are fixed.
  *
- * @param seed as a text, since a browser's numbers cannot hold every seed
- * @param beside the name of the rules of the second film
- * @param clicks as a link has them, also if a lesson made them
- * @param films Quorate's, then that of the other rules if there are any
+ * @param seed a string, because JavaScript numbers cannot represent every seed
+ * @param beside the name of the second model
+ * @param clicks in link syntax, even if a lesson generated them
+ * @param films the recording of Quorate, then that of the second model, if any
  */
 public record Playback(String seed, String beside, List<String> clicks, List<Stop> stops, List<Recording> films) {
-    /** How long a run goes on after its last click unless the link says more: enough to replace a worker. */
+    /** How long a run continues after its last click, unless the link asks for more. Enough to replace a worker. */
     private static final int RUN_ON_MILLIS = 20_000;
 
-    /** Runs what the link says. */
+    /** Runs the experiment that the link describes. */
     public static Playback of(LabLink link) throws BadLinkException {
         if (link.text("simulate").isPresent()) {
             return ofSeed(link);

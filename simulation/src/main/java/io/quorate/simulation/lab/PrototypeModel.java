@@ -20,12 +20,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The rules of the prototype that Quorate grew from. There are no terms, no log and no leader. Any worker sends a write to the
- * three replicas and answers when two have stored it. A replica answers reads from its own disk. The controller has a replica
- * that lacks the key pull it from another one.
+ * A model of the prototype that preceded Quorate. It has no terms, log or leader. Any worker sends a write to the three
+ * replicas and responds when two have stored it. A replica serves reads from its own disk. The controller tells a
+ * replica that is missing the key to pull it from another.
  *
- * <p>Where the prototype's description is silent, it gets the benefit of the doubt: files are synced, a write without a quorum
- * is unknown, and a spare passes reads on.
+ * <p>Where the prototype's description is silent, the model assumes the best: files are synced, a write without a
+ * quorum has an unknown outcome, and a spare worker forwards reads.
  */
 final class PrototypeModel implements Model {
     private static final int REPLICAS = 3;
@@ -44,7 +44,7 @@ final class PrototypeModel implements Model {
     private final Map<String, LastHeartbeat> lastHeartbeat = new HashMap<>();
     private final Set<String> down = new TreeSet<>();
 
-    /** @param ring the workers in the order in which they get the key, in place of its hash */
+    /** @param ring the workers in placement order, which replaces hashing the key */
     PrototypeModel(long seed, List<String> ring) {
         this.ring = ring;
         time = new Timeline(seed);
@@ -88,7 +88,7 @@ final class PrototypeModel implements Model {
                 recording.explain(
                         Recording.CONTROLLER,
                         "",
-                        "The controller has not heard from " + id + " for over 6 s, and calls it down.");
+                        "The controller has had no heartbeat from " + id + " for over 6 s and marks it down.");
             }
         }
         ring.stream()
@@ -122,7 +122,7 @@ final class PrototypeModel implements Model {
     private void fetch(PrototypeWorker requester, PrototypeWorker source, Consumer<Optional<String>> found) {
         send(requester.id, source, "read a", () -> {
             Optional<String> file = source.file();
-            send(source.id, requester, file.map(value -> "a=" + value).orElse("nothing"), () -> found.accept(file));
+            send(source.id, requester, file.map(value -> "a=" + value).orElse("not found"), () -> found.accept(file));
         });
     }
 
@@ -130,7 +130,7 @@ final class PrototypeModel implements Model {
         links.send(from, to.id, label, () -> to.submit(arrive));
     }
 
-    /** There is no way to add but to read, and to write the sum. */
+    /** The prototype has no atomic add, so it reads the value and writes the sum. */
     @Override
     public void submit(String id, Call call, Consumer<Result> answer) {
         PrototypeWorker worker = worker(id);
@@ -149,7 +149,7 @@ final class PrototypeModel implements Model {
 
     private void read(PrototypeWorker worker, Consumer<Optional<String>> found) {
         if (worker.replicas.contains(worker.id)) {
-            recording.explain(worker.id, "", worker.id + " reads its own disk and asks nobody.");
+            recording.explain(worker.id, "", worker.id + " reads from its own disk without contacting other replicas.");
             found.accept(worker.file());
         } else {
             fetch(worker, worker(worker.replicas.getFirst()), found);
@@ -157,7 +157,7 @@ final class PrototypeModel implements Model {
     }
 
     private void write(PrototypeWorker worker, String value, Optional<Long> total, Consumer<Result> answer) {
-        recording.explain(worker.id, "", worker.id + " sends a=" + value + " to the replicas, once.");
+        recording.explain(worker.id, "", worker.id + " sends a=" + value + " to the replicas, without retries.");
         Set<String> acknowledged = new HashSet<>();
         for (String id : worker.replicas) {
             Runnable count = worker.whileAlive(() -> {
@@ -179,7 +179,7 @@ final class PrototypeModel implements Model {
 
     @Override
     public void watch(String worker) {
-        recording.watched("The prototype has no watch.");
+        recording.watched("The prototype does not support watches.");
     }
 
     @Override

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A machine of the prototype: a process, and a disk with one file for the key. The last value to arrive wins. */
+/** A worker of the prototype: a process, and a disk with one file for the key. The last value to arrive wins. */
 final class PrototypeWorker {
     final String id;
-    /** Who keeps the key, as the controller said last. */
+    /** The key's replicas, as last reported by the controller. */
     List<String> replicas;
 
     private final LabNetwork links;
@@ -70,11 +70,11 @@ final class PrototypeWorker {
                 full = false;
                 slow = false;
             }
-            default -> throw new IllegalArgumentException(kind + " is not done to a worker");
+            default -> throw new IllegalArgumentException(kind + " does not apply to a worker");
         }
     }
 
-    /** Does something now, or when the pause is over. */
+    /** Runs the step now, or when the worker resumes. */
     void submit(Runnable step) {
         if (isRunning()) {
             step.run();
@@ -83,7 +83,7 @@ final class PrototypeWorker {
         }
     }
 
-    /** A step for later, which is forgotten if this process ends before. */
+    /** Wraps a callback so that it is dropped if the process stops first. */
     Runnable whileAlive(Runnable step) {
         long then = processEpoch;
         return () -> {
@@ -93,7 +93,7 @@ final class PrototypeWorker {
         };
     }
 
-    /** Writes the file, and goes on once it is on the disk. */
+    /** Writes the file, and runs the callback once it is durable. */
     void store(String value, Runnable stored) {
         if (!full) {
             long micros = slow ? Model.SLOW_MICROS : RunProfile.STEADY.maxSyncMicros();
@@ -103,7 +103,7 @@ final class PrototypeWorker {
                                 id,
                                 "",
                                 id + " stores a=" + value
-                                        + file.map(old -> " in place of a=" + old)
+                                        + file.map(old -> ", overwriting a=" + old)
                                                 .orElse("") + ".");
                 file = Optional.of(value);
                 stored.run();

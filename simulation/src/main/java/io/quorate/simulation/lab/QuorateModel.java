@@ -33,9 +33,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The production core with the product's settings, perhaps with one rule made wrong: one partition, three replicas, a spare. */
+/**
+ * The production core with production settings and an optional injected bug: one partition, three replicas and a spare
+ * worker.
+ */
 final class QuorateModel implements Model, Observer {
-    /** The film begins when a leader serves and the controller has got to know the heartbeats. */
+    /** Recording starts once a leader is serving and the failure detector has learned the heartbeat interval. */
     private static final long WARM_UP_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
     private static final SimulatedCluster.Topology SHAPE = new SimulatedCluster.Topology(4, 1, 1, 3, 2);
@@ -104,7 +107,7 @@ final class QuorateModel implements Model, Observer {
                 worker.fullDisk(false);
                 worker.slowDisk(0);
             }
-            default -> throw new IllegalArgumentException(kind + " is not done to a worker");
+            default -> throw new IllegalArgumentException(kind + " does not apply to a worker");
         }
     }
 
@@ -129,7 +132,7 @@ final class QuorateModel implements Model, Observer {
                     .explain(
                             worker.id,
                             "Register",
-                            worker.id + " is told that its disk is an old copy, and sets it aside.");
+                            worker.id + " learns that its disk is stale, and quarantines the data.");
         }
     }
 
@@ -152,7 +155,7 @@ final class QuorateModel implements Model, Observer {
         request(worker, request, response -> answer.accept(result(response)));
     }
 
-    /** Revisions are left out, so that the checker judges by what a person sees, as it does for the prototype. */
+    /** Omits revisions, so that the checker uses only what the user sees, as it does for the prototype. */
     private static Result result(ClientReply answer) {
         return switch (answer) {
             case ClientReply.Written(Outcome.Applied done) ->
@@ -168,7 +171,7 @@ final class QuorateModel implements Model, Observer {
         };
     }
 
-    /** Asks again after each answer, and turns to the next worker if this one has none. */
+    /** Polls again after each response, and switches to the next worker on a timeout. */
     @Override
     public void watch(String worker) {
         long requestId = lastRequestId + 1;
@@ -206,7 +209,7 @@ final class QuorateModel implements Model, Observer {
                         worker,
                         Recording.CLIENT,
                         "watch: " + pair,
-                        () -> links.recording().watched("The watch shows " + pair + "."));
+                        () -> links.recording().watched("The watch reports " + pair + "."));
             }
         }
     }

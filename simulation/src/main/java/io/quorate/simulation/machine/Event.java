@@ -6,10 +6,10 @@ import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Message;
 import java.util.Optional;
 
-/** Something that happens in a run, for whoever listens to its {@link Timeline}. Listening changes nothing. */
+/** An event of a run, published to the listener of its {@link Timeline}. Listening does not affect the run. */
 public sealed interface Event {
 
-    /** Its line in a trace, unless it has none. */
+    /** Returns the event's trace line, if it has one. */
     default Optional<String> line() {
         return switch (this) {
             case Arrived(Sent sent) -> Optional.of(sent.from() + " > " + sent.to() + "  " + sent.message());
@@ -23,7 +23,7 @@ public sealed interface Event {
                         .formatted(
                                 struck.number(),
                                 struck.kind(),
-                                struck.worker().map(id -> " of " + id).orElse("")));
+                                struck.worker().map(id -> " on " + id).orElse("")));
             case ControllerLogged said ->
                 Optional.of(
                         "controller " + said.controller() + ": " + said.note().line());
@@ -31,33 +31,28 @@ public sealed interface Event {
         };
     }
 
-    /** A message sets out, and will be under way for so long. */
+    /** A message is sent, and will be in flight for {@code nanos}. */
     record Sent(String from, String to, Message message, long nanos) implements Event {}
 
-    /** A message sets out on a link that is cut, or that loses it. */
+    /** A message is lost because its link is cut or lossy. */
     record Blocked(String from, String to, Message message) implements Event {}
 
-    /** A message reaches its process. */
     record Arrived(Sent sent) implements Event {}
 
-    /** A message finds its process gone, or its link was cut meanwhile. */
+    /** A message is dropped on arrival, because its receiver stopped or its link was cut. */
     record Dropped(Sent sent) implements Event {}
 
-    /** A worker sends a heartbeat. */
     record HeartbeatSent(String worker, String controller) implements Event {}
 
-    /** A worker gets a client's request. */
     record RequestReceived(long requestId, String worker, ClientRequest request) implements Event {}
 
-    /** A worker answers a client. */
     record ResponseSent(long requestId, ClientReply answer) implements Event {}
 
-    /** A planned fault strikes a worker, or the whole cluster. */
+    /** A planned fault is injected into a worker, or into the whole cluster. */
     record FaultInjected(int number, String kind, Optional<String> worker) implements Event {}
 
-    /** A controller writes a line to its log. */
     record ControllerLogged(String controller, ControllerEffect.Log note) implements Event {}
 
-    /** A step is over: nothing is half done, so the cluster can be looked at. */
+    /** A simulation step is complete, so the cluster can be inspected. */
     record StepCompleted() implements Event {}
 }

@@ -2,9 +2,9 @@ package io.quorate.simulation.machine;
 
 import io.quorate.core.cluster.Now;
 
-/** A machine's two clocks: the monotonic one goes a little fast or slow, the wall clock may jump. */
+/** A machine's clocks: the monotonic clock drifts, and the wall clock can jump. */
 public final class SimulatedClock {
-    /** The most by which a monotonic clock is fast or slow, in millionths; what the lease is made for. */
+    /** The maximum drift of a monotonic clock that leases tolerate, in parts per million. */
     public static final long MAX_DRIFT_PPM = 10_000;
 
     private final Timeline time;
@@ -26,13 +26,13 @@ public final class SimulatedClock {
         return originLocalNanos + elapsed + elapsed / 1_000 * ppm / 1_000;
     }
 
-    /** How long until the monotonic clock shows that, at least 1 ns. */
+    /** Returns the true time until the monotonic clock reaches the value, at least 1 ns. */
     public long until(long localNanos) {
         long left = localNanos - nanos();
         return left <= 0 ? 1 : (long) (left / (1 + ppm / 1e6)) + 1;
     }
 
-    /** From now on the monotonic clock gains so many millionths, or loses them. */
+    /** Sets the drift of the monotonic clock; negative values make it slow. */
     public void drift(long millionths) {
         long local = nanos();
         originNanos = time.nanos();
@@ -40,7 +40,7 @@ public final class SimulatedClock {
         ppm = millionths;
     }
 
-    /** The wall clock is so far from the true time now. */
+    /** Sets the offset of the wall clock from the true time. */
     public void wallOffset(long millis) {
         wallOffsetMillis = millis;
         time.recordClockStep();

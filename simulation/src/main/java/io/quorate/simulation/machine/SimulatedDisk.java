@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** A worker's disk: a log and a store, each of which loses at a crash what was not synced. */
+/** A worker's disk, with a log and a store. Both lose unsynced data in a crash. */
 public final class SimulatedDisk {
     private static final int MAX_DAMAGE = 5;
 
@@ -54,7 +54,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /** Whether the record is an entry that is in the log already. */
+    /** Whether the record is an entry that is already in the log. */
     public boolean holdsEntryOf(LogRecord record) {
         return record instanceof LogRecord.EntryWritten(int partition, Entry entry)
                 && written.getOrDefault(partition, LogPosition.START).compareTo(entry.position()) >= 0
@@ -84,7 +84,7 @@ public final class SimulatedDisk {
         log.removeIf(logged -> logged.sequence() < belowSequence);
     }
 
-    /** Loses what was not synced in a crash, except for a prefix of the log. */
+    /** Discards unsynced data, except for the log records up to {@code survivingSequence}. */
     public void crash(long survivingSequence) {
         long kept = Math.max(durableSequence, Math.min(survivingSequence, lastSequence));
         log.removeIf(logged -> logged.sequence() > kept);
@@ -93,7 +93,7 @@ public final class SimulatedDisk {
         stored = copy(synced);
     }
 
-    /** What is on it for good, as a disk of its own. */
+    /** Returns a new disk with only the synced data. */
     public SimulatedDisk durableCopy() {
         SimulatedDisk copy = new SimulatedDisk();
         log.stream().filter(logged -> logged.sequence() <= durableSequence).forEach(copy.log::add);
@@ -106,8 +106,8 @@ public final class SimulatedDisk {
     }
 
     /**
-     * Records before the last block are lost; answers whether there were any. Blocks after them show that they were
-     * there, so that whoever reads the log notices.
+     * Removes some records before the last block, and returns whether there were any. Later blocks prove that they
+     * existed, so recovery can detect the loss.
      */
     public boolean damage(RandomGenerator random) {
         List<Logged> older = log.stream()
@@ -122,7 +122,7 @@ public final class SimulatedDisk {
         return true;
     }
 
-    /** Some neighbouring records of a partition do not read back from now on. */
+    /** Makes some adjacent records of a partition unreadable. */
     public void damageStore(RandomGenerator random) {
         List<Integer> partitions = stored.keySet().stream()
                 .filter(partition -> !content(partition).isEmpty())
@@ -136,7 +136,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /** The partitions of which something does not read back. */
+    /** Returns the partitions with unreadable records. */
     public Set<Integer> damaged() {
         return unreadable.keySet();
     }
@@ -145,7 +145,7 @@ public final class SimulatedDisk {
         return !unreadable.getOrDefault(partition, Set.of()).contains(new StateKey(space, key));
     }
 
-    /** What a start finds, records that do not pass left out. */
+    /** Recovers as a startup would, reading only the log records that match the filter. */
     public Recovery recover(Predicate<LogRecord> filter) {
         Recovery recovery = new Recovery();
         stored.values().forEach(replica -> recovery.stored(replica.meta()));
@@ -202,7 +202,7 @@ public final class SimulatedDisk {
                 : Optional.ofNullable(replica.records().get(new StateKey(space, key)));
     }
 
-    /** Records of clients' keys, ascending, of keys not less than {@code from}. */
+    /** Returns the records of client keys from {@code from} on, in ascending order. */
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
         Stored replica = stored.get(partition);
         return replica == null
@@ -214,7 +214,7 @@ public final class SimulatedDisk {
                         .toList();
     }
 
-    /** What has expired by then, that which expired first first. */
+    /** Returns the records that have expired at the log time, earliest first. */
     public Expiries expired(int partition, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()

@@ -8,16 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The links between processes: each message may be late, lost or overtaken, and all but clients' requests repeated: a
- * link never repeats, and what replication sends again it sends by itself.
+ * The links between nodes. A message can be delayed, lost or reordered. It can also be duplicated, which models
+ * retransmission by the sender; forwarded client requests and their replies are never retransmitted.
  */
 public final class SimulatedNetwork {
-    /** A process that takes messages. */
     public interface Receiver {
         void receive(String from, Message message);
     }
 
-    /** No message is quicker. */
     public static final long MIN_DELAY_MICROS = 50;
 
     private final Timeline time;
@@ -47,7 +45,7 @@ public final class SimulatedNetwork {
         receivers.remove(process);
     }
 
-    /** Drops everything that one process sends to the other. */
+    /** Drops all messages in one direction. */
     public void cut(String from, String to) {
         cut.add(from + ">" + to);
     }
@@ -56,7 +54,7 @@ public final class SimulatedNetwork {
         cut.remove(from + ">" + to);
     }
 
-    /** Messages between the two, in both directions, take up to so long; 0 for as long as others. */
+    /** Sets the maximum delay between two nodes, in both directions; 0 restores the default. */
     public void slow(String one, String other, long micros) {
         slow.put(one + ">" + other, micros);
         slow.put(other + ">" + one, micros);
@@ -66,7 +64,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Every message from one to the other takes that much longer, heartbeats too. */
+    /** Adds a fixed delay in one direction, including to heartbeats. */
     public void lag(String from, String to, long micros) {
         lags.put(from + ">" + to, micros);
     }
@@ -75,12 +73,12 @@ public final class SimulatedNetwork {
         return lags.isEmpty() ? 0 : lags.getOrDefault(from + ">" + to, 0L);
     }
 
-    /** The links that are cut, each as {@code from>to}. */
+    /** Returns the cut links, each as {@code from>to}. */
     public List<String> cuts() {
         return List.copyOf(cut);
     }
 
-    /** The links on which a message may take longer than that, each as {@code from>to}. */
+    /** Returns the links whose delay can exceed the limit, each as {@code from>to}. */
     public List<String> slowerThan(long micros) {
         List<String> links = new ArrayList<>();
         for (Map<String, Long> delays : List.of(slow, lags)) {

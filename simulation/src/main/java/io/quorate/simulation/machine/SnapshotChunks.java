@@ -5,7 +5,7 @@ import io.quorate.api.Record;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Names for the pieces of snapshots, so that messages can carry them without an encoding. */
+/** Stores snapshot chunks under short names, so that messages can carry them without encoding. */
 public final class SnapshotChunks {
     private final Map<Bytes, Map<StateKey, Record>> byName = new TreeMap<>();
 

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import java.util.Comparator;
 
-/** A key of one of the spaces of a partition's state. */
+/** A key in one of the key spaces of a partition's state. */
 public record StateKey(Space space, Bytes key) implements Comparable<StateKey> {
     private static final Comparator<StateKey> ORDER =
             Comparator.<StateKey>comparingInt(place -> place.space().code()).thenComparing(StateKey::key);

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Virtual time and the queue of what happens in it; steps of one moment happen in the order of their making. */
+/** Virtual time and its queue of scheduled steps. Steps with the same time run in scheduling order. */
 public final class Timeline {
     private record Step(long nanos, long number, Runnable action) implements Comparable<Step> {
         @Override
@@ -58,22 +58,20 @@ public final class Timeline {
         return lastClockStepNanos;
     }
 
-    /** How many steps were taken. */
     public long executedSteps() {
         return executedSteps;
     }
 
-    /** What happened when, as one number: two runs that have the same did the same. */
+    /** Returns a hash of the times and order of all steps. Identical runs have the same hash. */
     public long traceHash() {
         return hash;
     }
 
-    /** From now on somebody hears what happens. */
+    /** Sets the only event listener. */
     public void listen(Consumer<Event> events) {
         listener = events;
     }
 
-    /** Says what happens, to whoever listens. */
     public void publish(Event event) {
         listener.accept(event);
     }
@@ -82,7 +80,7 @@ public final class Timeline {
         steps.add(new Step(nowNanos + Math.max(nanos, 1), scheduled++, action));
     }
 
-    /** After a random time between the two, in microseconds. */
+    /** Schedules the action after a random delay in the given range. */
     public void within(long fromMicros, long toMicros, Runnable action) {
         after(random.nextLong(fromMicros, toMicros + 1) * 1_000, action);
     }
@@ -91,7 +89,7 @@ public final class Timeline {
         return random.nextDouble() < probability;
     }
 
-    /** Lets everything happen up to a moment. */
+    /** Runs all steps up to the given time. */
     public void runUntil(long nanos) {
         while (!steps.isEmpty() && steps.peek().nanos() <= nanos) {
             Step step = steps.remove();

@@ -1,6 +1,6 @@
 package io.quorate.simulation.machine;
 
-/** Something happened that must never happen. */
+/** Thrown when an invariant is violated. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,6 @@ public final class Violation extends RuntimeException {
         this.invariant = invariant;
     }
 
-    /** The promise that was broken. */
     public Invariant invariant() {
         return invariant;
     }

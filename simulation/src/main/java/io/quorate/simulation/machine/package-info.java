@@ -1,6 +1,6 @@
 /**
- * The simulated machine: {@link io.quorate.simulation.machine.Timeline} keeps virtual time and the queue of what happens
- * in it, and clocks, disks and the network fail in the ways that real ones do.
+ * Simulated hardware. {@link io.quorate.simulation.machine.Timeline} provides virtual time and schedules steps. Clocks,
+ * disks and the network fail as real ones do.
  */
 @NullMarked
 package io.quorate.simulation.machine;

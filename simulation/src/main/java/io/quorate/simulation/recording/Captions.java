@@ -21,7 +21,7 @@ import io.quorate.simulation.history.Result;
 import io.quorate.simulation.recording.Recording.Answer;
 import java.util.Optional;
 
-/** The few words that stand on an entry, a message or a call. */
+/** Short labels for log entries, messages and calls. */
 public final class Captions {
     private static final int MAX_VALUE = 8;
 
@@ -31,7 +31,7 @@ public final class Captions {
         return entry.changes().stream()
                 .map(change -> switch (change) {
                     case Change.Put put -> pair(put.key(), put.record().value());
-                    case Change.Delete delete -> "no " + delete.key();
+                    case Change.Delete delete -> "del " + delete.key();
                     case Change.Barrier _ -> "barrier";
                     case Change.Clear _ -> "clear";
                     case Change.Expire _,
@@ -42,7 +42,7 @@ public final class Captions {
                 })
                 .filter(text -> !text.isEmpty())
                 .reduce((_, later) -> later)
-                .orElse("upkeep");
+                .orElse("internal");
     }
 
     private static String pair(Bytes key, Value value) {
@@ -53,7 +53,10 @@ public final class Captions {
         return value.bytes().length() > MAX_VALUE ? "…" : value.bytes().toString();
     }
 
-    /** The label of a message, empty for mere upkeep; none if the message names only other partitions. */
+    /**
+     * Returns the label of a message: an empty string for routine traffic, and nothing if it concerns only other
+     * partitions.
+     */
     static Optional<String> message(Message message, int partition) {
         return switch (message) {
             case Message.ReplicationRequests all ->
@@ -102,8 +105,8 @@ public final class Captions {
     private static String reply(Replication.Reply reply) {
         return switch (reply) {
             case Replication.Appended appended -> "ack #" + appended.index();
-            case Replication.Mismatch _ -> "I lack entries";
-            case Replication.Deposed deposed -> "no: term " + deposed.term();
+            case Replication.Mismatch _ -> "log mismatch";
+            case Replication.Deposed deposed -> "rejected: term " + deposed.term();
             case Replication.LeaseGranted _ -> "granted";
             case Replication.NoReplica _,
                     Replication.Traced _,
@@ -118,19 +121,19 @@ public final class Captions {
             case Directive.Lead lead -> "lead term " + lead.term();
             case Directive.Create _ -> "create replica";
             case Directive.Drop _ -> "drop replica";
-            case Directive.SetLearners _ -> "feed learner";
+            case Directive.SetLearners _ -> "add learner";
         };
     }
 
     private static String report(DirectiveReply answer) {
         return switch (answer) {
             case DirectiveReply.Fenced fenced -> "log ends at #" + fenced.last().index();
-            case DirectiveReply.TermTooOld old -> "no: term " + old.term();
+            case DirectiveReply.TermTooOld old -> "rejected: term " + old.term();
             case DirectiveReply.LeaseReleased _, DirectiveReply.NotHeld _ -> "";
         };
     }
 
-    /** Empty for a watch, which asks again and again. */
+    /** Returns an empty string for a watch, which polls continuously. */
     static String call(ClientRequest request) {
         if (request instanceof ClientRequest.Write(WriteRequest write)) {
             return switch (write.command()) {
@@ -148,17 +151,17 @@ public final class Captions {
             case ClientReply.Written(Outcome.Unknown _) -> Answer.UNKNOWN;
             case ClientReply.Read(ReadOutcome.Found found) ->
                 Answer.done("value " + text(found.record().value()));
-            case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("nothing");
+            case ClientReply.Read(ReadOutcome.Missing _) -> Answer.done("not found");
             case ClientReply.Watched _ -> Answer.done("");
             case ClientReply.Written _, ClientReply.Read _, ClientReply.Scanned _ -> Answer.REFUSED;
         };
     }
 
-    /** What a client was told about that key. */
+    /** Returns the label of a call's result. */
     public static Answer answer(String key, Result result) {
         return switch (result) {
             case Result.ReadValue read ->
-                Answer.done(read.value().map(value -> key + "=" + value).orElse("nothing"));
+                Answer.done(read.value().map(value -> key + "=" + value).orElse("not found"));
             case Result.Applied applied ->
                 Answer.done(applied.total().map(total -> key + "=" + total).orElse("ok"));
             case Result.ConditionFailed _, Result.NotApplied _ -> Answer.REFUSED;

@@ -14,24 +14,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The verdict on a film, for every moment of it.
+ * The result of checking a recording, usable at any point of its playback.
  *
- * @param order of calls that explains every answer before the breach; each beginning of it explains the answers in it
- * @param undecided whether the checker gave up its search
+ * @param order a linearization of the calls before the violation; each prefix is valid too
+ * @param undecided whether the checker reached its step limit
  */
 public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> breach) {
     private static final LinearizabilityChecker CHECKER = new LinearizabilityChecker(200_000);
     private static final int WRITES_SHOWN = 2;
 
     /**
-     * The first thing that went wrong.
+     * The first violation.
      *
-     * @param before the last calls that still fit into an order
+     * @param before the last calls of the valid prefix
      * @param stuck the calls that cannot follow them
      */
     public record Breach(double at, String words, List<Long> before, List<Long> stuck) {}
 
-    /** Judges the calls on one key, whose times are nanoseconds of the film. */
+    /** Checks the calls on one key. Their times are nanoseconds since the start of the recording. */
     public static CheckResult of(List<Operation> calls) {
         return switch (CHECKER.check(new History(calls))) {
             case Verdict.Linearizable _ ->
@@ -50,7 +50,7 @@ public record CheckResult(List<Long> order, boolean undecided, Optional<Breach> 
                 new LinkedHashSet<>(writes.subList(Math.max(0, writes.size() - WRITES_SHOWN), writes.size()));
         not.prefix().reversed().stream().findFirst().ifPresent(before::add);
         Operation wrong = not.stuck().getFirst();
-        // What the wrong answer contradicts: the last write, or if its fate is unknown, the read that saw it.
+        // Name what the response contradicts: the last write or, if its outcome is unknown, the read that saw it.
         String words = Stream.concat(
                         writes.reversed().stream().limit(1),
                         not.prefix().reversed().stream().limit(1))

@@ -3,13 +3,13 @@ package io.quorate.simulation.recording;
 import java.util.List;
 
 /**
- * What the controller thinks at one moment, and how the links stand.
+ * The controller's view of the cluster and the state of the links at one moment.
  *
- * @param leader of the term; empty while there is none
- * @param suspected workers that are probably gone
- * @param down workers that have been silent for so long that they are replaced
+ * @param leader of the term; empty during an election
+ * @param suspected workers that have probably failed
+ * @param down workers that missed heartbeats for long enough to be replaced
  * @param cut links, each as {@code from>to}
- * @param slow likewise
+ * @param slow links, in the same form
  */
 public record ClusterScene(
         boolean active,
@@ -21,6 +21,6 @@ public record ClusterScene(
         List<String> down,
         List<String> cut,
         List<String> slow) {
-    /** A link is shown as slow if a message may take longer. */
+    /** A link is shown as slow if its delay can exceed this. */
     public static final long SLOW_MICROS = 20_000;
 }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says what a change means and which rule is at work. It tells only what was seen, so it stays true under a wrong rule. */
+/**
+ * Describes each state change and names the protocol rule behind it. It reports only what was observed, so the text
+ * stays true with an injected bug.
+ */
 final class Narrator {
     private final RecordingBuilder recording;
 
@@ -30,7 +33,7 @@ final class Narrator {
 
     private void role(String worker, ReplicaView was, ReplicaView now) {
         if (now.holdsBack() && !was.holdsBack()) {
-            say(worker, "Lease", "keeps the fence waiting: a lease that it granted may still hold.");
+            say(worker, "Lease", "delays its reply to the fence, because a lease that it granted may still be valid.");
         }
         if (now.role() == was.role()) {
             return;
@@ -38,7 +41,11 @@ final class Narrator {
         switch (now.role()) {
             case ELECTED -> say(worker, "Establish", "leads term " + now.term() + ". Its first entry is a barrier.");
             case LEADER -> say(worker, "Establish", "serves clients in term " + now.term() + ".");
-            case LEARNER -> say(worker, "Learn", "becomes a learner: it gets a copy, but does not count yet.");
+            case LEARNER ->
+                say(
+                        worker,
+                        "Learn",
+                        "becomes a learner: it receives the data, but does not count towards the quorum yet.");
             case SPARE -> {
                 if (!recording.cluster().members().contains(worker)) {
                     say(worker, "Drop", "drops its replica, which is no longer needed.");
@@ -46,7 +53,7 @@ final class Narrator {
             }
             case FOLLOWER, REPLICA -> {
                 if (was.leads()) {
-                    say(worker, "Fence", "hears of a newer term and stops leading.");
+                    say(worker, "Fence", "learns of a newer term and steps down.");
                 }
             }
         }
@@ -55,7 +62,7 @@ final class Narrator {
     private void log(String worker, ReplicaView was, ReplicaView now) {
         for (EntryView old : was.log()) {
             if (now.log().stream().anyMatch(slot -> slot.index() == old.index() && slot.term() != old.term())) {
-                say(worker, "Accept", "drops " + name(old) + ": its leader has another entry there.");
+                say(worker, "Accept", "discards " + name(old) + ", which conflicts with the leader's log.");
             }
         }
         EntryView last = now.log().getLast();
@@ -71,7 +78,7 @@ final class Narrator {
             say(
                     worker,
                     "Commit",
-                    "commits %s: %d of %d have acknowledged it."
+                    "commits %s: %d of %d replicas have acknowledged it."
                             .formatted(
                                     name(last),
                                     now.acks(),
@@ -87,13 +94,13 @@ final class Narrator {
         return "#" + slot.index() + " (" + slot.text() + ")";
     }
 
-    /** @param reason for the present term, in words that follow a colon; empty if it is not known */
+    /** @param reason why the current term started, as a clause; empty if unknown */
     void changed(ClusterScene was, ClusterScene now, String reason) {
         added(was.suspected(), now.suspected())
-                .forEach(worker -> sayOfController("", "suspects that " + worker + " is gone."));
+                .forEach(worker -> sayOfController("", "suspects that " + worker + " has failed."));
         added(was.down(), now.down())
-                .forEach(worker ->
-                        sayOfController("", "has not heard from " + worker + " for over 6 s, and calls it down."));
+                .forEach(worker -> sayOfController(
+                        "", "has had no heartbeat from " + worker + " for over 6 s and marks it down."));
         if (now.term() > was.term()) {
             sayOfController(
                     "Fence",
@@ -103,7 +110,7 @@ final class Narrator {
         if (!now.leader().isEmpty() && was.leader().isEmpty()) {
             sayOfController(
                     "Elect",
-                    "elects %s for term %d: of those who answered, nobody's log is ahead."
+                    "elects %s for term %d: no replica that replied has a more recent log."
                             .formatted(now.leader(), now.term()));
         }
     }
@@ -112,28 +119,28 @@ final class Narrator {
         return now.stream().filter(each -> !was.contains(each));
     }
 
-    /** A worker sends a message about the partition. */
     void sent(String worker, String to, Message message) {
         switch (message) {
             case Message.Forward _ ->
-                say(worker, "", "passes the call on to " + to + ", which its map names as the leader.");
+                say(worker, "", "forwards the call to " + to + ", the leader according to its partition map.");
             case Message.ReplicationRequests all
             when all.requests().getFirst() instanceof Replication.LeaseRequest ->
                 say(
                         worker,
                         "Read",
                         hasLease(worker)
-                                ? "asks to renew its lease."
-                                : "asks the others for a lease, to be sure that it still leads.");
+                                ? "requests a renewal of its lease."
+                                : "requests a lease from the followers, to confirm that it is still the" + " leader.");
             case Message.ReplicationReplies all
             when all.replies().getFirst() instanceof Replication.LeaseGranted ->
-                say(worker, "Lease", "grants a lease: it will help nobody else to lead for 0.6 s.");
+                say(worker, "Lease", "grants a lease: it will not help to elect another leader for 0.6 s.");
             case Message.ReplicationReplies all
             when all.replies().getFirst() instanceof Replication.Deposed deposed ->
                 say(
                         worker,
                         "Accept",
-                        "is in term " + deposed.term() + " and refuses what " + to + " sent in an older one.");
+                        "is in term " + deposed.term() + " and rejects a message that " + to
+                                + " sent in an older term.");
             case Message.DirectiveReplies all
             when all.replies().getFirst() instanceof DirectiveReply.Fenced fenced ->
                 say(
@@ -145,7 +152,6 @@ final class Narrator {
         }
     }
 
-    /** A worker gets a request about the partition. */
     void received(String worker, ClientRequest request) {
         if (request instanceof ClientRequest.Read
                 && hasLease(worker)
@@ -154,8 +160,8 @@ final class Narrator {
                     worker,
                     "Read",
                     recording.worker(worker).copy().leaseUntil() == Recording.NEVER
-                            ? "reads without asking whether it still leads."
-                            : "trusts its lease, and reads without waiting for anybody.");
+                            ? "serves the read without confirming that it is still the leader."
+                            : "holds a lease, so it serves the read without contacting the followers.");
         }
     }
 

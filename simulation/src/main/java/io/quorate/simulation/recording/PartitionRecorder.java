@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Listens to a simulated cluster, and puts on a reel what happens to one of its partitions. It changes nothing. */
+/** Listens to a simulated cluster and records the activity of one partition, without affecting the run. */
 public final class PartitionRecorder implements Consumer<Event> {
-    /** How long a message is shown, besides the lag of its link, if the run draws no time for it. */
+    /** The displayed flight time, in addition to the link's latency, of a message that has no delay of its own. */
     private static final long NOMINAL_MICROS = 1_000;
 
     private final SimulatedCluster cluster;
@@ -27,10 +27,13 @@ public final class PartitionRecorder implements Consumer<Event> {
     private final SceneReader scenes;
     private final Narrator narrator;
     private final IdentityHashMap<Event.Sent, Integer> inFlight = new IdentityHashMap<>();
-    /** A reply does not name its partition: it is known by the worker and ticket of its request, which may be forwarded and answered more than once. */
+    /**
+     * A reply does not name its partition, so it is matched by the worker and ID of its request. A request may be
+     * forwarded, and get a reply, more than once.
+     */
     private final Set<String> forwarded = new HashSet<>();
 
-    /** @param key whose value is shown */
+    /** @param key the key whose value is shown */
     public PartitionRecorder(SimulatedCluster cluster, int partition, Optional<Bytes> key, RecordingBuilder recording) {
         this.cluster = cluster;
         this.partition = partition;
@@ -74,7 +77,7 @@ public final class PartitionRecorder implements Consumer<Event> {
         return request.partition(new Partitioning(cluster.topology().partitions())) == partition;
     }
 
-    /** Takes a picture; only what has changed is kept. */
+    /** Captures the current state, storing only the scenes that changed. */
     public void capture() {
         ClusterScene clusterScene = scenes.ofCluster();
         recording.capture(clusterScene).ifPresent(before -> narrator.changed(before, clusterScene, scenes.reason()));

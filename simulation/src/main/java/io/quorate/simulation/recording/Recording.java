@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that can be seen of a run. Times are milliseconds from its beginning, and lists are in their order.
+ * The recording of a run. It is sent to the lab's page as JSON, so component and constant names are fixed. Times are
+ * milliseconds since the start, and lists are sorted by time.
  *
- * @param trace the hash of the run: two that have the same did the same
- * @param halted why it ends early; empty if it does not
+ * @param trace the trace hash, equal for identical runs
+ * @param halted why the run ended early; empty if it did not
  */
 public record Recording(
         double end,
@@ -20,26 +21,26 @@ public record Recording(
         List<Remark> remarks,
         CheckResult verdict) {
 
-    /** All clients are one figure. */
+    /** All clients are drawn as one node. */
     public static final String CLIENT = "client";
 
-    /** So are all controllers. */
+    /** All controllers are drawn as one node. */
     public static final String CONTROLLER = "c1";
 
-    /** Later than any film ends. */
+    /** A time after the end of any recording. */
     public static final double NEVER = 1e9;
 
-    /** What is seen from this moment until the next frame. */
+    /** The scene from this time until the next frame. */
     public record Frame<T>(double at, T scene) {}
 
     /**
-     * A message on its way.
+     * A message in flight.
      *
-     * @param routine whether it is a heartbeat, a repetition or the like, for which a player need not slow down
+     * @param routine whether it is a heartbeat, a retransmission or similar, for which playback need not slow down
      */
     public record Flight(
             double at, double until, String from, String to, String label, boolean routine, Delivery fate) {
-        /** A blocked message stops at the cut; a missed one gets to where nobody takes it. */
+        /** A blocked message stops at the cut. A missed message is dropped on arrival. */
         public enum Delivery {
             ARRIVES,
             BLOCKED,
@@ -47,15 +48,14 @@ public record Recording(
         }
     }
 
-    /** A call as its client saw it; it is known by its place in the list. */
+    /** A call as the client saw it, identified by its index in the list. */
     public record ClientCall(double at, double until, String worker, String text, Answer answer) {}
 
-    /** What a client was told. */
+    /** The response to a call. */
     public record Answer(Kind kind, String text) {
         public static final Answer UNKNOWN = new Answer(Kind.UNKNOWN, "unknown");
-        public static final Answer REFUSED = new Answer(Kind.REFUSED, "refused");
+        public static final Answer REFUSED = new Answer(Kind.REFUSED, "rejected");
 
-        /** The three things that an answer can say. */
         public enum Kind {
             DONE,
             REFUSED,
@@ -68,13 +68,12 @@ public record Recording(
     }
 
     /**
-     * A sentence about a moment.
+     * A line of commentary.
      *
-     * @param who it is about
-     * @param rule the name of the rule at work, as docs/protocol.md has it in bold; empty for none
+     * @param who the node that it describes
+     * @param rule the protocol rule that applies, by its bold name in docs/protocol.md; empty for none
      */
     public record Remark(double at, Topic topic, String who, String text, String rule) {
-        /** Whether something is done to the cluster, by it, or is shown to a watch. */
         public enum Topic {
             FAULT,
             STEP,

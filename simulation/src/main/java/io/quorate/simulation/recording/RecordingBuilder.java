@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A film while it is made: it takes what is seen now, and keeps what is new. */
+/** Builds a {@link Recording} during a run, storing only what has changed. */
 public final class RecordingBuilder {
-    /** No film is longer. */
+    /** The maximum length of a recording. */
     public static final int MAX_MILLIS = 600_000;
 
-    /** Nor has it many more frames, flights and remarks. */
+    /** The approximate maximum number of frames, messages and remarks. */
     public static final int MAX_EVENTS = 200_000;
 
     private final Timeline time;
@@ -29,12 +29,12 @@ public final class RecordingBuilder {
     private final List<Flight> flights = new ArrayList<>();
     private final List<ClientCall> calls = new ArrayList<>();
     private final List<Remark> remarks = new ArrayList<>();
-    /** What was sent or said since the last call or fault; the same again is no news. */
+    /** The messages and remarks since the last call or fault, used to detect repeats. */
     private final Set<String> seen = new HashSet<>();
 
     private int events;
 
-    /** @param originNanos the moment of the run that is 0 in the film */
+    /** @param originNanos the simulation time at which the recording starts */
     public RecordingBuilder(Timeline time, long originNanos) {
         this.time = time;
         this.originNanos = originNanos;
@@ -56,12 +56,12 @@ public final class RecordingBuilder {
         return events >= MAX_EVENTS;
     }
 
-    /** Returns what was seen before, if this differs from it. */
+    /** Returns the previous scene if this one differs from it. */
     public Optional<WorkerScene> capture(String worker, WorkerScene scene) {
         return capture(workers.computeIfAbsent(worker, _ -> new ArrayList<>()), scene);
     }
 
-    /** Returns what was seen before, if this differs from it. */
+    /** Returns the previous scene if this one differs from it. */
     public Optional<ClusterScene> capture(ClusterScene scene) {
         return capture(cluster, scene);
     }
@@ -77,7 +77,7 @@ public final class RecordingBuilder {
         return before;
     }
 
-    /** What is seen of the worker now. */
+    /** Returns the worker's current scene. */
     public WorkerScene worker(String id) {
         return workers.getOrDefault(id, List.of()).getLast().scene();
     }
@@ -87,16 +87,15 @@ public final class RecordingBuilder {
     }
 
     /**
-     * A message sets out; returns its number.
+     * Records a message and returns its index.
      *
-     * @param label empty for a heartbeat and the like
+     * @param label empty for routine messages such as heartbeats
      */
     public int messageSent(String from, String to, String label, long nanos, Flight.Delivery fate) {
         boolean routine = label.isEmpty() || !seen.add(from + to + label + fate);
         return add(flights, new Flight(now(), after(nanos), from, to, label, routine, fate));
     }
 
-    /** Nobody took that message. */
     public void messageDropped(int flight) {
         Flight was = flights.get(flight);
         flights.set(
@@ -111,7 +110,7 @@ public final class RecordingBuilder {
                         Flight.Delivery.MISSED));
     }
 
-    /** A call begins; returns its number. */
+    /** Records the start of a call and returns its index. */
     public int call(String worker, String text) {
         seen.clear();
         return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Answer.UNKNOWN));
@@ -122,20 +121,20 @@ public final class RecordingBuilder {
         calls.set(call, new ClientCall(was.at(), now(), was.worker(), was.text(), answer));
     }
 
-    /** Says what the cluster does, and by which rule. */
+    /** Adds a remark on a protocol step, unless it is a repeat. */
     public void explain(String who, String rule, String text) {
         if (seen.add(text)) {
             add(remarks, new Remark(now(), Remark.Topic.STEP, who, text, rule));
         }
     }
 
-    /** Says what is done to the cluster. */
+    /** Adds a remark on a fault. */
     public void fault(String who, String text) {
         seen.clear();
         add(remarks, new Remark(now(), Remark.Topic.FAULT, who, text, ""));
     }
 
-    /** Says what a watch is shown. */
+    /** Adds a remark on a watch event. */
     public void watched(String text) {
         add(remarks, new Remark(now(), Remark.Topic.WATCH, Recording.CLIENT, text, ""));
     }
@@ -146,7 +145,7 @@ public final class RecordingBuilder {
         return list.size() - 1;
     }
 
-    /** The film up to now. Nothing may be added afterwards. */
+    /** Returns the recording. Nothing may be added afterwards. */
     public Recording finish(String halted, CheckResult verdict) {
         String why = isFull() ? "The lab shows at most " + MAX_EVENTS + " events of a run." : halted;
         return new Recording(

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads what is seen of one partition off the cores of a simulated cluster. */
+/** Builds the scenes of one partition from the cores of a simulated cluster. */
 final class SceneReader {
     private static final int ENTRIES_SHOWN = 5;
-    /** A lease that lasts longer never ends. */
+    /** A lease that lasts longer than this is treated as infinite. */
     private static final long MAX_LEASE_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    /** A copy as it was read after so many starts, ends and turns. */
+    /** A replica view, valid until the worker starts, stops or runs another iteration. */
     private record Cached(long changes, ReplicaView copy) {}
 
     private final SimulatedCluster cluster;
@@ -52,7 +52,7 @@ final class SceneReader {
                 worker.isUp() ? state : State.DOWN, worker.diskIsFull(), worker.diskIsSlow(), replica(worker));
     }
 
-    /** Most steps leave most workers alone, and reading a log is the greater part of filming. */
+    /** Cached, because most steps affect only one worker and reading logs dominates the cost of recording. */
     private ReplicaView replica(SimulatedWorker worker) {
         long changes = worker.processEpoch() + worker.iterations();
         Cached last = cache.get(worker.id);
@@ -112,7 +112,7 @@ final class SceneReader {
                 : Role.FOLLOWER;
     }
 
-    /** Found by asking the core about the future, so that it is the core's own rule, right or wrong. */
+    /** Finds the expiry by binary search on the core's own lease rule, so that an injected bug is visible. */
     private double leaseUntil(SimulatedWorker worker, ReplicaInspector replica) {
         long holds = worker.now().monotonicNanos();
         long expired = holds + MAX_LEASE_NANOS;
@@ -160,7 +160,7 @@ final class SceneReader {
                 .toList();
     }
 
-    /** Why the last term began, where that is sure to be about this partition. */
+    /** Returns why the last term started, if the reason certainly refers to this partition. */
     String reason() {
         return active().filter(_ -> cluster.topology().partitions() == 1).stream()
                 .flatMap(core -> core.events().reversed().stream())

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/** Films one partition in a run of {@code quorate simulate}, which has its own clients, faults and checks. */
+/** Records one partition in a run of {@code quorate simulate}, which has its own clients, faults and checks. */
 public final class SeedRecorder {
 
     private final int untilMillis;
@@ -31,7 +31,7 @@ public final class SeedRecorder {
         cluster.time.listen(this::onEvent);
     }
 
-    /** The run up to its end, a broken promise or that time, whichever comes first. */
+    /** Records the run until its end, a violation or the given time, whichever comes first. */
     public static Recording of(SeedRun run, int partition, int untilMillis) {
         List<SeedRecorder> recorders = new ArrayList<>();
         SeedRun.Report report =
@@ -51,7 +51,7 @@ public final class SeedRecorder {
             case Event.StepCompleted _
             when recording.isFull() || recording.now() > untilMillis -> {
                 truncated = true;
-                throw new CancellationException("the film is over");
+                throw new CancellationException("the recording is complete");
             }
             default -> {}
         }

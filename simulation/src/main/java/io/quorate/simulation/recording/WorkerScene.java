@@ -2,16 +2,18 @@ package io.quorate.simulation.recording;
 
 import java.util.List;
 
-/** What is seen of a worker at one moment. */
+/** The visible state of a worker at one moment. */
 public record WorkerScene(State state, boolean diskFull, boolean diskSlow, ReplicaView copy) {
-    /** Whether its process runs. */
     public enum State {
         UP,
         PAUSED,
         DOWN
     }
 
-    /** What it takes itself for. An elected worker is a leader whose barrier is not committed. The prototype has only replicas. */
+    /**
+     * The worker's own view of its role. An elected leader has not committed its barrier yet. The prototype has only
+     * replicas.
+     */
     public enum Role {
         SPARE,
         LEARNER,
@@ -22,13 +24,13 @@ public record WorkerScene(State state, boolean diskFull, boolean diskSlow, Repli
     }
 
     /**
-     * Its copy of the partition; while it is down, what is on its disk.
+     * The worker's replica of the partition. While the worker is down, this is the state on its disk.
      *
      * @param log the last entries
-     * @param acks how many disks a leader knows to have its last entry
-     * @param leaseUntil when a leader's lease runs out, or has
-     * @param holdsBack whether it keeps a fence waiting because of a lease that it granted
-     * @param value of the key that is watched, as applied; empty if there is none
+     * @param acks the number of disks that a leader knows to have its last entry
+     * @param leaseUntil when a leader's lease expires, or expired
+     * @param holdsBack whether it delays a fence because of a lease that it granted
+     * @param value the applied value of the displayed key; empty if there is none
      */
     public record ReplicaView(
             Role role, long term, List<EntryView> log, int acks, double leaseUntil, boolean holdsBack, String value) {
@@ -39,6 +41,5 @@ public record WorkerScene(State state, boolean diskFull, boolean diskSlow, Repli
         }
     }
 
-    /** An entry of a log. */
     public record EntryView(long index, long term, String text, boolean onDisk, boolean committed) {}
 }

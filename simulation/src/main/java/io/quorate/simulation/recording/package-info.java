@@ -1,8 +1,8 @@
 /**
- * Records a run for people to watch. A {@link io.quorate.simulation.recording.PartitionRecorder} looks at one partition of a simulated
- * cluster after every step and puts what changed on a {@link io.quorate.simulation.recording.RecordingBuilder}, with sentences that say which
- * rule is at work. The result is a {@link io.quorate.simulation.recording.Recording}: plain values, in which a player looks up any
- * moment without running anything.
+ * Records runs for playback in the lab. A {@link io.quorate.simulation.recording.PartitionRecorder} inspects one
+ * partition after every step and adds the changes, with commentary on the protocol rules, to a {@link
+ * io.quorate.simulation.recording.RecordingBuilder}. The resulting {@link io.quorate.simulation.recording.Recording} is
+ * plain data, so the player can seek to any time without running the simulation.
  */
 @NullMarked
 package io.quorate.simulation.recording;

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tries every order of every choice of unknown writes, then lets each order run on a model of its own that collects
- * which revision each version must have and may not have, and judges them at the end.
+ * A reference checker that tries every order of every subset of the unknown writes. Its independent model collects the
+ * constraints on each version's revision and checks them at the end.
  */
 final class BruteForce {
-    /** One state of the key, deletions included: what is there, and all that was said about its revision. */
+    /** One version of the key, possibly a deletion, with every revision reported for it. */
     private static final class Written {
         final boolean exists;
         final String value;

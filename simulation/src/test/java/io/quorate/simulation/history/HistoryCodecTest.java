@@ -51,26 +51,26 @@ class HistoryCodecTest {
                 "\"v\":1       | \"v\":2              | version 2",
                 "\"v\":1       | \"w\":1              | 'v' is missing",
                 "\"id\":1      | \"id\":\"1\"         | 'id' is not a Long",
-                "\"id\":1      | \"id\":01            | a whole number",
-                "\"id\":1      | \"id\":1.5           | '}' is expected",
-                "\"id\":1      | \"id\":null          | a whole number",
+                "\"id\":1      | \"id\":01            | an integer",
+                "\"id\":1      | \"id\":1.5           | expected '}'",
+                "\"id\":1      | \"id\":null          | an integer",
                 "\"id\":1      | \"id\":9999999999999999999 | too large",
-                "\"id\":1      | \"id\":1,\"id\":2    | stands twice",
-                "\"id\":1      | \"id\":1,\"more\":2  | do not belong here: [more]",
-                "\"id\":1      | \"id\":1,\"value\":\"x\" | do not belong here: [value]",
+                "\"id\":1      | \"id\":1,\"id\":2    | duplicate member",
+                "\"id\":1      | \"id\":1,\"more\":2  | unexpected members: [more]",
+                "\"id\":1      | \"id\":1,\"value\":\"x\" | unexpected members: [value]",
                 "\"call\":\"read\" | \"call\":\"look\"    | unknown call 'look'",
-                "\"call\":\"read\" | \"call\":\"delete\"  | is no answer to",
+                "\"call\":\"read\" | \"call\":\"delete\"  | is not a valid result of",
                 "\"result\":\"read\" | \"result\":\"seen\" | unknown result 'seen'",
-                "\"result\":\"read\" | \"result\":\"read\",\"found\":\"x\",\"revision\":\"1\" | is no revision",
+                "\"result\":\"read\" | \"result\":\"read\",\"found\":\"x\",\"revision\":\"1\" | is not a revision",
                 "\"start\":0   | \"start\":2          | ends before it starts",
-                "\"end\":1,    | \"x\":{},            | a whole number",
-                "\"client\":\"a\" | \"client\":\"\\x\" | an unknown escape",
+                "\"end\":1,    | \"x\":{},            | an integer",
+                "\"client\":\"a\" | \"client\":\"\\x\" | unknown escape",
                 "\"client\":\"a\" | \"client\":\"\\u12\" | four hexadecimal digits",
-                "\"read\"}     | \"read\"} {}         | something follows",
-                "\"read\"}     | \"read               | a text has no end",
+                "\"read\"}     | \"read\"} {}         | unexpected text after",
+                "\"read\"}     | \"read               | unterminated string",
             })
-    void aMalformedLineIsRejectedWithItsNumber(String there, String instead, String message) {
-        String bad = GOOD.replace(there, instead);
+    void aMalformedLineIsRejectedWithItsNumber(String original, String replacement, String message) {
+        String bad = GOOD.replace(original, replacement);
         assertThatThrownBy(() -> HistoryCodec.read(Reader.of("\n" + bad)))
                 .isInstanceOf(MalformedHistoryException.class)
                 .hasMessageStartingWith("line 2: ")

@@ -84,7 +84,9 @@ class LinearizabilityCheckerTest {
         return new Operation(id, "r", "k", new Call.Read(), start, start + 1, result);
     }
 
-    /** What clients of a register see that call at once, each operation taking effect in the middle of its call. */
+    /**
+     * Generates a history of concurrent clients of a register, in which each operation takes effect during its call.
+     */
     private static List<Operation> run(int clients, int calls, int unknowns) {
         SplittableRandom random = new SplittableRandom(7);
         List<Operation> operations = new ArrayList<>();

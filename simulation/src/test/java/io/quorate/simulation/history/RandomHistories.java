@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Tiny histories of one key with answers drawn from a few, so that about as many are good as bad. */
+/** Generates tiny single-key histories from a few possible results, so that about half are linearizable. */
 final class RandomHistories {
     private final SplittableRandom random;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each lesson shows what its texts say, whatever the seed. */
+/** Checks that each lesson behaves as its text says, for several seeds. */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 11})
 class LessonTest {
@@ -21,7 +21,7 @@ class LessonTest {
         this.seed = seed;
     }
 
-    /** One side of a lesson; its stops count from 1, as on the page. */
+    /** One side of a lesson. Stops are numbered from 1, as on the page. */
     private record Side(Recording film, List<Stop> stops) {
         List<WorkerScene.ReplicaView> at(int stop) {
             return film.workers().values().stream()
@@ -68,7 +68,7 @@ class LessonTest {
         assertThat(played.quorate().answers()).matches(ofQuorate);
         assertThat(played.beside().answers()).matches(ofBeside);
         assertThat(played.quorate().film().halted()).isEmpty();
-        assertThat(shown.stops()).as("it asks before it shows").anyMatch(stop -> stop.right() >= 0);
+        assertThat(shown.stops()).as("every lesson asks a question").anyMatch(stop -> stop.right() >= 0);
         return played;
     }
 
@@ -98,12 +98,12 @@ class LessonTest {
         assertThat(play("term", "ok unknown ok a=3 a=3", "ok unknown ok a=2 a=3 WRONG")
                         .quorate()
                         .said())
-                .anyMatch(text -> text.contains("is in term 2 and refuses"));
+                .anyMatch(text -> text.contains("is in term 2 and rejects"));
     }
 
     @Test
     void aDeposedLeaderRejectsReads() throws BadLinkException {
-        assertThat(play("old-leader", "ok ok refused", "ok ok a=1 WRONG")
+        assertThat(play("old-leader", "ok ok rejected", "ok ok a=1 WRONG")
                         .quorate()
                         .at(2))
                 .filteredOn(WorkerScene.ReplicaView::leads)
@@ -112,7 +112,7 @@ class LessonTest {
 
     @Test
     void anElectionWaitsUntilTheLeaseExpires() throws BadLinkException {
-        Played played = play("lease", "ok( a=1)+ ok refused", "ok( a=1)+ ok a=1 WRONG");
+        Played played = play("lease", "ok( a=1)+ ok rejected", "ok( a=1)+ ok a=1 WRONG");
 
         assertThat(played.quorate().at(2))
                 .filteredOn(WorkerScene.ReplicaView::holdsBack)
@@ -126,9 +126,9 @@ class LessonTest {
 
     @Test
     void aStaleDiskLosesItsVote() throws BadLinkException {
-        Played played = play("old-disk", "ok ok refused a=2", "ok ok a=1 a=1 WRONG");
+        Played played = play("old-disk", "ok ok rejected a=2", "ok ok a=1 a=1 WRONG");
 
-        assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is an old copy"));
+        assertThat(played.quorate().said()).anyMatch(text -> text.contains("its disk is stale"));
         assertThat(played.quorate().at(4))
                 .extracting(WorkerScene.ReplicaView::value)
                 .containsExactly("2", "2", "2");
@@ -148,7 +148,7 @@ class LessonTest {
 
     @Test
     void oneOfThreeReplicasRejectsReadsAndTwoServeAgain() throws BadLinkException {
-        assertThat(play("two-lost", "ok ok refused a=2", "ok ok a=1 a=1 WRONG")
+        assertThat(play("two-lost", "ok ok rejected a=2", "ok ok a=1 a=1 WRONG")
                         .quorate()
                         .at(3))
                 .hasSize(1);

@@ -29,7 +29,7 @@ class PlaybackTest {
         return Playback.of(new LabLink(link)).films();
     }
 
-    /** Clicks of every kind, some in the middle of each other, and as many calls. */
+    /** Returns a link with overlapping clicks of every kind, about half of them client calls. */
     private static String randomLink(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> clicks = new ArrayList<>();
@@ -70,7 +70,7 @@ class PlaybackTest {
         }
         assertThat(broken).isGreaterThan(SEEDS / 4);
         assertThat(Files.readString(Path.of("../docs/protocol.md")))
-                .as("the rules that sentences name")
+                .as("the rules that remarks refer to")
                 .contains(rules);
     }
 
@@ -98,7 +98,7 @@ class PlaybackTest {
                 .isEqualTo(lesson.films());
     }
 
-    /** The page offers these too; the lessons have the others. */
+    /** The page offers these models too. The lessons cover the others. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -121,7 +121,7 @@ class PlaybackTest {
                 .getFirst();
 
         assertThat(quorate.verdict().breach()).isEmpty();
-        assertThat(quorate.remarks()).anyMatch(remark -> remark.text().contains("restarts on the backup"));
+        assertThat(quorate.remarks()).anyMatch(remark -> remark.text().contains("restarts from the backup"));
     }
 
     @Test
@@ -140,7 +140,7 @@ class PlaybackTest {
                         .remarks())
                 .extracting(Recording.Remark::text)
                 .filteredOn(text -> text.startsWith("The watch"))
-                .containsExactly("The watch shows a=1.", "The watch shows a=2.", "The watch shows a=102.");
+                .containsExactly("The watch reports a=1.", "The watch reports a=2.", "The watch reports a=102.");
     }
 
     @Test
@@ -162,17 +162,17 @@ class PlaybackTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        cluster=localhost:8000|no part of a link
-        seed=x|not a whole number
-        seed=%e|wrongly encoded
+        cluster=localhost:8000|not a valid parameter
+        seed=x|not an integer
+        seed=%e|incorrectly encoded
         clicks=5.kill.w9|not a click
         clicks=5.kill.c1|not a click
         clicks=5.cut.w1.w1|not a click
         clicks=5.kill.w1,|not a click
         clicks=600001.kill.w1|not from 0 to 600000
         until=600001|not from 0 to 600000
-        stop=5|A stop is
-        beside=raft|neither the prototype
+        stop=5|A stop must be
+        beside=raft|neither 'prototype'
         lesson=../x|no lesson
         simulate=0|not from 1
         simulate=9&partition=4|not from 0 to 3
