@@ -266,8 +266,7 @@ class WebPageIT {
             Locator keys = PageBrowser.card(page, "Keys");
             PageBrowser.button(keys, "app/1").click();
             assertThat(PageBrowser.card(page, "Read a key")).containsText("mine");
-            assertThat(page.getByText("You can read keys with prefix app/."))
-                    .isVisible();
+            assertThat(page.getByText("You can read keys with prefix app/.")).isVisible();
             assertThat(PageBrowser.card(page, "Workers")).isHidden();
             PageBrowser.field(keys, "Prefix").fill("signed");
             assertThat(keys).containsText("The roles of ann do not allow this.");

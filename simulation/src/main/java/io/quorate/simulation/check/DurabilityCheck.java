@@ -57,8 +57,7 @@ public final class DurabilityCheck {
             if (!survives || lastLeaderIsMissing(state, position)) {
                 throw new Violation(
                         Invariant.ACKNOWLEDGED_IS_FENCE_PROOF,
-                        "partition %d: %s is committed, but an election for term %d could lose it;"
-                                + " retained configurations: %s"
+                        "partition %d: committed %s could be lost in the election for term %d: %s"
                                         .formatted(partition, position, state.term(), state.retained()));
             }
         });

@@ -46,8 +46,7 @@ public final class RedundancyCheck {
                     && worker.lastOnDisk(partition).index() < before.committedIndex) {
                 throw new Violation(
                         Invariant.DRAIN_COPIES_FIRST,
-                        "partition %d: %s replaces a drained replica with its log at %s, but %d was"
-                                + " committed"
+                        "partition %d: %s replaces a drained replica at %s, but %d was committed"
                                         .formatted(
                                                 partition,
                                                 worker.id,
