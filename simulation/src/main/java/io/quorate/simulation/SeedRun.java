@@ -139,14 +139,14 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
     }
 
     private Report run(Simulation simulation) {
-        Optional<Failure> broken = Optional.empty();
+        Optional<Failure> failure = Optional.empty();
         try {
             simulation.run(faultyMillis * Now.NANOS_PER_MILLI, RECOVERY_MILLIS * Now.NANOS_PER_MILLI);
         } catch (Violation violation) {
-            broken = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
-        } catch (RuntimeException failure) {
+            failure = Optional.of(new Failure(violation.invariant(), String.valueOf(violation.getMessage())));
+        } catch (RuntimeException thrown) {
             // A failed assertion in the core is a violation too.
-            broken = Optional.of(new Failure(Invariant.CORE_CHECK, failure.toString()));
+            failure = Optional.of(new Failure(Invariant.CORE_CHECK, thrown.toString()));
         }
         return new Report(
                 "%016x".formatted(simulation.time().traceHash()),
@@ -156,6 +156,6 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
                 simulation.clients().served(),
                 simulation.time().nanos() / Now.NANOS_PER_MILLI,
                 simulation.coverage(),
-                broken);
+                failure);
     }
 }

@@ -52,7 +52,7 @@ class BadStateTest {
             new FaultPlan(List.of(), 0, 0, 2_000, false),
             Optional.empty());
     private final SimulatedCluster cluster = simulation.cluster();
-    private final ResponseChecks answers =
+    private final ResponseChecks responses =
             new ResponseChecks(cluster, simulation.invariants(), new DurabilityCheck(cluster));
 
     private void runWithCalls(int calls) {
@@ -113,7 +113,7 @@ class BadStateTest {
 
         assertViolates(
                 Invariant.ACKNOWLEDGED_IS_COMMITTED,
-                () -> answers.written(
+                () -> responses.written(
                         call(Optional.of(command), false),
                         new Outcome.Applied(new Revision(other.term(), other.index()), false, 2, 3, 2)));
     }
@@ -123,7 +123,7 @@ class BadStateTest {
         runWithCalls(20);
         Change.Put put = put(committed());
         SimulatedWorker worker = cluster.worker("w1");
-        PendingCall asked = new PendingCall(
+        PendingCall call = new PendingCall(
                 7,
                 put.key(),
                 0,
@@ -139,9 +139,9 @@ class BadStateTest {
                 0,
                 false);
 
-        answers.written(asked, new Outcome.NotApplied(Problem.NO_QUORUM, "no"));
+        responses.written(call, new Outcome.NotApplied(Problem.NO_QUORUM, "no"));
 
-        assertViolates(Invariant.REFUSED_IS_NOT_APPLIED, answers::checkRejected);
+        assertViolates(Invariant.REFUSED_IS_NOT_APPLIED, responses::checkRejected);
     }
 
     private static PendingCall readAfter(Revision acknowledged, Bytes key, SimulatedWorker worker) {
@@ -174,17 +174,16 @@ class BadStateTest {
         runWithCalls(20);
         Revision wanted = put(committed()).record().revision();
         Revision before = new Revision(wanted.term(), wanted.index() - 1);
-        PendingCall asked = call(ReadRequest.local(KEY).atLeast(wanted), Revision.NONE, cluster.worker("w1"));
+        PendingCall call = call(ReadRequest.local(KEY).atLeast(wanted), Revision.NONE, cluster.worker("w1"));
         ReadCalls reads = new ReadCalls(cluster);
 
-        reads.answered(asked, new ReadOutcome.Missing(servedAt(wanted)));
+        reads.answered(call, new ReadOutcome.Missing(servedAt(wanted)));
 
         assertViolates(
-                Invariant.READ_SEES_ITS_MINIMUM,
-                () -> reads.answered(asked, new ReadOutcome.Missing(servedAt(before))));
+                Invariant.READ_SEES_ITS_MINIMUM, () -> reads.answered(call, new ReadOutcome.Missing(servedAt(before))));
         assertViolates(
                 Invariant.READ_SEES_ITS_MINIMUM,
-                () -> reads.answered(asked, new ReadOutcome.NotServed(Problem.BAD_REQUEST, "no such revision")));
+                () -> reads.answered(call, new ReadOutcome.NotServed(Problem.BAD_REQUEST, "no such revision")));
     }
 
     @Test
@@ -193,9 +192,9 @@ class BadStateTest {
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
         Revision before = new Revision(revision.term(), revision.index() - 1);
-        PendingCall asked = readAfter(revision, put.key(), cluster.worker("w1"));
+        PendingCall call = readAfter(revision, put.key(), cluster.worker("w1"));
 
-        assertViolates(Invariant.READ_IS_FRESH, () -> answers.read(asked, new ReadOutcome.Missing(servedAt(before))));
+        assertViolates(Invariant.READ_IS_FRESH, () -> responses.read(call, new ReadOutcome.Missing(servedAt(before))));
     }
 
     @Test
@@ -203,11 +202,11 @@ class BadStateTest {
         runWithCalls(20);
         Change.Put put = put(committed());
         Revision revision = put.record().revision();
-        PendingCall asked = readAfter(Revision.NONE, put.key(), cluster.worker("w1"));
+        PendingCall call = readAfter(Revision.NONE, put.key(), cluster.worker("w1"));
 
         assertViolates(
                 Invariant.STATE_FOLLOWS_FROM_LOG,
-                () -> answers.read(asked, new ReadOutcome.Missing(servedAt(revision))));
+                () -> responses.read(call, new ReadOutcome.Missing(servedAt(revision))));
     }
 
     @Test
@@ -220,7 +219,7 @@ class BadStateTest {
                 new Condition.AnyOf(List.of(put.record().revision())),
                 Lifetime.FOREVER);
         SimulatedWorker worker = cluster.worker("w1");
-        PendingCall asked = new PendingCall(
+        PendingCall call = new PendingCall(
                 7,
                 put.key(),
                 0,
@@ -237,8 +236,8 @@ class BadStateTest {
 
         assertViolates(
                 Invariant.CONDITIONS_FOLLOW_THE_LOG,
-                () -> answers.written(
-                        asked, new Outcome.ConditionFailed(put.record().revision())));
+                () -> responses.written(
+                        call, new Outcome.ConditionFailed(put.record().revision())));
     }
 
     private static Entry entry(long index, Change change) {
@@ -343,7 +342,7 @@ class BadStateTest {
 
         assertViolates(
                 Invariant.CALM_SUCCEEDS,
-                () -> answers.written(faultFree, new Outcome.NotApplied(Problem.OVERLOADED, "too much")));
+                () -> responses.written(faultFree, new Outcome.NotApplied(Problem.OVERLOADED, "too much")));
     }
 
     @Test

@@ -27,11 +27,11 @@ class ShrinkerTest {
 
     @Test
     void omittingFaultsLeavesTheOthersUnchanged() {
-        SeedRun whole = new SeedRun(3, 60_000, Optional.empty());
+        SeedRun full = new SeedRun(3, 60_000, Optional.empty());
         SeedRun two = new SeedRun(3, 60_000, Optional.empty(), Optional.of(Set.of(2, 5)));
 
         assertThat(two.plan().faults())
                 .containsExactly(
-                        whole.plan().faults().get(2), whole.plan().faults().get(5));
+                        full.plan().faults().get(2), full.plan().faults().get(5));
     }
 }

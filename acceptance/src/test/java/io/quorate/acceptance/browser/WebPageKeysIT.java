@@ -57,7 +57,7 @@ class WebPageKeysIT {
             Map<String, String> headers =
                     Map.of("Content-Type", "application/json", "Idempotency-Key", method + keyAndQuery);
             return cluster.ask(worker, method, keyAndQuery, headers, body).statusCode();
-        } catch (IOException noAnswer) {
+        } catch (IOException noResponse) {
             return 0;
         }
     }
@@ -154,11 +154,11 @@ class WebPageKeysIT {
     @Test
     void keysAreListedWithoutValuesAndAFailedListingIsRetried() {
         put("w1", "again/a", "v");
-        List<String> asked = new ArrayList<>();
+        List<String> requests = new ArrayList<>();
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/kv?prefix=again*", route -> {
-                asked.add(route.request().url());
-                if (asked.size() == 1) {
+                requests.add(route.request().url());
+                if (requests.size() == 1) {
                     route.fulfill(problem(503, "not-ready", "no worker for now", true));
                 } else {
                     route.resume();
@@ -167,7 +167,7 @@ class WebPageKeysIT {
             list(page, "again/");
             assertThat(found(page)).hasCount(1, new HasCountOptions().setTimeout(TIMEOUT_MILLIS));
         }
-        assertThat(asked).hasSizeGreaterThan(1).noneMatch(url -> url.contains("values"));
+        assertThat(requests).hasSizeGreaterThan(1).noneMatch(url -> url.contains("values"));
     }
 
     @Test
@@ -264,11 +264,11 @@ class WebPageKeysIT {
 
     @Test
     void aWatchRetriesAfterAnErrorAndReportsMissedChanges() {
-        List<String> asked = new ArrayList<>();
+        List<String> requests = new ArrayList<>();
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             page.route("**/ui/api/watch?*", route -> {
-                asked.add(route.request().url());
-                switch (asked.size()) {
+                requests.add(route.request().url());
+                switch (requests.size()) {
                     case 1 -> route.fulfill(problem(503, "not-ready", "no worker for now"));
                     case 2 -> route.fulfill(lines(HEARTBEAT));
                     case 3 -> route.fulfill(problem(410, "position-gone", "long ago"));
@@ -283,9 +283,9 @@ class WebPageKeysIT {
             assertThat(changes(page).first()).containsText("missed/a");
             assertThat(changes(page).last()).containsText("long ago");
         }
-        assertThat(asked.get(1)).doesNotContain("from=");
-        assertThat(asked.get(2)).contains("from=there");
-        assertThat(asked.get(3)).doesNotContain("from=");
+        assertThat(requests.get(1)).doesNotContain("from=");
+        assertThat(requests.get(2)).contains("from=there");
+        assertThat(requests.get(3)).doesNotContain("from=");
     }
 
     @Test

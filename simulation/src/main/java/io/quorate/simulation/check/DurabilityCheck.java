@@ -58,7 +58,7 @@ public final class DurabilityCheck {
                 throw new Violation(
                         Invariant.ACKNOWLEDGED_IS_FENCE_PROOF,
                         "partition %d: committed %s could be lost in the election for term %d: %s"
-                                        .formatted(partition, position, state.term(), state.retained()));
+                                .formatted(partition, position, state.term(), state.retained()));
             }
         });
     }

@@ -47,11 +47,7 @@ public final class RedundancyCheck {
                 throw new Violation(
                         Invariant.DRAIN_COPIES_FIRST,
                         "partition %d: %s replaces a drained replica at %s, but %d was committed"
-                                        .formatted(
-                                                partition,
-                                                worker.id,
-                                                worker.lastOnDisk(partition),
-                                                before.committedIndex));
+                                .formatted(partition, worker.id, worker.lastOnDisk(partition), before.committedIndex));
             }
         }
     }

@@ -76,12 +76,12 @@ final class Retries {
     void check(PendingCall call, Outcome outcome) {
         Outcome first = firstOutcomes.get(id(call));
         boolean same = switch (outcome) {
-            case Outcome.Applied again ->
+            case Outcome.Applied duplicate ->
                 first instanceof Outcome.Applied before
-                        && again.revision().equals(before.revision())
-                        && again.existed() == before.existed()
-                        && again.result().equals(before.result());
-            case Outcome.ConditionFailed again -> again.equals(first);
+                        && duplicate.revision().equals(before.revision())
+                        && duplicate.existed() == before.existed()
+                        && duplicate.result().equals(before.result());
+            case Outcome.ConditionFailed duplicate -> duplicate.equals(first);
             case Outcome.NotApplied _, Outcome.Unknown _ -> true;
         };
         if (!same && !invariants.committed(call.partition()).wasReexecuted(id(call).writeId())) {

@@ -157,8 +157,8 @@ final class ScanCalls {
     private List<KeyedRecord> expected(ScanRequest request, long index) {
         CommittedLog log = invariants.committed(request.partition());
         List<KeyedRecord> expected = new ArrayList<>();
-        for (StateKey place : log.keys()) {
-            Bytes key = place.key();
+        for (StateKey stateKey : log.keys()) {
+            Bytes key = stateKey.key();
             Optional<Record> visible = log.visible(key, index);
             if (visible.isPresent() && key.startsWith(request.prefix()) && key.compareTo(request.start()) >= 0) {
                 expected.add(new KeyedRecord(key, project(request, visible.get())));

@@ -95,8 +95,8 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public long lowest(long kept, long said) {
-        return is(InjectedBug.SESSION_FORGETS_LOWEST) ? said : STANDARD.lowest(kept, said);
+    public long lowest(long stored, long reported) {
+        return is(InjectedBug.SESSION_FORGETS_LOWEST) ? reported : STANDARD.lowest(stored, reported);
     }
 
     @Override
@@ -125,7 +125,7 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public boolean reaches(LogPosition applied, LogPosition shown) {
-        return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, shown);
+    public boolean reaches(LogPosition applied, LogPosition required) {
+        return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, required);
     }
 }

@@ -273,17 +273,17 @@ public final class Coverage {
     }
 
     private boolean minorityAnswered(PartitionState partition) {
-        Fenced answers = fenced.get(partition.partition());
-        return answers != null
-                && answers.term() == partition.term()
+        Fenced replies = fenced.get(partition.partition());
+        return replies != null
+                && replies.term() == partition.term()
                 && partition.retained().stream()
                         .map(RetainedConfiguration::configuration)
-                        .anyMatch(each -> answered(each, answers) > 0 && answered(each, answers) < each.fenceQuorum());
+                        .anyMatch(each -> answered(each, replies) > 0 && answered(each, replies) < each.fenceQuorum());
     }
 
-    private static long answered(Configuration configuration, Fenced answers) {
+    private static long answered(Configuration configuration, Fenced replies) {
         return configuration.members().stream()
-                .filter(answers.members()::contains)
+                .filter(replies.members()::contains)
                 .count();
     }
 

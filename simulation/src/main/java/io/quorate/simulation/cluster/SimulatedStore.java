@@ -165,7 +165,7 @@ final class SimulatedStore {
         if (chunks != null && !chunks.isEmpty()) {
             Map<StateKey, Record> chunk = chunks.removeFirst();
             if (cluster.hasBug(InjectedBug.SNAPSHOT_FORGETS_REPEATS)) {
-                chunk.keySet().removeIf(place -> place.space() == Space.IDEMPOTENCY);
+                chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.IDEMPOTENCY);
             }
             Bytes name = cluster.chunks().put(chunk);
             boolean last = chunks.isEmpty();

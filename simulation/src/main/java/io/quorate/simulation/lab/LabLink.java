@@ -56,7 +56,7 @@ public final class LabLink {
     public static Optional<String> toFailure(String build, SeedRun run, SeedRun.Report report) {
         return report.failure()
                 .filter(_ -> report.simulatedMillis() < RecordingBuilder.MAX_MILLIS)
-                .map(broken -> "build=%s&seed=%s&simulate=%s%s%s&partition=%s&until=%s"
+                .map(failure -> "build=%s&seed=%s&simulate=%s%s%s&partition=%s&until=%s"
                         .formatted(
                                 build,
                                 run.seed(),
@@ -68,7 +68,7 @@ public final class LabLink {
                                                 .map(String::valueOf)
                                                 .collect(Collectors.joining(",", "&faults=", "")))
                                         .orElse(""),
-                                broken.partition(),
+                                failure.partition(),
                                 report.simulatedMillis() + 1))
                 .filter(link -> link.length() <= MAX_CHARS);
     }

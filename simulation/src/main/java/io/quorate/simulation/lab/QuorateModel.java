@@ -41,7 +41,7 @@ final class QuorateModel implements Model, Observer {
     /** Recording starts once a leader is serving and the failure detector has learned the heartbeat interval. */
     private static final long WARM_UP_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
-    private static final SimulatedCluster.Topology SHAPE = new SimulatedCluster.Topology(4, 1, 1, 3, 2);
+    private static final SimulatedCluster.Topology TOPOLOGY = new SimulatedCluster.Topology(4, 1, 1, 3, 2);
     private static final Bytes NAME = Bytes.utf8(KEY);
     private static final int WATCH_MILLIS = 1_000;
 
@@ -56,7 +56,7 @@ final class QuorateModel implements Model, Observer {
     private Optional<Revision> watched = Optional.empty();
 
     QuorateModel(long seed, Optional<InjectedBug> bug) {
-        cluster = new SimulatedCluster(seed, SHAPE, false, bug, _ -> RunProfile.STEADY);
+        cluster = new SimulatedCluster(seed, TOPOLOGY, false, bug, _ -> RunProfile.STEADY);
         links = new LabNetwork(seed, cluster.time, cluster.network, new RecordingBuilder(cluster.time, WARM_UP_NANOS))
                 .connectAll();
         recorder = new PartitionRecorder(cluster, 0, Optional.of(NAME), links.recording());

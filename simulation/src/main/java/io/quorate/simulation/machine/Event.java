@@ -13,20 +13,20 @@ public sealed interface Event {
     default Optional<String> line() {
         return switch (this) {
             case Arrived(Sent sent) -> Optional.of(sent.from() + " > " + sent.to() + "  " + sent.message());
-            case RequestReceived called ->
-                Optional.of(
-                        "client: call %d, %s at %s".formatted(called.requestId(), called.request(), called.worker()));
-            case ResponseSent answered ->
-                Optional.of("client: call " + answered.requestId() + " is " + answered.answer());
-            case FaultInjected struck ->
+            case RequestReceived received ->
+                Optional.of("client: call %d, %s at %s"
+                        .formatted(received.requestId(), received.request(), received.worker()));
+            case ResponseSent response ->
+                Optional.of("client: call " + response.requestId() + " is " + response.answer());
+            case FaultInjected injected ->
                 Optional.of("fault %d: %s%s"
                         .formatted(
-                                struck.number(),
-                                struck.kind(),
-                                struck.worker().map(id -> " on " + id).orElse("")));
-            case ControllerLogged said ->
-                Optional.of(
-                        "controller " + said.controller() + ": " + said.note().line());
+                                injected.number(),
+                                injected.kind(),
+                                injected.worker().map(id -> " on " + id).orElse("")));
+            case ControllerLogged logged ->
+                Optional.of("controller " + logged.controller() + ": "
+                        + logged.note().line());
             case Sent _, Blocked _, Dropped _, HeartbeatSent _, StepCompleted _ -> Optional.empty();
         };
     }

@@ -86,10 +86,10 @@ public final class SimulatedDisk {
 
     /** Discards unsynced data, except for the log records up to {@code survivingSequence}. */
     public void crash(long survivingSequence) {
-        long kept = Math.max(durableSequence, Math.min(survivingSequence, lastSequence));
-        log.removeIf(logged -> logged.sequence() > kept);
-        lastSequence = kept;
-        durableSequence = kept;
+        long retained = Math.max(durableSequence, Math.min(survivingSequence, lastSequence));
+        log.removeIf(logged -> logged.sequence() > retained);
+        lastSequence = retained;
+        durableSequence = retained;
         stored = copy(synced);
     }
 

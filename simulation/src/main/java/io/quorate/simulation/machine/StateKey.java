@@ -7,7 +7,7 @@ import java.util.Comparator;
 /** A key in one of the key spaces of a partition's state. */
 public record StateKey(Space space, Bytes key) implements Comparable<StateKey> {
     private static final Comparator<StateKey> ORDER =
-            Comparator.<StateKey>comparingInt(place -> place.space().code()).thenComparing(StateKey::key);
+            Comparator.<StateKey>comparingInt(each -> each.space().code()).thenComparing(StateKey::key);
 
     @Override
     public int compareTo(StateKey other) {

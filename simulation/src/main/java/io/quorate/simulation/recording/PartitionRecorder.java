@@ -59,16 +59,16 @@ public final class PartitionRecorder implements Consumer<Event> {
                     narrator.received(sent.to(), forward.request());
                 }
             }
-            case Event.RequestReceived called
-            when concerns(called.request()) -> narrator.received(called.worker(), called.request());
-            case Event.Dropped missed ->
-                Optional.ofNullable(inFlight.remove(missed.sent())).ifPresent(recording::messageDropped);
+            case Event.RequestReceived received
+            when concerns(received.request()) -> narrator.received(received.worker(), received.request());
+            case Event.Dropped dropped ->
+                Optional.ofNullable(inFlight.remove(dropped.sent())).ifPresent(recording::messageDropped);
             case Event.HeartbeatSent(String from, String to) ->
                 recordMessage(from, to, "", cluster.network.isCut(from, to) ? Delivery.BLOCKED : Delivery.ARRIVES);
-            case Event.FaultInjected struck ->
+            case Event.FaultInjected injected ->
                 recording.fault(
-                        struck.worker().orElse(Recording.CONTROLLER),
-                        "Planned " + struck.line().orElseThrow() + ".");
+                        injected.worker().orElse(Recording.CONTROLLER),
+                        "Planned " + injected.line().orElseThrow() + ".");
             case Event.RequestReceived _, Event.ResponseSent _, Event.ControllerLogged _ -> {}
         }
     }

@@ -59,10 +59,10 @@ public final class SeedRecorder {
 
     private Recording finish(SeedRun.Report report) {
         recorder.capture();
-        Optional<SeedRun.Failure> broken = report.failure().filter(_ -> !truncated);
-        Optional<CheckResult.Breach> breach = broken.map(each -> new CheckResult.Breach(
+        Optional<SeedRun.Failure> failure = report.failure().filter(_ -> !truncated);
+        Optional<CheckResult.Breach> breach = failure.map(each -> new CheckResult.Breach(
                 recording.now(), "“" + each.invariant().description() + "”.", List.of(), List.of()));
         return recording.finish(
-                broken.map(SeedRun.Failure::message).orElse(""), new CheckResult(List.of(), false, breach));
+                failure.map(SeedRun.Failure::message).orElse(""), new CheckResult(List.of(), false, breach));
     }
 }

@@ -71,9 +71,9 @@ class HistoryCorpusTest {
 
     private static List<Path> files(String kind) {
         try {
-            URI folder = Objects.requireNonNull(HistoryCorpusTest.class.getResource(kind), kind)
+            URI directory = Objects.requireNonNull(HistoryCorpusTest.class.getResource(kind), kind)
                     .toURI();
-            try (Stream<Path> files = Files.list(Path.of(folder))) {
+            try (Stream<Path> files = Files.list(Path.of(directory))) {
                 return files.sorted().toList();
             }
         } catch (IOException | URISyntaxException failed) {

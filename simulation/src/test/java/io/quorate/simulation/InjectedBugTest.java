@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that each injected bug is detected by its recorded seed. If a code change requires another seed, {@code
  * quorate simulate --plants all} finds one.
  */
-class PlantTest {
+class InjectedBugTest {
     private static final long THREE_MINUTES_MILLIS = 180_000;
 
     /**
@@ -43,7 +43,7 @@ class PlantTest {
 
     private static Properties recorded() {
         Properties recorded = new Properties();
-        try (InputStream in = PlantTest.class.getResourceAsStream("plants.properties")) {
+        try (InputStream in = InjectedBugTest.class.getResourceAsStream("injected-bugs.properties")) {
             recorded.load(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
