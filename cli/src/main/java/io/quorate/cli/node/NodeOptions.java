@@ -60,6 +60,7 @@ public final class NodeOptions {
     public WorkerOptions worker(int workersInProcess) throws InvalidSettingsException {
         int port = port(WORKER_PORT);
         return new WorkerOptions(
+                settings,
                 settings.given(Setting.ID),
                 dataDir("worker-" + port),
                 settings.list(Setting.CONTROLLER_ADDRESSES).stream()
@@ -69,25 +70,14 @@ public final class NodeOptions {
                 port,
                 peerPort(port),
                 redisPort(settings.given(Setting.REDIS_PORT), port),
-                settings.isYes(Setting.STRICT_MULTIKEY),
-                settings.isYes(Setting.ALLOW_FLUSH),
                 advertisedHttp(),
                 advertisedPeer(peerPort(port)),
-                settings.text(Setting.ZONE),
-                settings.givenNumber(Setting.WRITE_QUORUM),
                 StorageKind.valueOf(settings.word(Setting.STORAGE).toUpperCase(Locale.ROOT)),
-                settings.millis(Setting.REQUEST_TIMEOUT),
-                settings.millis(Setting.HEARTBEAT_INTERVAL),
                 MemoryBudget.inThisProcess(workersInProcess, settings.bytes(Setting.MEMORY)),
-                settings.bytes(Setting.LOG_MAX_BYTES),
-                settings.bytes(Setting.DISK_RESERVE),
-                Math.toIntExact(settings.bytes(Setting.MAX_VALUE_BYTES)),
                 allowedHosts(),
                 encryption(settings.given(Setting.ID), Optional.of(reachable(settings.text(Setting.HOST)))),
                 audit(),
-                settings.millis(Setting.ACCESS_LIFETIME),
-                backupSecrets(),
-                settings.bytes(Setting.BACKUP_SPOOL));
+                backupSecrets());
     }
 
     public ControllerOptions controller() throws InvalidSettingsException {
@@ -98,26 +88,18 @@ public final class NodeOptions {
                 .or(() -> self.map(ControllerGroup.Member::httpPort))
                 .orElse(port(CONTROLLER_PORT));
         return new ControllerOptions(
+                settings,
                 id,
                 dataDir(id),
                 settings.text(Setting.HOST),
                 port,
                 group.map(NodeOptions::peers).orElse(List.of(singleController(id, port))),
-                settings.isYes(Setting.JOIN),
                 expectedWorkers(),
-                settings.givenNumber(Setting.PARTITIONS),
-                settings.givenNumber(Setting.REPLICAS),
-                settings.givenNumber(Setting.WRITE_QUORUM),
-                settings.millis(Setting.HEARTBEAT_INTERVAL),
-                settings.millis(Setting.HEARTBEAT_TIMEOUT),
-                settings.millis(Setting.CHECK_INTERVAL),
-                settings.millis(Setting.REQUEST_TIMEOUT),
                 allowedHosts(group),
                 encryption(Optional.of(id), Optional.empty()),
                 audit(),
                 settings.given(Setting.ADMIN_PASSWORD_FILE).map(Path::of),
-                backupSecrets(),
-                settings.text(Setting.LEADER_REGION));
+                backupSecrets());
     }
 
     private BackupSecrets backupSecrets() {

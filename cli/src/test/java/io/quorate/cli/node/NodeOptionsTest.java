@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.config.PropertiesFile;
 import io.quorate.server.config.Role;
+import io.quorate.server.config.Setting;
 import io.quorate.server.config.Settings;
 import io.quorate.server.wiring.controller.ControllerOptions;
 import io.quorate.server.wiring.worker.StorageKind;
@@ -31,17 +32,19 @@ class NodeOptionsTest {
         assertThat(options.httpPort()).isEqualTo(8002);
         assertThat(options.peerPort()).isEqualTo(9002);
         assertThat(options.advertisedHttp()).contains("http://localhost:8002");
-        assertThat(options.writeQuorum()).contains(1);
+        assertThat(options.settings().givenNumber(Setting.WRITE_QUORUM)).contains(1);
         assertThat(options.dataDir()).isEqualTo(Path.of("quorate-data", "w2"));
         assertThat(options.storage()).isEqualTo(StorageKind.ROCKSDB);
-        assertThat(options.requestTimeoutMillis()).isEqualTo(2_000);
+        assertThat(options.settings().millis(Setting.REQUEST_TIMEOUT)).isEqualTo(2_000);
     }
 
     @Test
     void flushIsDisabledByDefault() throws Exception {
-        assertThat(worker(Map.of()).allowFlush()).isFalse();
-        assertThat(worker(Map.of("STRICT_MULTIKEY", "yes")).allowFlush()).isFalse();
-        assertThat(worker(Map.of("ALLOW_FLUSH", "yes")).allowFlush()).isTrue();
+        assertThat(worker(Map.of()).settings().isYes(Setting.ALLOW_FLUSH)).isFalse();
+        assertThat(worker(Map.of("STRICT_MULTIKEY", "yes")).settings().isYes(Setting.ALLOW_FLUSH))
+                .isFalse();
+        assertThat(worker(Map.of("ALLOW_FLUSH", "yes")).settings().isYes(Setting.ALLOW_FLUSH))
+                .isTrue();
     }
 
     @Test
@@ -87,8 +90,8 @@ class NodeOptionsTest {
         assertThat(options.httpPort()).isEqualTo(8000);
         assertThat(options.group())
                 .containsExactly(new ControllerOptions.Peer("c1", "http://127.0.0.1:8000", "127.0.0.1", 9000));
-        assertThat(options.writeQuorum()).isEmpty();
-        assertThat(options.heartbeatTimeoutMillis()).isEqualTo(6_000);
+        assertThat(options.settings().givenNumber(Setting.WRITE_QUORUM)).isEmpty();
+        assertThat(options.settings().millis(Setting.HEARTBEAT_TIMEOUT)).isEqualTo(6_000);
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,9 @@ import java.util.Optional;
  */
 public final class Settings {
     private final Map<Setting, Given> given;
+
+    /** Durations in milliseconds and sizes in bytes, parsed once so that frequent reads are cheap. */
+    private final Map<Setting, Long> amounts = new EnumMap<>(Setting.class);
 
     /**
      * An explicitly set value.
@@ -22,6 +26,14 @@ public final class Settings {
 
     private Settings(Map<Setting, Given> given) {
         this.given = given;
+        for (Setting setting : Setting.values()) {
+            String text = text(setting);
+            if (!text.isEmpty() && setting.type() instanceof SettingType.Time) {
+                amounts.put(setting, SettingType.Time.millis(text));
+            } else if (!text.isEmpty() && setting.type() instanceof SettingType.Size) {
+                amounts.put(setting, SettingType.Size.bytes(text));
+            }
+        }
     }
 
     /**
@@ -96,20 +108,24 @@ public final class Settings {
     }
 
     public int number(Setting setting) {
-        return Integer.parseInt(text(setting));
+        return amounts.containsKey(setting) ? Math.toIntExact(amount(setting)) : Integer.parseInt(text(setting));
     }
 
     public long millis(Setting setting) {
-        return SettingType.Time.millis(text(setting));
+        return amount(setting);
     }
 
     public long bytes(Setting setting) {
-        return SettingType.Size.bytes(text(setting));
+        return amount(setting);
     }
 
     /** Parses a size such as {@code 64MiB}. */
     public static long bytes(String size) {
         return SettingType.Size.bytes(size);
+    }
+
+    private long amount(Setting setting) {
+        return Objects.requireNonNull(amounts.get(setting), setting.variable());
     }
 
     public List<String> list(Setting setting) {

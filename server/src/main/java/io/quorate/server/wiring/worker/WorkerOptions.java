@@ -2,44 +2,34 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Setting;
+import io.quorate.server.config.Settings;
 import io.quorate.server.tls.NodeTls;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What a worker is started with.
+ * A worker's settings, plus the values that are derived from several settings or from the environment. A plain setting
+ * is read from {@link #settings} where it is used.
  *
- * @param id its id; empty to take the one on disk, or a generated one
- * @param dataDir its data folder
- * @param controllers HTTP addresses of the controllers, at least one
- * @param host the address that it binds to
- * @param httpPort for clients; 0 takes a free one
- * @param peerPort for other processes; 0 takes a free one
- * @param redisPort for Redis clients; 0 takes a free one, empty for none
- * @param strictMultikey whether a Redis command over keys of several partitions is refused
- * @param allowFlush whether Redis clients may delete all keys of the cluster at once
- * @param advertisedHttp the address that clients are told; empty for the bound one
- * @param advertisedPeer host and port that other processes are told; empty for the bound ones
- * @param zone placement keeps replicas in different zones; may be empty
- * @param writeQuorum WRITE_QUORUM as the seed sets it on workers
- * @param storage how committed state is kept
- * @param requestTimeoutMillis how long a client's request may take
- * @param heartbeatIntervalMillis between two heartbeats
- * @param memory what it may hold
- * @param logMaxBytes the shared log is brought down when it is larger
- * @param diskReserveBytes client writes that grow are refused when less is free
- * @param maxValueBytes the longest value
- * @param allowedHosts names under which clients may address it
- * @param encryption its certificate, for clients and other processes; empty if it talks in plain
- * @param audit what the audit log has
- * @param accessLifetimeMillis how long it goes on by the last users and roles when it hears no controller
- * @param spoolBytes how much may wait on its disk for a backup's target
+ * @param id empty to use the stored ID, or to generate one
+ * @param controllers URLs of the controllers, at least one
+ * @param httpPort 0 binds any free port, as for the other ports
+ * @param redisPort empty to disable the Redis protocol
+ * @param advertisedHttp empty to advertise the bound address
+ * @param advertisedPeer empty to advertise the bound host and port
+ * @param encryption empty for plaintext
  */
 public record WorkerOptions(
+        Settings settings,
         Optional<String> id,
         Path dataDir,
         List<String> controllers,
@@ -47,27 +37,107 @@ public record WorkerOptions(
         int httpPort,
         int peerPort,
         OptionalInt redisPort,
-        boolean strictMultikey,
-        boolean allowFlush,
         Optional<String> advertisedHttp,
         Optional<String> advertisedPeer,
-        String zone,
-        Optional<Integer> writeQuorum,
         StorageKind storage,
-        long requestTimeoutMillis,
-        long heartbeatIntervalMillis,
         MemoryBudget memory,
-        long logMaxBytes,
-        long diskReserveBytes,
-        int maxValueBytes,
         Set<String> allowedHosts,
         Optional<NodeTls> encryption,
         AuditLog.Scope audit,
-        long accessLifetimeMillis,
-        BackupSecrets backupSecrets,
-        long spoolBytes) {
+        BackupSecrets backupSecrets) {
     public WorkerOptions {
         controllers = List.copyOf(controllers);
         allowedHosts = Set.copyOf(allowedHosts);
+    }
+
+    public boolean strictMultikey() {
+        return settings.isYes(Setting.STRICT_MULTIKEY);
+    }
+
+    public boolean allowFlush() {
+        return settings.isYes(Setting.ALLOW_FLUSH);
+    }
+
+    public String zone() {
+        return settings.text(Setting.ZONE);
+    }
+
+    public Optional<Integer> writeQuorum() {
+        return settings.givenNumber(Setting.WRITE_QUORUM);
+    }
+
+    public long requestTimeoutMillis() {
+        return settings.millis(Setting.REQUEST_TIMEOUT);
+    }
+
+    public long heartbeatIntervalMillis() {
+        return settings.millis(Setting.HEARTBEAT_INTERVAL);
+    }
+
+    public long logMaxBytes() {
+        return settings.bytes(Setting.LOG_MAX_BYTES);
+    }
+
+    public long diskReserveBytes() {
+        return settings.bytes(Setting.DISK_RESERVE);
+    }
+
+    public int maxValueBytes() {
+        return settings.number(Setting.MAX_VALUE_BYTES);
+    }
+
+    public long accessLifetimeMillis() {
+        return settings.millis(Setting.ACCESS_LIFETIME);
+    }
+
+    public long spoolBytes() {
+        return settings.bytes(Setting.BACKUP_SPOOL);
+    }
+
+    WorkerOptions(
+            Optional<String> id,
+            Path dataDir,
+            List<String> controllers,
+            String host,
+            int httpPort,
+            int peerPort,
+            OptionalInt redisPort,
+            boolean strictMultikey,
+            boolean allowFlush,
+            Optional<String> advertisedHttp,
+            Optional<String> advertisedPeer,
+            String zone,
+            Optional<Integer> writeQuorum,
+            StorageKind storage,
+            long requestTimeoutMillis,
+            long heartbeatIntervalMillis,
+            MemoryBudget memory,
+            long logMaxBytes,
+            long diskReserveBytes,
+            int maxValueBytes,
+            Set<String> allowedHosts,
+            Optional<NodeTls> encryption,
+            AuditLog.Scope audit,
+            long accessLifetimeMillis,
+            BackupSecrets backupSecrets,
+            long spoolBytes)
+            throws InvalidSettingsException {
+        this(
+                Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
+                id,
+                dataDir,
+                controllers,
+                host,
+                httpPort,
+                peerPort,
+                redisPort,
+                advertisedHttp,
+                advertisedPeer,
+                storage,
+                memory,
+                allowedHosts,
+                encryption,
+                audit,
+                backupSecrets);
     }
 }
