@@ -71,7 +71,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void itDeletesPageAfterPageOnceThatIsSaidToBeMeant() {
+    void deletesPageByPageOnceConfirmed() {
         assertThat(run()).isEqualTo(ExitCode.USAGE);
         assertThat(requests).isEmpty();
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
@@ -83,7 +83,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void whatWasDeletedBeforeARefusalIsToldAndNotCalledNotApplied() {
+    void aFailureAfterSomeDeletionsIsReportedAsPartlyApplied() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         rejectWith(507, "disk-full", "not_applied");
         assertThat(run("--yes")).isEqualTo(8);
@@ -100,7 +100,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void aRefusalThatPassesIsAskedAgain() {
+    void aTransientErrorIsRetried() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         rejectWith(503, "no-leader", "not_applied");
         deletes(7, ",\"unknown\":0");
@@ -111,7 +111,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void whatIsLeftOfAPageIsAskedForAgain() {
+    void theRestOfAPartlyDeletedPageIsRetried() {
         deletes(3, ",\"unknown\":0,\"cursor\":\"c1\",\"detail\":\"Nobody leads it.\"");
         deletes(7, ",\"unknown\":0");
 
@@ -120,7 +120,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void nothingIsAskedAgainWhileTheFateOfADeletionIsOpen() {
+    void anUnknownOutcomeIsNotRetried() {
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         rejectWith(504, "deadline", "unknown");
         assertThat(run("--yes", "-o", "json")).isEqualTo(ExitCode.UNKNOWN);
@@ -140,7 +140,7 @@ class DeletePrefixTest {
     }
 
     @Test
-    void whereNothingIsDeletedARefusalIsWhatItIs() {
+    void aFailureBeforeAnyDeletionIsReportedUnchanged() {
         rejectWith(507, "disk-full", "not_applied");
         assertThat(run("--yes", "-o", "json")).isEqualTo(8);
         assertThat(command.printed.toString()).contains("\"outcome\":\"not_applied\"");

@@ -80,7 +80,7 @@ class ImportFilesTest {
                 "{'count':2,'header':{},'kvs':[{'key':'eA==','value':'cmVk'},{'key':'eQ==','value':'IGJsdWU='}]}",
                 "{'header':{},'prev_kvs':[{'key':'eA==','value':'cmVk'},{'key':'eQ==','value':'IGJsdWU='}]}"
             })
-    void ordinaryFormsGiveTheSameKeys(String text) throws IOException {
+    void commonFormatsYieldTheSameKeys(String text) throws IOException {
         assertThat(imported(text)).as(command.errors::toString).isZero();
         assertThat(worker.values).isEqualTo(Map.of("x", "red", "y", " blue"));
     }
@@ -130,14 +130,14 @@ class ImportFilesTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("refusals")
-    void aRefusalNamesItsCause(String text, String cause) throws IOException {
+    void anErrorStatesItsCause(String text, String cause) throws IOException {
         assertThat(imported(text)).isEqualTo(ExitCode.USAGE);
         assertThat(command.errors.toString()).contains(cause).doesNotContain("\u001b");
         assertThat(worker.values).isEmpty();
     }
 
     @Test
-    void anOptionDecidesWhatAmbiguousQuotesMean() throws IOException {
+    void theQuotesOptionResolvesAmbiguousQuotes() throws IOException {
         String text = "key\tvalue\nx\t'big\nz\t7'\n";
         assertThat(imported(text, "--quotes", "csv")).isZero();
         assertThat(worker.values).isEqualTo(Map.of("x", "big\nz\t7"));
@@ -146,14 +146,14 @@ class ImportFilesTest {
     }
 
     @Test
-    void cellsOfSeveralLinesNeedNoOption() throws IOException {
+    void multiLineCellsNeedNoOption() throws IOException {
         assertThat(imported("key,value\nx,'Main St\r\nBath, UK'\ny,'[''a''\n,1]'\nz,'a\nb'\n"))
                 .isZero();
         assertThat(worker.values).isEqualTo(Map.of("x", "Main St\r\nBath, UK", "y", "[\"a\"\n,1]", "z", "a\nb"));
     }
 
     @Test
-    void emptyValuesOfEtcdAreImportedBesideOthers() throws IOException {
+    void emptyEtcdValuesAreImportedAlongsideOthers() throws IOException {
         assertThat(imported("{'header':{},'kvs':[{'key':'eA=='},{'key':'eQ==','value':'MQ=='},{'key':'eg=='}]}"
                         + "{'header':{},'kvs':[{'key':'dw==','value':''}]}"))
                 .isZero();
@@ -166,14 +166,14 @@ class ImportFilesTest {
     }
 
     @Test
-    void theLineThatIsNotUtf8IsNamed() throws IOException {
+    void theLineWithInvalidUtf8IsReported() throws IOException {
         assertThat(run("import", "key,value\nx,red\ny,grün\n".getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(command.errors.toString()).contains("line 3: it is not UTF-8");
     }
 
     @Test
-    void aTruncatedFileIsCalledSoAndWhatWasWrittenIsCounted() throws IOException {
+    void aTruncatedFileIsReportedAndWrittenRecordsAreCounted() throws IOException {
         byte[] whole = gzip(utf8(IntStream.range(0, 5_000)
                 .mapToObj("{'key':'k%d','value':'v'}\n"::formatted)
                 .collect(Collectors.joining())));
@@ -196,7 +196,7 @@ class ImportFilesTest {
     }
 
     @Test
-    void oneHugeBatchIsRefusedBeforeItIsInMemory() throws IOException {
+    void anOversizedBatchIsRejectedBeforeItIsBuffered() throws IOException {
         assertThat(run("batch", utf8("{'items':[" + "{'op':'get','key':'x'},".repeat(20_000))))
                 .isEqualTo(ExitCode.USAGE);
         assertThat(command.errors.toString()).contains("is too large", "one item per line");

@@ -143,7 +143,7 @@ class ImportResumeTest {
     }
 
     @Test
-    void progressWithoutAChecksumStartsTheImportAgain() throws IOException {
+    void progressWithoutAChecksumRestartsTheImport() throws IOException {
         Files.writeString(root.resolve("in.import-progress"), """
             {"format":1,"keyPrefix":"","place":{"number":129,"bytes":0,"name":""},"before":"",\
             "counts":{"written":128,"expired":0,"existing":0,"malformed":0,"refused":0,"unknown":0}}
@@ -154,7 +154,7 @@ class ImportResumeTest {
     }
 
     @Test
-    void theProgressFileKeepsItsFormat() throws IOException {
+    void theProgressFileFormatIsStable() throws IOException {
         interrupt(Source.CSV);
         assertThat(root.resolve("in.import-progress")).hasContent("""
             {"format":2,"keyPrefix":"","cluster":"first","place":{"number":128,"checksum":"e66c11de"},"counts":\

@@ -84,7 +84,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void putStoresTextAndTellsWhereItIs() {
+    void putStoresTextAndPrintsTheReplicaCounts() {
         respondWith(201, REVISION, WRITTEN);
 
         assertThat(run("put", "k", "say \"x\"", "--ttl", "30s", "--if-match", "7-40"))
@@ -96,7 +96,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void putAndGetAnswerTheSameJsonAsTheWorker() {
+    void putAndGetPrintTheSameJsonAsTheHttpApi() {
         respondWith(201, REVISION, WRITTEN);
         assertThat(run("put", "k", "v", "-o", "json")).isZero();
         assertThat(printed.toString().strip()).isEqualTo(WRITTEN);
@@ -114,7 +114,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void bytesThatAreNoTextArePrintedAsTheyAre() {
+    void binaryValuesArePrintedUnchanged() {
         respondWith(200, REVISION, "");
         body = new byte[] {(byte) 0xFF, 0};
         PrintStream before = System.out;
@@ -129,7 +129,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void getSaysWhatItIsToSeeAtLeast() {
+    void getSendsItsConsistencyOptions() {
         respondWith(200, REVISION, "hello");
 
         assertThat(run("get", "k", "--consistency", "bounded", "--max-staleness", "2s", "--min-revision", "7-40"))
@@ -163,7 +163,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void whereAValueComesFromIsSaidOnce() {
+    void putRequiresExactlyOneValueSource() {
         assertThat(run("put", "k")).isEqualTo(ExitCode.USAGE);
         assertThat(run("put", "k", "v", "--file", "f")).isEqualTo(ExitCode.USAGE);
         assertThat(run("put", "k", "--file", folder.resolve("none").toString())).isEqualTo(ExitCode.USAGE);
@@ -172,7 +172,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void addExpireAndDelTellWhatTheyDid() {
+    void addExpireAndDelPrintTheirResults() {
         respondWith(200, REVISION, WRITTEN.replace("\"acks\"", "\"value\":\"12\",\"acks\""));
         assertThat(run("add", "k", "5")).isZero();
         respondWith(200, REVISION, WRITTEN);
@@ -203,7 +203,7 @@ class KeyCommandsTest {
         "put k v, 507, disk-full, 8",
         "put k v, 500, of-a-later-version, 1"
     })
-    void aRefusalHasItsExitCode(String line, int code, String type, int exitCode) {
+    void eachProblemHasItsExitCode(String line, int code, String type, int exitCode) {
         rejectWith(code, type);
 
         assertThat(run((line + " -o json").split(" "))).isEqualTo(exitCode);
@@ -221,7 +221,7 @@ class KeyCommandsTest {
         "get k --min-revision 7, --min-revision is a revision",
         "put k v --idempotency-key ä, an idempotency key"
     })
-    void whatHasNoMeaningIsRefusedUnasked(String line, String expected) {
+    void invalidArgumentsAreRejectedWithoutARequest(String line, String expected) {
         assertThat(run(line.split(" "))).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString()).contains(expected);
         assertThat(requests).isEmpty();

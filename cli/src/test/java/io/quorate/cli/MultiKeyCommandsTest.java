@@ -107,7 +107,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void scanListsKeysPageAfterPage() {
+    void scanListsKeysPageByPage() {
         answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
         answers(200, PAGE);
 
@@ -120,7 +120,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void scanTellsProgramsWhatTheWorkerWrote() {
+    void scanPrintsTheSameJsonAsTheHttpApi() {
         answers(200, PAGE);
 
         assertThat(run("scan", "--values", "-o", "json")).isZero();
@@ -138,7 +138,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aCountIsWaitedForLongerThanAnythingElse() {
+    void aCountHasALongerTimeout() {
         responseDelayMillis = 2_800;
         answers(200, "{\"count\":12}");
 
@@ -148,14 +148,14 @@ class MultiKeyCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--limit=5", "--from=c1", "--values"})
-    void aCountIsOfAllKeys(String option) {
+    void countRejectsListingOptions(String option) {
         assertThat(run("scan", "--count", option)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString()).contains("leave --values, --limit and --from out");
         assertThat(requests).isEmpty();
     }
 
     @Test
-    void aScanShowsEachKeyOnALineThatIsHarmlessForATerminal() {
+    void scanPrintsEachKeyOnOneLineWithoutControlCharacters() {
         String hostile = "{\"items\":[{\"key\":\"a\\nb\\u001b[2J\",\"value\":\"x\\r\\ty\",\"revision\":\"7-41\"}]}";
         answers(200, hostile);
 
@@ -167,7 +167,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aScanThatCannotGoOnTellsHowManyAreLeft() {
+    void aFailedScanPrintsTheRemainingLimit() {
         answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
         answers(400, problem("bad-request", "not_applied"));
 
@@ -176,7 +176,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aScanThatCannotGoOnTellsHowToGoOn() {
+    void aFailedScanPrintsTheResumeCommand() {
         answers(200, PAGE.replace("]}", "],\"cursor\":\"c1\"}"));
         answers(400, problem("bad-request", "not_applied"));
 
@@ -190,7 +190,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void batchSendsLinesTogetherAndTellsWhatBecameOfEach() throws IOException {
+    void batchCombinesLinesAndPrintsEachOutcome() throws IOException {
         String found = "{\"status\":200,\"key\":\"e\",\"value\":\"x\\ny\",\"revision\":\"7-1\"}";
         answers(200, items(APPLIED, APPLIED.replace("}", ",\"value\":\"12\"}"), found));
 
@@ -210,7 +210,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void batchEndsWithTheExitCodeOfTheFirstItemThatWasNotDone() throws IOException {
+    void batchExitsWithTheCodeOfTheFirstFailedItem() throws IOException {
         answers(
                 200,
                 items(
@@ -236,7 +236,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aBodyOfABatchIsSentAsOne() throws IOException {
+    void aBatchBodyIsSentAsOneRequest() throws IOException {
         String body = "{\n \"atomic\": true, \"items\": [{\"op\":\"add\",\"key\":\"{t}a\",\"add\":1}]}";
         answers(200, "{\"revision\":\"7-41\",\"items\":[{\"key\":\"{t}a\",\"existed\":true,\"value\":\"3\"}]}");
 
@@ -252,7 +252,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void manyItemsAreSentInBatchesAndNoneAfterOneThatNobodyServes() throws IOException {
+    void itemsAreSentInBatchesUntilOneIsUnavailable() throws IOException {
         String line = "{\"op\":\"delete\",\"key\":\"a\"}\n";
         answers(200, items(IntStream.range(0, 128).mapToObj(_ -> APPLIED).toArray(String[]::new)));
         answers(200, items(APPLIED, problem("no-quorum", "not_applied")));
@@ -280,7 +280,7 @@ class MultiKeyCommandsTest {
                 "[1]| is not a JSON object",
                 "''| There are no items"
             })
-    void whatIsNoBatchIsRefusedUnasked(String content, String expected) throws IOException {
+    void anInvalidBatchIsRejectedWithoutARequest(String content, String expected) throws IOException {
         assertThat(batch(content)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().lines()).singleElement().asString().contains(expected);
         assertThat(requests).isEmpty();
@@ -299,7 +299,7 @@ class MultiKeyCommandsTest {
                 "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"\"| has an ifNoneMatch",
                 "\"key\":\"a\",\"value\":1,\"ifMatch\":\"*, 7-41\"| has an ifMatch"
             })
-    void nothingIsSentWhenALaterBatchIsWrong(String members, String expected) throws IOException {
+    void nothingIsSentWhenALaterBatchIsInvalid(String members, String expected) throws IOException {
         String wrong = "{\"op\":\"put\"," + members.replace("KEY", "k".repeat(4_097)) + "}";
 
         assertThat(batch("{\"op\":\"delete\",\"key\":\"a\"}\n".repeat(128) + wrong))
@@ -313,7 +313,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aConditionNamesRevisionsWithOrWithoutQuotes() throws IOException {
+    void aConditionAcceptsQuotedAndUnquotedRevisions() throws IOException {
         answers(200, items(APPLIED));
 
         assertThat(batch("{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"7-41, \\\"7-42\\\"\"}"))
@@ -322,7 +322,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void whatCannotBeReadOrReachedIsNamedAsItWasGiven() {
+    void errorsQuoteTheFileOrAddressAsGiven() {
         String none = folder.resolve("missing.json").toString();
         assertThat(run("batch", none)).isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString().strip()).isEqualTo(none + " cannot be read: NoSuchFile (" + none + ").");
@@ -336,7 +336,7 @@ class MultiKeyCommandsTest {
     }
 
     @Test
-    void aNameIsForOneBatch() throws IOException {
+    void anIdempotencyKeyRequiresASingleBatch() throws IOException {
         String lines = IntStream.range(0, 129)
                 .mapToObj(i -> "{\"op\":\"delete\",\"key\":\"" + i + "\"}")
                 .collect(Collectors.joining("\n"));

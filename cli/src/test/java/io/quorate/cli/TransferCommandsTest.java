@@ -80,7 +80,7 @@ class TransferCommandsTest {
     }
 
     @Test
-    void exportAsksForPagesAndTellsHowManyKeysThereAre() throws IOException {
+    void exportFetchesPagesAndPrintsTheKeyCount() throws IOException {
         Path file = folder.resolve("f");
 
         assertThat(run("export", file.toString(), "--prefix", "a/b")).isZero();
@@ -101,7 +101,7 @@ class TransferCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--prefix=", "--worker=w1"})
-    void keysAreListedOnALineEach(String option) {
+    void keysAreListedOnePerLine(String option) {
         assertThat(run("keys", option)).isZero();
         assertThat(run("keys", option, "-o", "json")).isZero();
 
@@ -110,7 +110,7 @@ class TransferCommandsTest {
     }
 
     @Test
-    void importSendsABatchAndTellsWhatBecameOfIt() throws IOException {
+    void importSendsABatchAndPrintsTheCounts() throws IOException {
         Path file = Files.writeString(folder.resolve("f"), LINE);
 
         assertThat(run("import", file.toString(), "--prefix-with", "p:", "--if-absent"))
@@ -132,7 +132,7 @@ class TransferCommandsTest {
     }
 
     @Test
-    void whatStopsATransferIsItsExitCode() throws IOException {
+    void aFailedTransferExitsWithTheCodeOfItsCause() throws IOException {
         Path file = Files.writeString(folder.resolve("f"), LINE);
         status = 507;
         batch = "{\"type\":\"urn:quorate:problem:disk-full\",\"detail\":\"Full\",\"outcome\":\"not_applied\"}";
@@ -147,7 +147,7 @@ class TransferCommandsTest {
     }
 
     @Test
-    void whatHasNoMeaningIsRefusedUnasked() {
+    void invalidArgumentsAreRejectedWithoutARequest() {
         String none = folder.resolve("none").toString();
         assertThat(run("export")).isEqualTo(ExitCode.USAGE);
         assertThat(run("import", none, "--folder", none)).isEqualTo(ExitCode.USAGE);

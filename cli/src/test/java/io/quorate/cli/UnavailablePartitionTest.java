@@ -61,7 +61,7 @@ class UnavailablePartitionTest {
     }
 
     @Test
-    void keysFailsInsteadOfListingWhatIsLeft() {
+    void keysFailsInsteadOfPrintingAPartialList() {
         worker.server.createContext(
                 "/ui/api/keys",
                 exchange -> StoringWorker.respond(exchange, 200, "{'keys':['a'],'withoutAnswerOf':[]}"));

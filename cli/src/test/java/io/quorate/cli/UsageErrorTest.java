@@ -47,7 +47,7 @@ class UsageErrorTest {
 
     @ParameterizedTest
     @MethodSource("wrongCommandLines")
-    void aWrongSettingEndsWithOneLineAndExitCode2(String line, String expected) {
+    void anInvalidSettingExitsWithOneLineAndCode2(String line, String expected) {
         String data = line.startsWith("up") ? " --data " + folder : "";
 
         assertThat(run(line + data)).isEqualTo(ExitCode.USAGE);
@@ -55,13 +55,13 @@ class UsageErrorTest {
     }
 
     @Test
-    void anUnknownVerbOrFlagEndsWithExitCode2() {
+    void anUnknownCommandOrFlagExitsWithCode2() {
         assertThat(run("fly")).isEqualTo(ExitCode.USAGE);
         assertThat(run("up --wrokers 3")).isEqualTo(ExitCode.USAGE);
     }
 
     @Test
-    void withoutAClusterItsVerbsSaySo() {
+    void localClusterCommandsReportAMissingCluster() {
         for (String verb : new String[] {
             "down", "stop w1", "start w1", "kill w1", "pause w1", "resume w1", "status", "get k", "put k v", "watch"
         }) {
@@ -72,7 +72,7 @@ class UsageErrorTest {
     }
 
     @Test
-    void aTakenPortIsNamed() throws IOException {
+    void aPortInUseIsReported() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort() - 1;
 
@@ -87,7 +87,7 @@ class UsageErrorTest {
     }
 
     @Test
-    void aFolderOfANewerReleaseIsLeftAlone() throws IOException {
+    void aDataDirectoryOfANewerReleaseIsNotModified() throws IOException {
         Files.writeString(folder.resolve("cluster.json"), "{\"format\": 9}");
 
         assertThat(run("up --data " + folder)).isEqualTo(ExitCode.FAILED);
@@ -96,7 +96,7 @@ class UsageErrorTest {
     }
 
     @Test
-    void nobodyThereIsNotAFailedWrite() {
+    void anUnreachableClusterIsNotReportedAsAFailedWrite() {
         assertThat(run("put k v --controller http://127.0.0.1:1")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(errors.toString().lines()).singleElement().asString().contains("No controller or worker answered");
         assertThat(run("put k v -o json --worker http://127.0.0.1:1")).isEqualTo(ExitCode.UNREACHABLE);

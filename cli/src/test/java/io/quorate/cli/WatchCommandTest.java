@@ -65,7 +65,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void peopleSeeALineForEachChange() {
+    void textOutputHasOneLinePerChange() {
         shows(BEGUN, PUT, DELETED, EXPIRED);
 
         assertThat(run("watch", "p/")).isEqualTo(Problem.POSITION_GONE.exitCode());
@@ -77,7 +77,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void programsSeeWhatTheWorkerWrote() {
+    void jsonOutputMatchesTheHttpApi() {
         String whole = "{\"event\":\"put\",\"key\":\"a\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\","
                 + "\"revision\":\"7-41\",\"expiresMillis\":1700000000999,\"timeMillis\":1700000000123,\"partition\":3,"
                 + "\"position\":\"p4\"}";
@@ -89,21 +89,21 @@ class WatchCommandTest {
     }
 
     @Test
-    void aLongValueIsShortenedAndStaysOnItsLine() {
+    void aLongValueIsTruncatedToOneLine() {
         shows(BEGUN, PUT.replace("\"v\"", "\"x\\ny" + "z".repeat(100) + "\""));
         run("watch");
         assertThat(printed.toString().lines()).singleElement().asString().contains("\tx·y" + "z".repeat(57) + "…\t");
     }
 
     @Test
-    void itGoesOnWhereItIsToldAndWithoutValuesIfThatIsWanted() {
+    void fromAndNoValuesAreSentToTheWorker() {
         assertThat(run("watch", "--from", "p9", "--no-values")).isEqualTo(Problem.POSITION_GONE.exitCode());
         assertThat(requests).containsExactly("/watch?prefix=&values=false&from=p9");
         assertThat(errors.toString().lines()).containsExactly("Because.");
     }
 
     @Test
-    void whoeverCannotGoOnIsToldWhereItEnded() {
+    void aFailedWatchPrintsItsPosition() {
         shows(
                 BEGUN,
                 PUT,
@@ -119,7 +119,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void nobodyThereIsToldAtOnce() {
+    void anUnreachableWorkerFailsImmediately() {
         worker.stop(0);
         assertThat(run("watch")).isEqualTo(ExitCode.UNREACHABLE);
     }

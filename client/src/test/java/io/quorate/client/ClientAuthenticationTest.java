@@ -40,7 +40,7 @@ class ClientAuthenticationTest {
     }
 
     @Test
-    void credentialsGoWithEveryRequest() {
+    void credentialsAreSentWithEveryRequest() {
         worker.then(refused(Problem.UNAUTHENTICATED));
         try (QuorateClient client = client(builder -> builder.credentials("zoë", "pässword:1"))) {
             client.get(KEY);
@@ -58,7 +58,7 @@ class ClientAuthenticationTest {
     }
 
     @Test
-    void aTokenGoesAsOne() {
+    void aTokenIsSentAsABearerToken() {
         worker.then(ScriptedWorker.written());
         try (QuorateClient client = client(builder -> builder.token("t0-_k.en"))) {
             client.delete(KEY);
@@ -67,7 +67,7 @@ class ClientAuthenticationTest {
     }
 
     @Test
-    void aRefusalIsAValueAndIsNotTriedAgain() {
+    void anAuthenticationErrorIsReturnedAndNotRetried() {
         worker.then(refused(Problem.UNAUTHENTICATED)).then(refused(Problem.FORBIDDEN));
         try (QuorateClient client = client(builder -> builder)) {
             assertThat(client.get(KEY))
@@ -79,7 +79,7 @@ class ClientAuthenticationTest {
     }
 
     @Test
-    void whatCannotBeSentIsRefusedWithoutSayingIt() {
+    void invalidCredentialsAreRejectedWithoutRevealingThem() {
         QuorateClientBuilder builder = QuorateClient.builder();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> builder.token("secret\r\nHost: other"))

@@ -52,7 +52,7 @@ class ClientBatchTest {
     }
 
     @Test
-    void aBatchOfWhichTheAnswerWasLostIsSentToAnotherWorkerUnderTheSameName() {
+    void aBatchWithALostResponseIsRetriedOnAnotherWorkerWithTheSameIdempotencyKey() {
         w2.then(ScriptedWorker.disconnect());
         w1.then(done(ITEM + "," + ITEM));
 
@@ -67,7 +67,7 @@ class ClientBatchTest {
     }
 
     @Test
-    void anAtomicBatchGoesToTheLeaderUnderItsName() {
+    void anAtomicBatchGoesToTheLeaderWithItsIdempotencyKey() {
         w2.then(done(ITEM));
 
         assertThat(client.atomicBatch(List.of(ADD), "mine")).isInstanceOf(AtomicResult.Applied.class);
@@ -79,7 +79,7 @@ class ClientBatchTest {
     }
 
     @Test
-    void aWrongKeyOrTooManyBytesAreRefusedUnasked() {
+    void anInvalidKeyOrOversizedBatchIsRejectedWithoutARequest() {
         BatchItem wrong = new BatchItem.Read(Bytes.utf8("k".repeat(4_097)));
         BatchItem large = new BatchItem.Write(new Command.Put(KEY, Value.json("v".repeat(1 << 20))));
         BatchItem escaped = new BatchItem.Write(new Command.Put(KEY, Value.json("\0".repeat(1 << 20))));
@@ -103,7 +103,7 @@ class ClientBatchTest {
     }
 
     @Test
-    void wrongArgumentsAreMistakes() {
+    void invalidArgumentsThrow() {
         List<BatchItem> tooMany = Collections.nCopies(129, WRITE);
         assertThatIllegalArgumentException().isThrownBy(() -> client.batch(tooMany));
         assertThatIllegalArgumentException().isThrownBy(() -> client.batch(List.of()));

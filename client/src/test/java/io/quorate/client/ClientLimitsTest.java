@@ -40,7 +40,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void anAnswerThatIsTooLargeIsNotTaken() {
+    void anOversizedResponseIsRejected() {
         worker.then(ScriptedWorker.found("w1", "v".repeat(101)));
         try (QuorateClient client = client().maxResponseBytes(100).build()) {
             assertThat(client.get(KEY))
@@ -53,7 +53,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void anAnswerOfTheLimitIsTaken() {
+    void aResponseAtTheLimitIsAccepted() {
         worker.then(ScriptedWorker.found("w1", "v".repeat(100)));
         try (QuorateClient client = client().maxResponseBytes(100).build()) {
             assertThat(client.get(KEY)).isInstanceOf(Found.class);
@@ -61,7 +61,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void aMapThatIsTooLargeIsNotTaken() {
+    void anOversizedMapIsRejected() {
         worker.serveMap("{}".repeat(51));
         try (QuorateClient client = QuorateClient.builder()
                 .address(worker.address())
@@ -76,7 +76,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void theCallsUnderWayAreBoundedAndAFurtherOneIsRefusedOrWaits() throws Exception {
+    void aCallBeyondTheInFlightLimitWaitsOrIsRejected() throws Exception {
         worker.then(ScriptedWorker.silence(never)).then(ScriptedWorker.written());
         try (QuorateClient client = client().maxInFlight(1).build()) {
             CompletableFuture<WriteResult> first = client.async().add(KEY, 1);
@@ -95,7 +95,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void aKeyOfTheWrongLengthIsRefusedUnasked() {
+    void aKeyOfInvalidLengthIsRejectedWithoutARequest() {
         try (QuorateClient client = client().build()) {
             assertThat(client.get(LONG_KEY))
                     .isInstanceOfSatisfying(
@@ -112,7 +112,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void wrongArgumentsAreMistakes() {
+    void invalidArgumentsThrow() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> QuorateClient.builder().address("localhost:8000"));
         assertThatIllegalArgumentException().isThrownBy(() -> client().deadline(Duration.ZERO));

@@ -62,7 +62,7 @@ class ListingTest {
     }
 
     @Test
-    void aLoopGoesThroughAllPagesAndAsksForOneWhenTheLastIsUsedUp() {
+    void iterationFetchesEachPageLazily() {
         w1.then(page("c1", item("a"), item("b"))).then(page("c/2")).then(page("", item("c")));
         var keys = client.list(ListOptions.of(Bytes.utf8("p/")).pageSize(2)).iterator();
 
@@ -82,7 +82,7 @@ class ListingTest {
     }
 
     @Test
-    void everyLoopAndEveryStreamBeginsAnewAndAShortOneAsksForNoMoreThanItNeeds() {
+    void eachIterationRestartsAndFetchesOnlyThePagesItNeeds() {
         w1.then(page("c1", item("a"), item("b")))
                 .then(page("c1", item("a"), item("b")))
                 .then(page("", item("c")));
@@ -95,7 +95,7 @@ class ListingTest {
     }
 
     @Test
-    void aParallelStreamHasAllKeysAndKeepsOnePage() {
+    void aParallelStreamReturnsAllKeysAndHoldsOnePage() {
         w1.then(page("c1", item("a"), item("b"))).then(page("", item("c")));
 
         assertThat(client.list(ALL).spliterator().trySplit()).isNull();
@@ -104,7 +104,7 @@ class ListingTest {
     }
 
     @Test
-    void aPageTellsKeysWithTheirValuesAndWhereTheNextOneBegins() {
+    void aPageHasKeysValuesAndTheNextCursor() {
         String whole = "{\"keyBase64\":\"/wA=\",\"value\":\"v\",\"contentType\":\"text/x\",\"revision\":\"7-41\","
                 + "\"expiresMillis\":1700000000123}";
         w1.then(page("c1", whole));
@@ -132,7 +132,7 @@ class ListingTest {
     }
 
     @Test
-    void aPageThatOneWorkerDoesNotServeIsAskedForAtTheNext() {
+    void aFailedPageIsRetriedOnTheNextWorker() {
         w1.then(page("c1", item("a"))).then(ScriptedWorker.disconnect());
         w2.then(problem(Problem.NO_LEADER)).then(page("", item("b")));
 
@@ -142,7 +142,7 @@ class ListingTest {
     }
 
     @Test
-    void aListingThatCannotGoOnTellsWhyAndFromWhere() {
+    void aFailedListingReportsTheErrorAndTheCursor() {
         w1.then(page("c1", item("a"))).then(problem(Problem.NO_LEADER));
         w2.then(problem(Problem.NO_LEADER));
         List<String> seen = new ArrayList<>();
@@ -158,7 +158,7 @@ class ListingTest {
     }
 
     @Test
-    void aCursorThatIsNoneEndsItAtOnce() {
+    void anInvalidCursorFailsImmediately() {
         w1.then(problem(Problem.BAD_REQUEST));
 
         assertThat(client.page(ALL.from("x")))
@@ -167,7 +167,7 @@ class ListingTest {
     }
 
     @Test
-    void anAnswerThatIsNoPageIsNeverTakenForTheEnd() {
+    void aMalformedPageIsNeverMistakenForTheEnd() {
         for (String body : List.of(
                 "{}",
                 "{\"items\":{}}",
@@ -194,7 +194,7 @@ class ListingTest {
     }
 
     @Test
-    void aPageThatIsTooLongIsAskedForWithFewerKeys() {
+    void anOversizedPageIsRetriedWithFewerKeys() {
         ScriptedWorker.Step tooLong = page("", item("k".repeat(4_000)));
         w1.then(tooLong);
         w2.then(page("", item("a"))).then(tooLong);
@@ -211,7 +211,7 @@ class ListingTest {
     }
 
     @Test
-    void anInterruptOrAClosedClientIsNeverTakenForTheEnd() {
+    void anInterruptOrAClosedClientIsNeverMistakenForTheEnd() {
         w1.then(page("c1", item("a")));
         Listing listing = client.list(ALL);
         Thread.currentThread().interrupt();
@@ -227,7 +227,7 @@ class ListingTest {
     }
 
     @Test
-    void wrongArgumentsAreMistakesAndALongPrefixIsRefusedUnasked() {
+    void invalidArgumentsThrowAndALongPrefixIsRejectedWithoutARequest() {
         assertThatIllegalArgumentException().isThrownBy(() -> ALL.pageSize(0));
         assertThatIllegalArgumentException().isThrownBy(() -> ALL.pageSize(10_001));
         assertThat(client.count(Bytes.utf8("k".repeat(4_097))))

@@ -64,7 +64,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void theLeaderIsAskedAndTheMapIsFetchedOnce() {
+    void requestsGoToTheLeaderAndTheMapIsFetchedOnce() {
         w1.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
             assertThat(client.put(KEY, Value.raw(Bytes.utf8("v"), "text/plain")))
@@ -82,7 +82,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aWriteOfWhichTheConnectionWasLostIsSentToAnotherWorkerUnderTheSameName() {
+    void aWriteWithALostConnectionIsRetriedOnAnotherWorkerWithTheSameSequenceNumber() {
         w1.then(ScriptedWorker.disconnect());
         w2.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
@@ -95,7 +95,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void writesAtOnceShareASession() {
+    void concurrentWritesShareASession() {
         w1.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
             List<CompletableFuture<WriteResult>> writes = IntStream.range(0, 20)
@@ -111,7 +111,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aWriteOfUnknownFateIsAskedForUntilItIsKnown() {
+    void aWriteInDoubtIsRetriedUntilItsOutcomeIsKnown() {
         w1.then(problem(Problem.DEADLINE, "unknown"));
         w2.then(problem(Problem.NO_LEADER, "not_applied")).then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
@@ -120,7 +120,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aWriteThatIsNotAnsweredByTheDeadlineIsUnknown() {
+    void aWriteWithoutAResponseByTheDeadlineIsUnknown() {
         w1.then(ScriptedWorker.silence(never));
         try (QuorateClient client = builder().deadline(Duration.ofMillis(300)).build()) {
             assertThat(client.write(new Command.Add(KEY, 1), "mine"))
@@ -132,7 +132,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aWriteThatNobodyTookIsNotAppliedAndOneThatSomebodyMayHaveTakenIsUnknown() {
+    void aWriteIsNotAppliedIfNeverAcceptedAndUnknownIfPossiblyAccepted() {
         w1.then(problem(Problem.NO_QUORUM, "not_applied")).then(ScriptedWorker.disconnect());
         w2.then(problem(Problem.NO_QUORUM, "not_applied"));
         try (QuorateClient client = builder().maxAttempts(2).build()) {
@@ -144,7 +144,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aDeadLeaderIsPassedOverAndTheMapIsFetchedAgain() throws IOException {
+    void aDeadLeaderIsSkippedAndTheMapIsRefreshed() throws IOException {
         w2.then(ScriptedWorker.found("w2", "v"));
         try (QuorateClient client =
                 QuorateClient.builder().address(w2.address()).build()) {
@@ -159,7 +159,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aReadServedByAnotherWorkerBringsTheNewMapAndThenTheNewLeaderIsAsked() {
+    void aReadServedByAnotherWorkerRefreshesTheMap() {
         w1.then(ScriptedWorker.found("w2", "by way of w1"));
         w2.then(ScriptedWorker.found("w2", "straight"));
         try (QuorateClient client = builder().build()) {
@@ -176,7 +176,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void whatAnyReplicaMayAnswerGoesToOneAfterTheOther() {
+    void weakReadsRotateOverTheReplicas() {
         w1.then(ScriptedWorker.found("w1", "v"));
         w2.then(ScriptedWorker.found("w1", "v"));
         try (QuorateClient client = builder().build()) {
@@ -201,7 +201,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void whoeverReachesNobodyIsToldAtOnce() throws IOException {
+    void anUnreachableClusterFailsImmediately() throws IOException {
         try (QuorateClient client = QuorateClient.builder()
                 .address(nobody())
                 .deadline(QuorateClientBuilder.MAX_DEADLINE)
@@ -214,7 +214,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aClusterThatIsStillStartingIsAskedAgain() throws Exception {
+    void aClusterThatIsStillStartingIsRetried() throws Exception {
         w1.then(ScriptedWorker.written());
         try (QuorateClient client = builder().build()) {
             w1.serveMap("{\"version\":0,\"cluster\":null,\"partitions\":0,\"routes\":{},\"workers\":{}}");
@@ -226,7 +226,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void onlyTheseWorkersAreAsked() {
+    void onlyTheConfiguredWorkersAreContacted() {
         w1.then(ScriptedWorker.found("w2", "v"));
         try (QuorateClient client =
                 QuorateClient.builder().address(w1.address()).onlyTheseWorkers().build()) {
@@ -236,7 +236,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void closingEndsWhatIsUnderWayAndRefusesWhatComesLater() throws Exception {
+    void closingAbortsCallsInFlightAndRejectsNewOnes() throws Exception {
         w1.then(ScriptedWorker.silence(never));
         QuorateClient client =
                 builder().deadline(QuorateClientBuilder.MAX_DEADLINE).build();

@@ -34,7 +34,7 @@ class ReleasedMembersTest {
     }
 
     @Test
-    void everyMemberOfTheFirstReleaseIsStillThere() throws IOException {
+    void everyMemberOfTheFirstReleaseStillExists() throws IOException {
         List<String> released = released();
         Set<String> present = released.stream()
                 .map(member -> member.split(" ", 2)[0])

@@ -99,7 +99,7 @@ class WatchTest {
     }
 
     @Test
-    void aLoopGoesOnAtTheNextWorkerAndEndsWhenThePositionIsGone() {
+    void aWatchResumesOnTheNextWorkerAndEndsWhenThePositionIsGone() {
         w1.then(cutAfter(alive(0), deleted(1), deleted(2).substring(0, 40))).then(gone());
         w2.then(cutAfter(alive(1), deleted(2), deleted(3)));
         List<String> positions = new ArrayList<>();
@@ -150,7 +150,7 @@ class WatchTest {
     }
 
     @Test
-    void aSubscriberIsToldNoMoreThanItAskedFor() {
+    void aSubscriberReceivesNoMoreThanItRequested() {
         w1.then(lastingAfter(alive(0), deleted(1), deleted(2), deleted(3)));
         RecordingSubscriber<WatchEvent> told = subscriber();
 
@@ -165,7 +165,7 @@ class WatchTest {
     }
 
     @Test
-    void whatIsNotAskedForIsNotReadBeyondWhatOneConnectionBuffers() {
+    void withoutDemandNothingIsReadBeyondTheConnectionBuffer() {
         AtomicLong writtenBytes = new AtomicLong();
         String longLine = deleted(1).replace("\"k\"", "\"" + "k".repeat(64 << 10) + "\"");
         long lines = 1_024;
@@ -192,7 +192,7 @@ class WatchTest {
     }
 
     @Test
-    void askingForNothingIsAMistakeThatIsTold() throws Exception {
+    void requestingZeroInOnNextSignalsAnError() throws Exception {
         w1.then(lastingAfter(alive(0), deleted(1)));
         RecordingSubscriber<WatchEvent> told = new RecordingSubscriber<>(WatchEvent::position) {
             @Override
@@ -208,7 +208,7 @@ class WatchTest {
     }
 
     @Test
-    void cancellingClosesTheConnectionAndTellsNothingMore() throws Exception {
+    void cancellingClosesTheConnectionAndStopsAllSignals() throws Exception {
         w1.then(lastingAfter(alive(0)));
         RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(1);
@@ -223,7 +223,7 @@ class WatchTest {
     }
 
     @Test
-    void aSubscriberIsToldWhyItEnds() throws Exception {
+    void aSubscriberReceivesTheErrorThatEndedTheWatch() throws Exception {
         w1.then(gone());
         RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(1);
@@ -234,7 +234,7 @@ class WatchTest {
     }
 
     @Test
-    void aSubscriberThatAsksForNothingIsMistaken() throws Exception {
+    void requestingZeroSignalsAnError() throws Exception {
         RecordingSubscriber<WatchEvent> told = subscriber();
         told.request(0);
         assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
@@ -242,7 +242,7 @@ class WatchTest {
     }
 
     @Test
-    void eachSubscriberHasAWatchOfItsOwn() {
+    void eachSubscriberHasItsOwnWatch() {
         w1.then(lastingAfter(alive(0)));
         Flow.Publisher<WatchEvent> publisher = client.async().watch(ALL);
         List<RecordingSubscriber<WatchEvent>> both = List.of(told(), told());
@@ -269,7 +269,7 @@ class WatchTest {
     }
 
     @Test
-    void watchesAreBoundedAndOneThatIsClosedMakesRoom() throws Exception {
+    void watchesAreLimitedAndClosingOneFreesItsSlot() throws Exception {
         List<Watch> open = Stream.generate(() -> client.watch(ALL))
                 .limit(ClientWatches.MAX_WATCHES)
                 .toList();

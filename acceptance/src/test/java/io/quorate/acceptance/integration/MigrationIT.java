@@ -33,7 +33,7 @@ class MigrationIT {
     private final int port = PortBlock.free();
 
     @Test
-    void aRedisComesWithItsBytesAndTimesToLive(TestCluster cluster) throws IOException {
+    void importsRedisValuesAndTtls(TestCluster cluster) throws IOException {
         try (Programs programs = new Programs()) {
             programs.start(
                     "redis",
@@ -97,7 +97,7 @@ class MigrationIT {
     }
 
     @Test
-    void aShardBehindMutualTlsIsReadAndCalledAShard() throws IOException, GeneralSecurityException {
+    void importsARedisShardOverMutualTlsWithAWarning() throws IOException, GeneralSecurityException {
         try (Programs programs = new Programs()) {
             writeCertificates(programs.folder);
             Files.writeString(programs.folder.resolve("hosts"), "127.0.0.1 shop_cache_1 shop_cache_2 other\n");
@@ -169,7 +169,7 @@ class MigrationIT {
     }
 
     @Test
-    void anExportOfEtcdComes(TestCluster cluster) throws IOException {
+    void importsAnEtcdExport(TestCluster cluster) throws IOException {
         try (Programs programs = new Programs()) {
             String at = "http://127.0.0.1:" + port;
             programs.start(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** {@code quorate mirror} between two clusters. */
 class MirrorIT {
     @Test
-    void changesGoBothWaysAndThoseOfABreakAreFound() throws IOException {
+    void replicatesBothWaysAndCatchesUpAfterAnOutage() throws IOException {
         try (TestCluster here = TestCluster.launch(1);
                 TestCluster there = TestCluster.launch(1);
                 QuorateClient a = client(here);

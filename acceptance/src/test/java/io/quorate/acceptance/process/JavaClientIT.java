@@ -34,7 +34,7 @@ class JavaClientIT {
     private static final int EACH = 100;
 
     @Test
-    void every_increment_counts_once_although_the_leader_is_killed(TestReporter reporter) throws InterruptedException {
+    void everyIncrementIsAppliedOnceWhenTheLeaderIsKilled(TestReporter reporter) throws InterruptedException {
         try (ClusterUnderTest cluster = ClusterUnderTest.up("java-client");
                 QuorateClient client = QuorateClient.builder()
                         .address(cluster.address("c1"))

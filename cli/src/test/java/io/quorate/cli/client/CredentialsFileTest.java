@@ -53,7 +53,7 @@ class CredentialsFileTest {
                 "token=",
                 "password=se'cret\nuser=a"
             })
-    void anotherFileIsRefusedWithoutSayingWhatIsInIt(String content) throws IOException {
+    void aMalformedFileIsRejectedWithoutRevealingItsContent(String content) throws IOException {
         Path file = file(content, "rw-------");
         assertThatThrownBy(() -> CredentialsFile.read(file))
                 .isInstanceOf(CommandFailedException.class)
@@ -64,13 +64,13 @@ class CredentialsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----"})
-    void aFileThatIsOpenToOthersIsRefused(String permissions) throws IOException {
+    void aFileAccessibleToOtherUsersIsRejected(String permissions) throws IOException {
         Path file = file("token=t", permissions);
         assertThatThrownBy(() -> CredentialsFile.read(file)).hasMessageContaining("chmod 600 " + file);
     }
 
     @Test
-    void aMissingFileIsRefused() {
+    void aMissingFileIsRejected() {
         assertThatThrownBy(() -> CredentialsFile.read(folder.resolve("none")))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("cannot be read (NoSuchFileException): name a file with");
@@ -82,7 +82,7 @@ class CredentialsFileTest {
     }
 
     @Test
-    void aFileInLatin1IsRefusedForItsEncoding() throws IOException {
+    void aLatin1FileIsRejectedForItsEncoding() throws IOException {
         Path file = Files.writeString(file("", "rw-------"), "user=ann\npassword=päss", StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> CredentialsFile.read(file)).hasMessageContaining("not valid UTF-8");

@@ -15,7 +15,7 @@ class BacklogTest {
     private final Backlog backlog = new Backlog(millis::get);
 
     @Test
-    void aWatchThatBeginsHasItsSideComparedAndWorkCountsUntilItIsDone() throws InterruptedException {
+    void aNewWatchQueuesAComparisonAndWorkInProgressCountsAsLag() throws InterruptedException {
         backlog.onWatchEvent(Side.FROM, Optional.empty());
         backlog.onWatchEvent(Side.TO, Optional.empty());
         assertThat(backlog.take(1).sides()).containsExactly(Side.FROM, Side.TO);

@@ -155,7 +155,7 @@ class ReconcilerTest {
         "false, <a . <, '', ''",
         "false, >b, '', b"
     })
-    void whoWins(boolean bothWays, String script, String atFrom, String atTo) {
+    void conflictsAreResolved(boolean bothWays, String script, String atFrom, String atTo) {
         for (String step : (script + " .").split(" ", -1)) {
             if (step.equals(".")) {
                 pass(bothWays);
@@ -169,7 +169,7 @@ class ReconcilerTest {
     /** The key has a TTL of 90 minutes. One clock is wrong by an hour while it is copied, so the copy lives for 30. */
     @ParameterizedTest
     @CsvSource({"-60, 0", "0, 60"})
-    void aCopyThatExpiredEarlyByAWrongClockIsCopiedAgain(long fromAheadMinutes, long toAheadMinutes) {
+    void aCopyThatExpiredEarlyThroughClockSkewIsCopiedAgain(long fromAheadMinutes, long toAheadMinutes) {
         from.aheadMillis = fromAheadMinutes * MINUTE;
         to.aheadMillis = toAheadMinutes * MINUTE;
         from.store(KEY, Optional.of(Value.json("a")), 90 * MINUTE + from.aheadMillis);
@@ -188,7 +188,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aKeyThatTheOtherClockCallsExpiredStaysAtItsSource() {
+    void aKeyExpiredByTheTargetsClockIsNotDeletedAtTheSource() {
         to.aheadMillis = 60 * MINUTE;
         from.store(KEY, Optional.of(Value.json("a")), 10 * MINUTE);
         pass(true);
@@ -221,7 +221,7 @@ class ReconcilerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void aKeyThatOneSideWritesEndsAsItsLastWriteWhateverIsLost(long seed) {
+    void aKeyWithOneWriterConvergesToItsLastWriteDespiteLostResponses(long seed) {
         Random random = new Random(seed);
         Map<Bytes, String> last = new TreeMap<>();
         Runnable write = () -> {
@@ -249,14 +249,14 @@ class ReconcilerTest {
     }
 
     @Test
-    void theLedgerOfOtherClustersIsRefused() {
+    void aLedgerOfOtherClustersIsRejected() {
         ledger.close();
         assertThatThrownBy(() -> LedgerV1.open(folder, "a c", List.of(), List.of()))
                 .hasMessageContaining("--state");
     }
 
     @Test
-    void aRowKeepsItsForm() {
+    void theRowFormatIsStable() {
         MergeBase row = new MergeBase(
                 new MergeBase.SideState(new Revision(1, 2), List.of()),
                 new MergeBase.SideState(new Revision(3, 300), List.of(-1L)),
@@ -290,8 +290,8 @@ class ReconcilerTest {
 
     @ParameterizedTest
     @CsvSource({"false, FROM", "true, FROM", "true, TO"})
-    void whatASalvageLostIsNotDeletedButCopiedBackWithANewLedger(boolean bothWays, Side side, @TempDir Path newState)
-            throws Exception {
+    void writesLostInASalvageAreNotDeletedAndANewLedgerCopiesThemBack(
+            boolean bothWays, Side side, @TempDir Path newState) throws Exception {
         from.set(KEY, "a");
         reconcile(bothWays);
         side.pick(from, to).records.clear();
@@ -308,7 +308,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void oneWayASalvagedTargetIsFilledAgain() throws RequestFailedException {
+    void aOneWayMirrorRefillsASalvagedTarget() throws RequestFailedException {
         from.set(KEY, "a");
         reconcile(false);
         to.records.clear();
@@ -320,7 +320,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aSourceOnOldFoldersDoesNotOverwriteWhatCameLater() throws RequestFailedException {
+    void aSourceOnStaleDisksDoesNotOverwriteNewerValues() throws RequestFailedException {
         from.set(KEY, "earlier");
         Map<Bytes, Record> oldFolders = Map.copyOf(from.records);
         from.set(KEY, "later");
@@ -332,7 +332,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void theHeaderKeepsItsForms() {
+    void theHeaderFormatsAreStable() {
         assertThat(LedgerV1.header("a b p", List.of(), List.of())).isEqualTo("1 a b p");
         assertThat(LedgerV1.header("a b p", List.of("x", "y"), List.of("z")))
                 .isEqualTo("2\nfrom x\nfrom y\nto z\n\na b p");

@@ -18,7 +18,7 @@ class RedisAddressTest {
         "redis://a%3Ab:c+d%40:e@host?db=4, redis://host:6379/4, a:b, c+d@:e",
         "redis://:secret@host/4?db=4, redis://host:6379/4, '', secret"
     })
-    void everyPartIsRead(String text, String shown, String user, String password) throws CommandFailedException {
+    void everyComponentIsParsed(String text, String shown, String user, String password) throws CommandFailedException {
         assertThat(RedisAddress.parse(text, Optional.empty()))
                 .hasToString(shown)
                 .returns(user, RedisAddress::user)
@@ -43,7 +43,7 @@ class RedisAddressTest {
         "redis://:secret%@host, Percent-encode",
         "redis+sentinel://:secret@host, must have the form"
     })
-    void whatIsNotUnderstoodIsRefusedWithoutThePassword(String text, String cause) {
+    void anInvalidUrlIsRejectedWithoutRevealingThePassword(String text, String cause) {
         assertThat(RedisAddress.isUrl(text)).isTrue();
         assertThatThrownBy(() -> RedisAddress.parse(text, Optional.empty()))
                 .hasMessageContaining(cause)

@@ -99,7 +99,7 @@ class ExporterTest {
     }
 
     @Test
-    void aFolderHasOneFilePerKey() throws Exception {
+    void aDirectoryHasOneFilePerKey() throws Exception {
         Files.createDirectory(folder);
 
         assertThat(export(new DirectoryTarget(folder), "", false)).isEqualTo(5);
@@ -117,7 +117,7 @@ class ExporterTest {
     }
 
     @Test
-    void theStandardOutputGetsTheSameLines() throws Exception {
+    void standardOutputGetsTheSameLines() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         export(new StreamTarget(out), "", false);
@@ -127,7 +127,7 @@ class ExporterTest {
     }
 
     @Test
-    void anOutputThatNobodyTakesEndsTheExport() {
+    void aBrokenPipeStopsTheExport() {
         OutputStream closed = new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -138,7 +138,7 @@ class ExporterTest {
     }
 
     @Test
-    void aFileIsGoneOnWithWhereverItWasInterrupted() throws Exception {
+    void aFileExportResumesFromAnyPage() throws Exception {
         for (int page = 0; page < 3; page++) {
             cluster.failsAt = page;
             assertThatExceptionOfType(RequestFailedException.class)
@@ -158,7 +158,7 @@ class ExporterTest {
     }
 
     @Test
-    void aFolderIsGoneOnWithWhereverItWasInterrupted() throws Exception {
+    void aDirectoryExportResumesFromAnyPage() throws Exception {
         for (int page = 0; page < 3; page++) {
             cluster.failsAt = page;
             assertThatExceptionOfType(RequestFailedException.class)
@@ -179,7 +179,7 @@ class ExporterTest {
     }
 
     @Test
-    void anInterruptedExportIsBegunAnewUnlessItIsToBeGoneOnWith() throws Exception {
+    void anInterruptedExportRestartsWithoutResume() throws Exception {
         cluster.failsAt = 1;
         assertThatExceptionOfType(RequestFailedException.class)
                 .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));
@@ -192,7 +192,7 @@ class ExporterTest {
     }
 
     @Test
-    void theLastExportStaysUntilTheNextIsWhole() throws Exception {
+    void thePreviousExportRemainsUntilTheNextIsComplete() throws Exception {
         Files.writeString(file, "before");
         cluster.failsAt = 2;
 
@@ -222,7 +222,7 @@ class ExporterTest {
     }
 
     @Test
-    void whatIsInTheWayIsLeftAlone() throws Exception {
+    void unrelatedFilesAreNeverOverwritten() throws Exception {
         refused(() -> new JsonLinesTarget(Path.of("/dev/null")), "is not a file");
         refused(() -> new JsonLinesTarget(root), "is not a file");
         refused(() -> new JsonLinesTarget(Path.of("/")), "is no");
@@ -237,7 +237,7 @@ class ExporterTest {
     }
 
     @Test
-    void onlyTheSameExportIsGoneOnWith() throws Exception {
+    void onlyTheSameExportIsResumed() throws Exception {
         cluster.failsAt = 1;
         assertThatExceptionOfType(RequestFailedException.class)
                 .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));

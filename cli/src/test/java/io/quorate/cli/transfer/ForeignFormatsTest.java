@@ -45,17 +45,17 @@ class ForeignFormatsTest {
                 "{'header':{'revision':3},'kvs':[{'key':'YQ==','version':1,'value':'eCwieSIKeg=='},{'key':'w7w='}],'count':2}",
                 "[\n\t{\n\t\t'key': 'a', 'flags': 0, 'value': 'eCwieSIKeg=='},{'key':'ü','flags':0,'value':''}]"
             })
-    void eachFormGivesTheSameKeys(String text) throws IOException {
+    void eachFormatYieldsTheSameKeys(String text) throws IOException {
         assertThat(read(text)).containsExactly("a=x,\"y\"\nz", "ü=");
     }
 
     @Test
-    void spacesAreKeptUnlessTheHeaderHasThem() throws IOException {
+    void spacesArePreservedUnlessTheHeaderIsPadded() throws IOException {
         assertThat(read("key,value\na,1\nb, 2 \n")).containsExactly("a=1", "b= 2 ");
     }
 
     @Test
-    void whatIsWrongOrLeftBehindIsSaid() throws IOException {
+    void errorsAndOmittedDataAreReported() throws IOException {
         assertThat(read("key,name\na,1").getFirst()).contains("line 1", "it has key, name");
         assertThat(read("key,value\na,1,2").getFirst()).contains("line 2", "3 cells");
         assertThat(read("key,value\na,'1").getFirst()).contains("line 2", "not CSV");

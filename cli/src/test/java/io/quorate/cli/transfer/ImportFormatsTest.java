@@ -80,7 +80,7 @@ class ImportFormatsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
-    void allAreReadAndGoneOnWith(String form, byte[] content) throws Exception {
+    void everyFormatIsImportedAndResumed(String form, byte[] content) throws Exception {
         Path file = Files.write(root.resolve("in"), content);
         cluster.failsAt = 2;
         cluster.failures = 1;
@@ -99,7 +99,7 @@ class ImportFormatsTest {
     }
 
     @Test
-    void whatIsBehindABrokenPlaceOfAnArrayIsNotForgotten() throws Exception {
+    void recordsAfterASyntaxErrorInAnArrayAreNotSilentlyDropped() throws Exception {
         Result ending = read(
                 SKIP, text("[{\"key\":\"a\",\"value\":\"1\"},\n{\"key\":\"b\" 2}, {\"key\":\"c\",\"value\":\"3\"}]"));
 
@@ -108,7 +108,7 @@ class ImportFormatsTest {
     }
 
     @Test
-    void aLineThatIsTooLongIsRefusedAndTheOthersAreWritten() throws Exception {
+    void anOversizedLineIsRejectedAndTheOthersAreWritten() throws Exception {
         String large = "{\"key\":\"large\",\"value\":\"" + "v".repeat(RecordLine.MAX_BYTES) + "\"}\n";
         Result ending = read(PLAN, text(large + "{\"key\":\"a\",\"value\":\"1\"}"));
 
@@ -119,7 +119,7 @@ class ImportFormatsTest {
     }
 
     @Test
-    void anotherFormIsToldWhichIsWanted() throws Exception {
+    void anUnsupportedFormatIsReportedWithAdvice() throws Exception {
         for (String other : List.of("a=1\n", "{\"a\":\"1\",\"b\":\"2\"}", "{\"value\": NaN}", "<a/>")) {
             assertThat(read(PLAN, text(other)).stopped().orElse(""))
                     .startsWith("line 1: ")

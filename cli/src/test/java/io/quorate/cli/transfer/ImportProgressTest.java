@@ -14,7 +14,7 @@ class ImportProgressTest {
     Path root;
 
     @Test
-    void whatWasKeptBeforeThereWasACountIsReadWithNoneOfIt() throws Exception {
+    void aCountMissingFromAnOlderFileIsReadAsZero() throws Exception {
         Path file = Files.writeString(root.resolve("p"), """
                 {"format":1,"keyPrefix":"p","place":{"number":1,"bytes":2,"name":""},"before":"x",\
                 "counts":{"written":5,"expired":0,"existing":1,"malformed":0,"refused":0,"unknown":0}}

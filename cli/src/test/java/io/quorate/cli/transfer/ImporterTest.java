@@ -81,7 +81,7 @@ class ImporterTest {
     }
 
     @Test
-    void whatAnExportWroteIsStoredAsItWas() throws Exception {
+    void anExportIsImportedUnchanged() throws Exception {
         cluster.put(Bytes.utf8("a"), "{\"value\":\"text\"}");
         cluster.put(Bytes.utf8("b/ é"), "{\"value\":\"{}\",\"contentType\":\"application/json\"}");
         cluster.put(Bytes.utf8(".c"), "{\"value\":\"\",\"expiresMillis\":1700000060000}");
@@ -106,7 +106,7 @@ class ImporterTest {
     }
 
     @Test
-    void batchesAreBoundedAndHaveDifferentKeys() throws Exception {
+    void batchesAreLimitedAndHaveDistinctKeys() throws Exception {
         read(PLAN, lines(300));
         assertThat(cluster.batches).containsExactly(128, 128, 44);
 
@@ -117,13 +117,13 @@ class ImporterTest {
     }
 
     @Test
-    void ofAKeyThatStandsThereTwiceTheLastValueStays() throws Exception {
+    void theLastValueOfADuplicateKeyWins() throws Exception {
         read(PLAN, line("a"), "{\"key\":\"a\",\"value\":\"last\"}");
         assertThat(cluster.records.get(Bytes.utf8("a"))).hasToString("{\"value\":\"last\"}");
     }
 
     @Test
-    void theTimeThatIsLeftIsKeptAndWhatHasExpiredIsLeftOut() throws Exception {
+    void theRemainingTtlIsPreservedAndExpiredRecordsAreSkipped() throws Exception {
         ended(
                 read(
                         PLAN,
@@ -140,7 +140,7 @@ class ImporterTest {
     }
 
     @Test
-    void onlyAbsentKeysAreWrittenWhenThatIsWanted() throws Exception {
+    void ifAbsentWritesOnlyMissingKeys() throws Exception {
         cluster.put(Bytes.utf8("a"), "{\"value\":\"mine\"}");
         ended(
                 read(ABSENT, line("a"), line("b")),
@@ -150,7 +150,7 @@ class ImporterTest {
     }
 
     @Test
-    void aPrefixIsPutBeforeEveryKey() throws Exception {
+    void thePrefixIsPrependedToEveryKey() throws Exception {
         ImportOptions plan = new ImportOptions("old:", false, false, false, true);
         ended(
                 read(plan, line("a"), "{\"keyBase64\":\"/w==\",\"value\":1}", line("k".repeat(4_093))),
@@ -162,7 +162,7 @@ class ImporterTest {
     }
 
     @Test
-    void aMalformedLineStopsTheImportBeforeItsBatchAndIsGoneOnWithOnceMended() throws Exception {
+    void aMalformedLineStopsTheImportBeforeItsBatchAndCanBeFixedAndResumed() throws Exception {
         String[] lines = lines(300);
         lines[200] = "{\"key\":\"bad\"}";
         Result ending = read(PLAN, lines);
@@ -186,7 +186,7 @@ class ImporterTest {
     }
 
     @Test
-    void malformedLinesAreLeftOutWhenThatIsWantedAndNotAllAreShown() throws Exception {
+    void skippedLinesAreCountedAndOnlyTheFirstAreShown() throws Exception {
         String[] lines = new String[30];
         java.util.Arrays.fill(lines, "{}");
         lines[29] = line("a");
@@ -199,7 +199,7 @@ class ImporterTest {
     }
 
     @Test
-    void aDryRunReadsAllAndWritesNothing() throws Exception {
+    void aDryRunReadsEverythingAndWritesNothing() throws Exception {
         ended(
                 read(new ImportOptions("", false, true, false, false), line("a"), "{}", line("b"), "x"),
                 ExitCode.USAGE,
@@ -210,7 +210,7 @@ class ImporterTest {
     }
 
     @Test
-    void anImportIsGoneOnWithWhereverItWasInterrupted() throws Exception {
+    void anImportResumesFromAnyBatch() throws Exception {
         for (int batch = 0; batch < 3; batch++) {
             cluster.failsAt = batch;
             cluster.failureStatus = 507;
@@ -234,7 +234,7 @@ class ImporterTest {
     }
 
     @Test
-    void onlyTheSameImportIsGoneOnWith() throws Exception {
+    void onlyTheSameImportIsResumed() throws Exception {
         String[] lines = lines(300);
         lines[200] = "x";
         read(PLAN, lines);
@@ -257,7 +257,7 @@ class ImporterTest {
     }
 
     @Test
-    void whatFlowsInIsReadOnce() throws Exception {
+    void standardInputCannotBeResumed() throws Exception {
         ImportInput flow = new ImportInput.StandardInput(
                 new ByteArrayInputStream(line("a").getBytes(StandardCharsets.UTF_8)), Quotes.AUTO);
         assertThatExceptionOfType(InvalidTransferException.class).isThrownBy(() -> read(RESUME, flow));
@@ -265,7 +265,7 @@ class ImporterTest {
     }
 
     @Test
-    void whatFailsForReasonsThatPassIsSentAgainAndNothingElse() throws Exception {
+    void onlyRecordsWithTransientErrorsAreResent() throws Exception {
         List<Integer> tries = new ArrayList<>();
         cluster.items = item -> {
             boolean second = item.orElseThrow().path("key").stringValue().equals("b");
@@ -282,7 +282,7 @@ class ImporterTest {
     }
 
     @Test
-    void whatMayHaveBeenWrittenOnceIsUnknownWhateverIsSaidLater() throws Exception {
+    void aRecordInDoubtStaysUnknownAfterLaterRejections() throws Exception {
         List<String> answers = new ArrayList<>(List.of("unknown"));
         cluster.items = item -> item.orElseThrow().path("key").stringValue().equals("a")
                 ? item
@@ -299,7 +299,7 @@ class ImporterTest {
     }
 
     @Test
-    void aBatchThatNobodyTakesStopsTheImport() throws Exception {
+    void anUnavailableClusterStopsTheImport() throws Exception {
         cluster.failsAt = 0;
         cluster.failureStatus = 503;
         cluster.failure = problem("no-leader", "not_applied");
@@ -311,7 +311,7 @@ class ImporterTest {
     }
 
     @Test
-    void aRecordThatIsNotFitForTheClusterIsFoundAndTheOthersAreWritten() throws Exception {
+    void aRejectedRecordIsIsolatedAndTheOthersAreWritten() throws Exception {
         String[] lines = lines(100);
         Importer.Door door = body -> {
             if (body.contains("k0071") || body.contains("k0072")) {
@@ -337,7 +337,7 @@ class ImporterTest {
 
     @ParameterizedTest
     @CsvSource({"false, 2, 0", "true, 0, 5"})
-    void theFolderOfThePrototypeIsRead(boolean skips, int exitCode, int written) throws Exception {
+    void thePrototypesDataDirectoryIsImported(boolean skips, int exitCode, int written) throws Exception {
         Path folder = Files.createDirectory(root.resolve("data"));
         Files.writeString(folder.resolve("mykey"), "{\"value\": \"hello\"}");
         Files.writeString(folder.resolve("a%2Fb%20c"), "{\"value\": \"h\\u00e9\"}");
@@ -362,7 +362,7 @@ class ImporterTest {
     }
 
     @Test
-    void aFolderIsGoneOnWithAfterTheLastNameThatWasWritten() throws Exception {
+    void aDirectoryImportResumesAfterTheLastWrittenFile() throws Exception {
         Path folder = Files.createDirectory(root.resolve("in"));
         for (int i = 0; i < 300; i++) {
             Files.writeString(folder.resolve("k%03d".formatted(i)), "{\"value\": \"v\"}");

@@ -49,7 +49,7 @@ class LineSourceTest {
     }
 
     @Test
-    void linesEndWithOrWithoutAnEnd() throws IOException {
+    void theFinalNewlineIsOptional() throws IOException {
         assertThat(reads("\uFEFF{\"key\":\"a\",\"value\":\"1\"}\r\n\n  \n{\"key\":\"é\",\"value\":\"2\"}"))
                 .containsExactly(
                         new Entry("line 1", found("a", "1")),
@@ -73,7 +73,7 @@ class LineSourceTest {
     }
 
     @Test
-    void everyFormOfAKeyAndAValueIsRead() throws IOException {
+    void everyKeyAndValueEncodingIsParsed() throws IOException {
         Bytes binary = Bytes.wrap(new byte[] {-1, 0});
         assertThat(only("{\"keyBase64\":\"/wA=\",\"valueBase64\":\"/wA=\"}"))
                 .isEqualTo(found(binary, Value.raw(binary, Value.OCTET_STREAM), Record.NEVER));
@@ -110,12 +110,12 @@ class LineSourceTest {
                 "{\"key\":\"k\",\"value\":1,\"expiresMillis\":\"1\"} | expiresMillis is",
                 "{\"key\":\"k\",\"value\":1,\"expiresMillis\":-1} | expiresMillis is",
             })
-    void whatIsNoRecordSaysWhy(String line, String why) throws IOException {
+    void anInvalidRecordStatesTheReason(String line, String why) throws IOException {
         assertThat(((ParseResult.Malformed) only(line)).reason()).contains(why);
     }
 
     @Test
-    void bytesThatAreNoTextAreNoLine() throws IOException {
+    void invalidUtf8IsMalformed() throws IOException {
         byte[] line = "{\"key\":\"k\",\"value\":\"?\"}".getBytes(StandardCharsets.UTF_8);
         line[20] = (byte) 0xFF;
         assertThat(reads(line).getFirst().result()).isEqualTo(new ParseResult.Malformed("it is not UTF-8"));

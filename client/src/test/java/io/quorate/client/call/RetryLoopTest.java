@@ -119,14 +119,14 @@ class RetryLoopTest {
     }
 
     @Test
-    void theBestWorkerIsAskedAndNobodyElseWhenItAnswers() {
+    void onlyTheBestWorkerIsContactedIfItResponds() {
         assertThat(add(APPLIED)).isInstanceOf(Applied.class);
         assertThat(workersContacted()).containsExactly("w1");
         assertThat(invalidations).isZero();
     }
 
     @Test
-    void everyAttemptIsTheSameRequestUnderTheSameName() {
+    void everyAttemptSendsTheSameRequestAndIdempotencyKey() {
         assertThat(add(LOST, UNKNOWN, WorkerReplies.problem(Problem.NO_LEADER), APPLIED))
                 .isInstanceOf(Applied.class);
 
@@ -138,7 +138,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void theNextWorkerIsAskedAtOnceWhenNobodyIsThereAndAfterPausesOtherwise() {
+    void connectionFailuresAreRetriedImmediatelyAndOtherFailuresWithBackoff() {
         assertThat(add(NOT_SENT, LOST, UNKNOWN, APPLIED)).isInstanceOf(Applied.class);
 
         assertThat(workersContacted()).containsExactly("w1", "w2", "w3", "w1");
@@ -147,7 +147,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void aDemandToComeBackLaterIsHonoured() {
+    void retryAfterIsHonored() {
         WireReply later = WorkerReplies.problem(Problem.OVERLOADED, "not_applied", Map.of("Retry-After", "2"));
 
         assertThat(add(later, APPLIED)).isInstanceOf(Applied.class);
@@ -155,7 +155,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void whoeverMayComeBackOnlyAfterTheDeadlineIsToldAtOnce() {
+    void aRetryAfterBeyondTheDeadlineFailsImmediately() {
         WireReply muchLater = WorkerReplies.problem(Problem.OVERLOADED, "not_applied", Map.of("Retry-After", "5"));
 
         assertThat(add(muchLater)).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.OVERLOADED)));
@@ -163,7 +163,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void whenTheDeadlinePassesAWriteThatWasRefusedEachTimeIsNotApplied() {
+    void aWriteRejectedUntilTheDeadlineIsNotApplied() {
         eachTakesMillis = 700;
 
         assertThat(add(WorkerReplies.problem(Problem.NO_QUORUM)))
@@ -172,14 +172,14 @@ class RetryLoopTest {
     }
 
     @Test
-    void whenTheDeadlinePassesAWriteOfWhichOneAttemptMayHaveBeenTakenIsUnknown() {
+    void aWriteWithOneAttemptInDoubtIsUnknownAtTheDeadline() {
         eachTakesMillis = 700;
 
         assertThat(add(LOST, WorkerReplies.problem(Problem.NO_QUORUM))).isInstanceOf(Unknown.class);
     }
 
     @Test
-    void noAttemptIsBegunThatHadToBeCutShort() {
+    void noAttemptStartsWithTooLittleTimeLeft() {
         eachTakesMillis = 4_900;
         attemptLimitMillis = 4_900;
 
@@ -194,7 +194,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void anAttemptHasItsOwnLimitAndNeverMoreThanWhatIsLeft() {
+    void anAttemptTimeoutNeverExceedsTheRemainingTime() {
         eachTakesMillis = 60_000;
 
         assertThat(add(LOST)).isInstanceOf(Unknown.class);
@@ -203,32 +203,32 @@ class RetryLoopTest {
     }
 
     @Test
-    void theNumberOfAttemptsIsBounded() {
+    void theNumberOfAttemptsIsLimited() {
         assertThat(add(WorkerReplies.problem(Problem.NO_QUORUM))).isInstanceOf(NotApplied.class);
         assertThat(sent).hasSize(MAX_ATTEMPTS);
     }
 
     @Test
-    void whoeverReachedNobodyAtAllIsToldAfterOneRound() {
+    void aClientThatNeverReachedANodeFailsAfterOneRound() {
         assertThat(add(NOT_SENT)).isEqualTo(new NotApplied(new Refusal("unreached", true, "refused")));
         assertThat(workersContacted()).containsExactly("w1", "w2", "w3");
         assertThat(nowMillis()).isZero();
     }
 
     @Test
-    void whoeverReachedSomebodyOnceTriesOn() {
+    void aClientThatOnceReachedANodeKeepsRetrying() {
         assertThat(add(WorkerReplies.problem(Problem.NO_LEADER), NOT_SENT, NOT_SENT, NOT_SENT, NOT_SENT, APPLIED))
                 .isInstanceOf(Applied.class);
     }
 
     @Test
-    void whoeverMayHaveReachedSomebodyTriesOn() {
+    void aClientThatMayHaveReachedANodeKeepsRetrying() {
         assertThat(add(LOST, NOT_SENT, NOT_SENT, NOT_SENT, NOT_SENT, NOT_SENT, APPLIED))
                 .isInstanceOf(Applied.class);
     }
 
     @Test
-    void anAnswerOfAnotherWorkerThanTheOneAskedShowsThatTheMapIsOld() {
+    void aResponseServedByAnotherWorkerInvalidatesTheMap() {
         add(WorkerReplies.of(201, Map.of("Quorate-Revision", "7-41", "Quorate-Served-By", "w1"), "{}"));
         assertThat(invalidations).isZero();
         sent.clear();

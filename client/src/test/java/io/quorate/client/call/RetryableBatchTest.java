@@ -102,7 +102,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void itIsSentAgainAsItIsUntilEveryItemHasAResult() {
+    void theBatchIsResentUnchangedUntilEveryItemHasAResult() {
         RetryableBatch batch = batch(WRITE, WRITE, READ);
         WireRequest first = batch.request();
 
@@ -118,7 +118,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void whatTheClusterRemembersStaysWhateverBecomesOfLaterAttempts() {
+    void aRecordedOutcomeIsUnaffectedByLaterAttempts() {
         RetryableBatch batch = batch(WRITE, WRITE);
         batch.onReply(items(APPLIED, open()));
         batch.onReply(LOST);
@@ -133,7 +133,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void whatWasRefusedOnceMayBeDoneByALaterAttempt() {
+    void aRejectedItemMayBeAppliedByALaterAttempt() {
         RetryableBatch batch = batch(WRITE, WRITE);
         assertThat(batch.onReply(items(problem(Problem.NOT_AN_INTEGER), open())))
                 .isEmpty();
@@ -152,7 +152,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void aBatchThatMayHaveBeenTakenLeavesItsWritesOpenAndItsReadsUnserved() {
+    void aBatchInDoubtLeavesItsWritesUnknownAndItsReadsUnserved() {
         for (WireReply reply : List.of(
                 LOST,
                 new WireReply.TooLarge(5),
@@ -168,7 +168,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void aBatchThatIsRefusedAsAWholeIsNotApplied() {
+    void aBatchRejectedAsAWholeIsNotApplied() {
         RetryableBatch refused = batch(WRITE, READ);
         Refusal why = WorkerReplies.refusal(Problem.BAD_REQUEST);
         assertThat(refused.onReply(WorkerReplies.problem(Problem.BAD_REQUEST)))
@@ -202,7 +202,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void anAtomicBatchOnTooFewReplicasIsAppliedAndTellsItsItems() {
+    void anAtomicBatchOnTooFewReplicasIsAppliedAndReturnsItsItems() {
         String body = "{\"type\":\"urn:quorate:problem:too-few-acks\",\"outcome\":\"applied\",\"retryable\":false,"
                 + "\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2,"
                 + ATOMIC_ITEMS;
@@ -225,7 +225,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void whatAnAtomicBatchReadsIsNoSum() {
+    void aValueReadByAnAtomicBatchIsNotASum() {
         List<Command> commands = List.of(new Command.Get(KEY), new Command.Get(KEY, new Condition.Absent()));
         Retryable<AtomicResult> batch = (Retryable<AtomicResult>)
                 ClientCalls.atomicBatch(commands, WriteOptions.usual().named("name"))
@@ -247,7 +247,7 @@ class RetryableBatchTest {
     }
 
     @Test
-    void anAtomicBatchThatMayHaveBeenTakenIsUnknownUntilItsNameIsAnswered() {
+    void anAtomicBatchInDoubtIsUnknownUntilARetryReturnsItsOutcome() {
         Stream.of(LOST, WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), "{\"items\":[]}"))
                 .forEach(open -> {
                     Retryable<AtomicResult> batch = atomic();

@@ -41,7 +41,7 @@ class RetryableReadTest {
     }
 
     @Test
-    void bytesAreFoundWithTheirTypeTheirRevisionAndWhatIsLeftOfTheirLife() {
+    void aRawValueHasItsContentTypeRevisionAndTtl() {
         WireReply answer = found(Map.of("Quorate-Content-Type", "text/plain", "Quorate-TTL", "1500ms"));
 
         assertThat(read.onReply(answer))
@@ -53,7 +53,7 @@ class RetryableReadTest {
     }
 
     @Test
-    void itTellsWhatWasGivenWhateverWasAskedFor() {
+    void theResultReportsTheActualConsistency() {
         Map<String, String> bounded = Map.of("Quorate-Consistency", "bounded", "Quorate-Staleness", "120ms");
         assertThat(served(bounded).consistency()).isEqualTo(Consistency.BOUNDED);
         assertThat(served(bounded).stalenessMillis()).hasValue(120);
@@ -70,20 +70,20 @@ class RetryableReadTest {
     }
 
     @Test
-    void aValueWithoutAStoredTypeIsOfFormJson() {
+    void aValueWithoutAContentTypeIsJson() {
         assertThat(read.onReply(found(Map.of())))
                 .contains(new Found(Value.json("hello"), new Revision(7, 41), Optional.empty(), BY_W3));
     }
 
     @Test
-    void aMissingKeyIsNoFailure() {
+    void aMissingKeyIsNotAFailure() {
         WireReply answer = WorkerReplies.problem(Problem.KEY_NOT_FOUND, "not_applied", SERVED);
 
         assertThat(read.onReply(answer)).contains(new Missing(BY_W3));
     }
 
     @Test
-    void whatMayBeAskedAgainIsAskedAgain() {
+    void retryableErrorsAreRetried() {
         assertThat(read.onReply(new WireReply.NotSent("refused"))).isEmpty();
         assertThat(read.onReply(new WireReply.Lost("cut"))).isEmpty();
         assertThat(read.onReply(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
@@ -94,7 +94,7 @@ class RetryableReadTest {
     }
 
     @Test
-    void whatMayNotIsTheResult() {
+    void otherErrorsAreFinal() {
         assertThat(read.onReply(WorkerReplies.problem(Problem.BAD_REQUEST)))
                 .contains(new NotServed(WorkerReplies.refusal(Problem.BAD_REQUEST)));
         assertThat(read.onReply(new WireReply.TooLarge(5)))
@@ -104,7 +104,7 @@ class RetryableReadTest {
     }
 
     @Test
-    void theReasonThatAWorkerGaveOutlivesAnAttemptThatTheDeadlineCutShort() {
+    void aWorkersErrorIsRetainedWhenTheDeadlineCutsAnAttemptShort() {
         read.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
         read.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));
 
@@ -112,7 +112,7 @@ class RetryableReadTest {
     }
 
     @Test
-    void soDoesTheReasonForWhichNoSessionWasOpened() {
+    void aWorkersErrorIsRetainedWhenOpeningASessionTimesOut() {
         OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"));
         opening.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
         opening.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));

@@ -42,7 +42,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void anAppliedWriteTellsItsRevisionItsSumAndItsCopies() {
+    void anAppliedWriteHasItsRevisionSumAndReplicaCounts() {
         assertThat(addition().onReply(WorkerReplies.written(200, "7-41")))
                 .contains(new Applied(REVISION, true, OptionalLong.of(42), Optional.of(new Copies(2, 3, 2))));
         assertThat(addition().onReply(WorkerReplies.written(201, "7-41")))
@@ -52,7 +52,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aDeleteTellsWhetherTheKeyWasThere() {
+    void aDeleteReportsWhetherTheKeyExisted() {
         WireReply deleted = WorkerReplies.of(204, Map.of("Quorate-Revision", "7-41", "Quorate-Existed", "true"), "");
         WireReply nothingThere =
                 WorkerReplies.of(204, Map.of("Quorate-Revision", "7-41", "Quorate-Existed", "false"), "");
@@ -64,7 +64,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aWriteOnTooFewReplicasIsAppliedAndTellsItsCopies() {
+    void aWriteOnTooFewReplicasIsAppliedAndReportsTheCounts() {
         WireReply few = WorkerReplies.of(504, Map.of("Quorate-Revision", "7-41", "Quorate-Outcome", "applied"), """
             {"type":"urn:quorate:problem:too-few-acks","status":504,"detail":"-","outcome":"applied",
              "retryable":false,"revision":"7-41","existed":true,"value":"42","acks":2,"replicas":3,"quorum":2}\
@@ -74,7 +74,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aWriteThatIsAskedForAgainIsNeverSaidNotToBeApplied() {
+    void aResentWriteIsNeverReportedAsNotApplied() {
         List<WireReply> refusals = List.of(
                 WorkerReplies.problem(Problem.NO_LEADER), WorkerReplies.problem(Problem.SESSION_ENDED), NOT_SENT);
         for (WireReply refusal : refusals) {
@@ -93,7 +93,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aNameThatTheClientToldIsOneOfAWriteThatWasSentBefore() {
+    void aSessionHeaderMarksAWriteAsResent() {
         Retryable<WriteResult> numbered =
                 (Retryable<WriteResult>) ClientCalls.write(new Command.Add(KEY, 1), "5-3-118; sequence=7; lowest=7")
                         .call();
@@ -108,7 +108,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void whatItsSessionHasForgottenIsNotAskedForOnceMore() {
+    void aWriteWhoseSessionExpiredIsNotRetried() {
         assertThat(addition().onReply(WorkerReplies.problem(Problem.SESSION_ENDED, "unknown", Map.of())))
                 .get()
                 .isInstanceOfSatisfying(
@@ -117,7 +117,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void anExplainedWriteTellsHowItWent() {
+    void anExplainedWriteHasATimeline() {
         WireReply explained = WorkerReplies.of(200, Map.of("Quorate-Revision", "7-41"), """
             {"key":"k","revision":"7-41","acks":2,"replicas":3,"quorum":2,"explanation":{"takenBy":"w3",
              "leader":"w1","partition":31,"term":7,"index":41,"quorum":2,"arrivedMicros":180,"appendedMicros":190,
@@ -150,7 +150,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aFailedConditionTellsThePresentRevision() {
+    void aFailedConditionReportsTheCurrentRevision() {
         assertThat(addition()
                         .onReply(WorkerReplies.problem(
                                 Problem.CONDITION_FAILED, "not_applied", Map.of("ETag", "\"7-41\""))))
@@ -161,7 +161,7 @@ class RetryableWriteTest {
 
     @ParameterizedTest
     @EnumSource(Problem.class)
-    void aRefusalEndsItUnlessItMayBeRepeated(Problem problem) {
+    void aRejectionIsFinalUnlessItIsRetryable(Problem problem) {
         if (problem == Problem.CONDITION_FAILED) {
             return;
         }
@@ -176,7 +176,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void onceAnAttemptMayHaveBeenTakenARefusalOfALaterOneDoesNotMakeItNotApplied() {
+    void aRejectionAfterAnAttemptInDoubtLeavesTheOutcomeUnknown() {
         for (WireReply open : List.of(
                 LOST, new WireReply.TooLarge(5), WorkerReplies.problem(Problem.DEADLINE, "unknown", Map.of()))) {
             RetryableWrite<WriteResult> write = addition();
@@ -191,7 +191,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void theNameAnswersWhatBecameOfAnEarlierAttempt() {
+    void aRetryReturnsTheOutcomeOfAnEarlierAttempt() {
         RetryableWrite<WriteResult> applied = addition();
         applied.onReply(LOST);
         assertThat(applied.onReply(WorkerReplies.written(201, "7-41"))).get().isInstanceOf(Applied.class);
@@ -208,7 +208,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void anUnknownWriteTellsItsName() {
+    void anUnknownOutcomeIncludesTheIdempotencyKey() {
         RetryableWrite<WriteResult> write = addition();
         write.onReply(LOST);
 
@@ -232,7 +232,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void whatNobodyReceivedIsNotApplied() {
+    void aWriteThatWasNeverSentIsNotApplied() {
         RetryableWrite<WriteResult> write = addition();
         assertThat(write.onReply(NOT_SENT)).isEmpty();
 
@@ -240,7 +240,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void theReasonOfWhoWasReachedIsKept() {
+    void aWorkersErrorIsRetainedAfterAConnectionFailure() {
         RetryableWrite<WriteResult> write = addition();
         write.onReply(WorkerReplies.problem(Problem.NO_QUORUM));
         write.onReply(NOT_SENT);
@@ -249,7 +249,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void anAnswerThatIsNotOfQuorateLeavesItOpenUnlessItRefusesTheRequest() {
+    void aForeignResponseIsUnknownUnlessItIsAClientError() {
         RetryableWrite<WriteResult> gateway = addition();
         assertThat(gateway.onReply(WorkerReplies.of(502, Map.of(), "<html>"))).isEmpty();
         assertThat(gateway.finalResult()).isInstanceOf(Unknown.class);
@@ -264,7 +264,7 @@ class RetryableWriteTest {
     }
 
     @Test
-    void aProblemOfALaterVersionIsKeptAsItIs() {
+    void aProblemFromALaterReleaseIsPreserved() {
         String body =
                 WorkerReplies.problemBody(Problem.NO_QUORUM, "not_applied").replace("no-quorum", "no-coffee");
         RetryableWrite<WriteResult> write = addition();

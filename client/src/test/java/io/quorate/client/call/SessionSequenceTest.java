@@ -27,7 +27,7 @@ class SessionSequenceTest {
     }
 
     @Test
-    void theLowestIsTheFirstThatIsNotAnswered() {
+    void lowestIsTheFirstPendingSequenceNumber() {
         Slot first = next();
         Slot second = next();
         assertThat(second.writeId()).isEqualTo("5-3-1; sequence=2; lowest=1");
@@ -38,7 +38,7 @@ class SessionSequenceTest {
     }
 
     @Test
-    void oneThatIsNotAnsweredForLongAsksForAnotherSession() {
+    void aFullWindowRequiresAnotherSession() {
         Slot first = next();
         for (int i = 1; i < SessionSequence.MAX_WINDOW; i++) {
             next().complete(APPLIED);
@@ -49,7 +49,7 @@ class SessionSequenceTest {
     }
 
     @Test
-    void writesAtOnceHaveDifferentNumbers() throws InterruptedException {
+    void concurrentWritesGetDistinctSequenceNumbers() throws InterruptedException {
         Set<Long> taken = new ConcurrentSkipListSet<>();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 8; i++) {

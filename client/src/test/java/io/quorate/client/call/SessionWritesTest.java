@@ -100,7 +100,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void theFirstWriteOpensASessionAndEachHasANumberOfItsOwn() {
+    void theFirstWriteOpensASessionAndEachGetsItsOwnSequenceNumber() {
         assertThat(add()).isInstanceOf(Applied.class);
         assertThat(add()).isInstanceOf(Applied.class);
 
@@ -118,7 +118,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void aWriteThatWasRefusedOrFailedIsAnswered() {
+    void aRejectedOrFailedWriteIsNoLongerPending() {
         script.addAll(List.of(REFUSED, WorkerReplies.problem(Problem.CONDITION_FAILED)));
 
         assertThat(add()).isInstanceOf(NotApplied.class);
@@ -128,7 +128,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void aSessionThatHadEndedBeforeTheFirstAttemptIsReplaced() {
+    void aSessionThatExpiredBeforeTheFirstAttemptIsReplaced() {
         script.addAll(List.of(APPLIED, ENDED, APPLIED));
 
         assertThat(add()).isInstanceOf(Applied.class);
@@ -138,7 +138,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void aWriteThatMayBeInTheLogIsNotSentUnderAnotherName() {
+    void aWriteInDoubtIsNeverResentWithAnotherId() {
         script.addAll(List.of(LOST, ENDED));
 
         assertThat(add()).isInstanceOf(Unknown.class);
@@ -146,7 +146,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void whatASessionHasForgottenIsUnknown() {
+    void aWriteInDoubtIsUnknownOnceItsSessionExpires() {
         WireReply forgotten = WorkerReplies.problem(Problem.SESSION_ENDED, "unknown", Map.of());
         script.addAll(List.of(forgotten, ENDED));
 
@@ -155,7 +155,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void whoeverGetsNoSessionInTimeIsToldThatNothingWasSent() {
+    void aWriteWithoutASessionByTheDeadlineIsNotApplied() {
         for (int i = 0; i < 10; i++) {
             openings.add(WorkerReplies.problem(Problem.NO_LEADER));
         }
@@ -165,7 +165,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void anOpeningThatWasLostIsRepeated() {
+    void aLostSessionRequestIsRetried() {
         openings.addAll(List.of(LOST, WorkerReplies.problem(Problem.DEADLINE, "unknown", Map.of()), session(9)));
 
         assertThat(add()).isInstanceOf(Applied.class);
@@ -173,7 +173,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void anUnknownWriteKeepsItsNumberAndItsSessionTakesNoOther() {
+    void anUnknownWriteRetainsItsNumberAndRetiresItsSession() {
         script.addAll(List.of(LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST));
         WriteResult unknown = add();
         assertThat(unknown)
@@ -191,7 +191,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void aSessionThatMayHaveEndedIsNotUsed() {
+    void aSessionThatMayHaveExpiredIsNotUsed() {
         add();
         timing.pass(29_000);
         add();
@@ -204,7 +204,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void whereThereIsNoSessionAWriteHasAnIdempotencyKey() {
+    void withoutSessionsAWriteUsesAnIdempotencyKey() {
         partition = OptionalInt.empty();
         add();
         assertThat(sent.getLast().headers()).containsKey("Idempotency-Key").doesNotContainKey("Quorate-Session");
@@ -218,7 +218,7 @@ class SessionWritesTest {
     }
 
     @Test
-    void aCallThatASessionMightNotOutliveHasAnIdempotencyKey() {
+    void aCallThatCouldOutliveItsSessionUsesAnIdempotencyKey() {
         deadline = Duration.ofSeconds(31);
         writes = writes();
 

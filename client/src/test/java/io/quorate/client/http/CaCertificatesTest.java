@@ -33,7 +33,7 @@ class CaCertificatesTest {
     }
 
     @Test
-    void aFileWithoutACertificateIsRefused() throws Exception {
+    void aFileWithoutACertificateIsRejected() throws Exception {
         Path file = Files.writeString(folder.resolve("ca.crt"), OTHER_BLOCK);
 
         assertThatThrownBy(() -> CaCertificates.trusted(file))

@@ -25,19 +25,19 @@ class ConnectionSecurityTest {
     }
 
     @Test
-    void credentialsForAnEncryptedAddressNeverGoToAPlainOne() {
+    void credentialsForAnHttpsAddressAreNeverSentInPlaintext() {
         assertThat(asked(of(SECRET, "HTTPS://c1:8000"))).isEqualTo("https://w1:8001/kv/k");
         assertThat(asked(of(SECRET, "http://c1:8000", "https://c2:8000"))).isEqualTo("https://w1:8001/kv/k");
     }
 
     @Test
-    void otherwiseTheAddressSaysHowToAsk() {
+    void otherwiseTheAddressDeterminesTheScheme() {
         assertThat(asked(of(SECRET, "http://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
         assertThat(asked(of(Optional.empty(), "https://c1:8000"))).isEqualTo("http://w1:8001/kv/k");
     }
 
     @Test
-    void noTextHasTheSecret() {
+    void toStringDoesNotRevealTheSecret() {
         ConnectionSecurity trust = of(SECRET, "http://c1:8000");
 
         assertThat(List.of(trust, trust.request("http://w1:8001", "/kv/k").build()))

@@ -55,7 +55,7 @@ class StreamedLinesTest {
     }
 
     @Test
-    void aLineIsWholeHoweverItArrives() throws InterruptedException {
+    void aLineIsReassembledAcrossChunks() throws InterruptedException {
         arrives("a\nb", "c");
         arrives("d", "\n\n12345678\ne");
         body.onComplete();
@@ -65,26 +65,26 @@ class StreamedLinesTest {
     }
 
     @Test
-    void aLineThatIsTooLongIsNotTaken() throws InterruptedException {
+    void anOversizedLineIsRejected() throws InterruptedException {
         arrives("ok\n1234", "5678", "9");
         assertThat(List.of(next(), next())).containsExactly("ok", "longer than 8");
     }
 
     @Test
-    void whatArrivedBeforeTheConnectionBrokeIsTaken() throws InterruptedException {
+    void linesReceivedBeforeAConnectionFailureAreDelivered() throws InterruptedException {
         arrives("a\n");
         body.onError(new IOException("reset"));
         assertThat(List.of(next(), next())).containsExactly("a", "ended: reset");
     }
 
     @Test
-    void silenceEndsIt() throws InterruptedException {
+    void theIdleTimeoutEndsTheStream() throws InterruptedException {
         arrives("a\nb");
         assertThat(List.of(next(), next())).containsExactly("a", "ended: nothing came for 0 ms");
     }
 
     @Test
-    void noMorePiecesAreAskedForThanAreTaken() throws InterruptedException {
+    void chunksAreRequestedOnlyAsTheyAreConsumed() throws InterruptedException {
         assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD);
         for (int i = 0; i < StreamedBody.MAX_CHUNKS_AHEAD; i++) {
             arrives("a\nb\n");
@@ -98,7 +98,7 @@ class StreamedLinesTest {
     }
 
     @Test
-    void closingGivesTheConnectionUpAndWakesWhoeverWaits() throws Exception {
+    void closingCancelsTheConnectionAndWakesTheReader() throws Exception {
         CompletableFuture<Line> waiting = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> {
             try {

@@ -32,13 +32,13 @@ class JsonReaderTest {
     }
 
     @Test
-    void escapesAreUndone() {
+    void escapesAreDecoded() {
         assertThat(read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e4\\uD83D\\ude00 ä😀\""))
                 .isEqualTo(new Json.Text("\"\\/\b\f\n\r\tä😀 ä😀"));
     }
 
     @Test
-    void whatIsQuotedIsReadAsItWas() {
+    void quotedStringsRoundTrip() {
         String text = "\"quotes\" \\ \u0000\u001f\n ä😀";
 
         assertThat(read(Json.quoted(text))).isEqualTo(new Json.Text(text));
@@ -84,18 +84,18 @@ class JsonReaderTest {
                 "'x'",
                 "/**/1"
             })
-    void whatIsNoJsonIsNotRead(String text) {
+    void invalidJsonIsRejected(String text) {
         assertThat(JsonReader.read(Bytes.utf8(text))).isEmpty();
     }
 
     @Test
-    void bytesThatAreNotUtf8AreNotRead() {
+    void invalidUtf8IsRejected() {
         assertThat(JsonReader.read(Bytes.wrap(new byte[] {'"', (byte) 0xC3, '"'})))
                 .isEmpty();
     }
 
     @Test
-    void theDepthIsBounded() {
+    void theDepthIsLimited() {
         int most = JsonReader.MAX_DEPTH;
 
         assertThat(JsonReader.read(Bytes.utf8("[".repeat(most) + "]".repeat(most))))
@@ -106,7 +106,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void numbersThatAreNotWholeOrTooLongAreNoWholeNumbers() {
+    void fractionsAndOverflowingNumbersAreNotIntegers() {
         Json json = read("{\"whole\": -7, \"half\": 0.5, \"long\": 12345678901234567890, \"text\": \"7\"}");
 
         assertThat(json.number("whole")).hasValue(-7);

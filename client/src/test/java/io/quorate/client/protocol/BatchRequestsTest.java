@@ -38,7 +38,7 @@ class BatchRequestsTest {
     }
 
     @Test
-    void aBatchIsPostedUnderItsName() {
+    void aBatchIsPostedWithItsIdempotencyKey() {
         WireRequest request = BatchRequests.batch(
                 List.of(new BatchItem.Read(KEY), new BatchItem.Write(new Command.Delete(NO_TEXT))), true, "name");
 
@@ -84,7 +84,7 @@ class BatchRequestsTest {
     }
 
     @Test
-    void whatHasNoFormOverHttpIsAMistake() {
+    void commandsWithoutAnHttpEncodingThrow() {
         for (Command mistake : List.of(
                 new Command.Put(KEY, Value.json("x"), Condition.ALWAYS, new Lifetime.Keep()),
                 new Command.Put(KEY, Value.raw(Bytes.EMPTY, "ä")),

@@ -26,7 +26,7 @@ class KeyRequestsTest {
     private static final String PATH = "/kv/a%2Fb%20%C3%A4%2E%2B%25";
 
     @Test
-    void aReadAsksForTheBytes() {
+    void aReadRequestsRawBytes() {
         assertThat(KeyRequests.read(KEY, ReadOptions.local()))
                 .isEqualTo(new WireRequest(
                         "GET",
@@ -36,7 +36,7 @@ class KeyRequestsTest {
     }
 
     @Test
-    void aReadSaysWhatItIsToSeeAtLeast() {
+    void aReadSendsItsConsistencyOptions() {
         ReadOptions bounded = ReadOptions.bounded(Duration.ofSeconds(2)).atLeast(new Revision(7, 41));
 
         assertThat(KeyRequests.read(KEY, bounded).target())
@@ -56,7 +56,7 @@ class KeyRequestsTest {
     }
 
     @Test
-    void aValueOfFormJsonIsSentAsAStringAndARawOneAsItIs() {
+    void aJsonValueIsSentAsAStringAndARawValueUnchanged() {
         Lifetime lifetime = new Lifetime.For(1_500);
         WireRequest json = write(new Command.Put(KEY, Value.json("say \"x\""), Condition.ALWAYS, lifetime));
         WireRequest raw = write(
@@ -71,7 +71,7 @@ class KeyRequestsTest {
     }
 
     @Test
-    void everyWriteHasItsMethodItsTargetAndItsName() {
+    void everyWriteHasItsMethodTargetAndIdempotencyKey() {
         assertThat(write(new Command.Put(KEY, Value.json("x"))))
                 .extracting(WireRequest::method, WireRequest::target)
                 .containsExactly("PUT", PATH);
@@ -100,7 +100,7 @@ class KeyRequestsTest {
     }
 
     @Test
-    void whatHasNoFormOverHttpIsAMistake() {
+    void commandsWithoutAnHttpEncodingThrow() {
         Value value = Value.json("x");
         Value noText = new Value(Bytes.wrap(new byte[] {(byte) 0xFF}), "", ValueForm.JSON);
         List<Command> mistakes = List.of(
@@ -125,7 +125,7 @@ class KeyRequestsTest {
     }
 
     @Test
-    void whatAWriteIsToComeWithStandsInItsQuery() {
+    void writeOptionsBecomeQueryParameters() {
         Command put = new Command.Put(KEY, Value.json("v"));
         Command add = new Command.Add(KEY, 5);
         assertThat(KeyRequests.write(put, WriteOptions.usual())).isEqualTo(KeyRequests.write(put));

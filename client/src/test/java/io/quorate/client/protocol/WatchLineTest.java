@@ -33,7 +33,7 @@ class WatchLineTest {
     }
 
     @Test
-    void aPutHasItsValueInTheFormInWhichItWasGiven() {
+    void aPutPreservesTheFormOfItsValue() {
         assertThat(event("{\"event\":\"put\",\"key\":\"k\",\"value\":\"v\"," + REST))
                 .isEqualTo(put(Optional.of(Value.json("v")), OptionalLong.empty()));
         assertThat(event("{\"event\":\"put\",\"key\":\"k\",\"valueBase64\":\"/wA=\",\"contentType\":\"a/b\","
@@ -46,7 +46,7 @@ class WatchLineTest {
     }
 
     @Test
-    void aKeyMayBeGone() {
+    void deleteAndExpireEventsAreParsed() {
         assertThat(event("{\"event\":\"delete\",\"keyBase64\":\"/w==\"," + REST))
                 .isEqualTo(new WatchEvent.Deleted(
                         Bytes.wrap(new byte[] {(byte) 0xFF}), new Revision(7, 41), 1_700_000_000_123L, 3, "p"));
@@ -65,7 +65,7 @@ class WatchLineTest {
     }
 
     @Test
-    void whatALaterVersionTellsIsPassedOver() {
+    void anEventFromALaterReleaseIsIgnored() {
         assertThat(read("{\"event\":\"moved\"}")).isEqualTo(new WatchLine.Other());
     }
 
@@ -82,7 +82,7 @@ class WatchLineTest {
                 "{\"event\":\"delete\",\"key\":\"k\",\"revision\":\"x\",\"timeMillis\":1,\"partition\":3,\"position\":\"p\"}",
                 "{\"event\":\"delete\",\"key\":\"k\",\"revision\":\"7-41\",\"partition\":3,\"position\":\"p\"}"
             })
-    void whatLacksSomethingIsMalformed(String line) {
+    void anEventWithAMissingMemberIsMalformed(String line) {
         assertThat(read(line)).isEqualTo(new WatchLine.Malformed());
     }
 }

@@ -30,7 +30,7 @@ class MapSourceTest {
     };
 
     @Test
-    void machinesThatAreGoneDoNotUseUpTheTimeAgainAndAgain() throws InterruptedException {
+    void unreachableHostsDoNotRepeatedlyUseUpTheDeadline() throws InterruptedException {
         Address gone = Address.parse("http://127.0.0.1:1").orElseThrow();
         Address worker = Address.parse("http://127.0.0.1:2").orElseThrow();
         MapSource source = new MapSource(silence, timing, List.of(gone), 1_024);

@@ -19,7 +19,7 @@ class RefreshThrottleTest {
     }
 
     @Test
-    void thePauseDoublesWhileNothingIsNewAndIsShortAgainAfterNews() {
+    void thePauseDoublesWhileTheMapIsUnchangedAndResetsAfterAChange() {
         long now = Long.MAX_VALUE - MAX_PAUSE_NANOS; // monotonic time may overflow
         for (long pause = FIRST_PAUSE_NANOS * 2; pause < MAX_PAUSE_NANOS; pause *= 2) {
             now = fetchAfterPause(now, pause, false);

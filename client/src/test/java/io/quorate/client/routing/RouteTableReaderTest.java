@@ -32,7 +32,7 @@ class RouteTableReaderTest {
     }
 
     @Test
-    void theLeaderIsAskedFirstThenTheOtherReplicasThenAllOthers() {
+    void theLeaderComesFirstThenTheOtherReplicasThenAllOthers() {
         RouteTable table = read(MAP).orElseThrow();
 
         assertThat(table.candidates(keyOf(0)).workers())
@@ -44,7 +44,7 @@ class RouteTableReaderTest {
     }
 
     @Test
-    void theReplicasOfAKeyTakeTurns() {
+    void theReplicasOfAKeyAreRotated() {
         Router.Candidates.Known known = read(MAP).orElseThrow().candidates(keyOf(0));
 
         assertThat(known.replicas()).isEqualTo(2);
@@ -70,7 +70,7 @@ class RouteTableReaderTest {
     }
 
     @Test
-    void aClusterWithoutPartitionsIsAskedAnyhow() {
+    void aClusterWithoutPartitionsIsStillRouted() {
         String none = "{\"version\":1,\"cluster\":null,\"partitions\":0,\"routes\":{},"
                 + "\"workers\":{\"w1\":{\"http\":\"http://h1:1\"}}}";
 
@@ -78,7 +78,7 @@ class RouteTableReaderTest {
     }
 
     @Test
-    void aLaterMapOfTheClusterReplacesOneAndSoDoesThatOfAnother() {
+    void aNewerMapOrAnotherClustersMapReplacesTheCurrentOne() {
         RouteTable table = read(MAP).orElseThrow();
 
         assertThat(table.replaces(table)).isFalse();
@@ -112,13 +112,13 @@ class RouteTableReaderTest {
                 "http://h1:1|http://me@h1:1",
                 "\"http\":\"http://h1:1\"|\"address\":1"
             })
-    void whatIsImpossibleIsNoMap(String part, String instead) {
+    void anInvalidMapIsRejected(String part, String instead) {
         assertThat(MAP).contains(part);
         assertThat(read(MAP.replace(part, instead))).isEmpty();
     }
 
     @Test
-    void replicasInTheClientsRegionComeFirstInEveryTurn() {
+    void replicasInTheClientsRegionAlwaysComeFirst() {
         List<KnownWorker> workers = Stream.of("eu", "eu", "us", "us")
                 .map(region -> new KnownWorker(
                         Optional.empty(),

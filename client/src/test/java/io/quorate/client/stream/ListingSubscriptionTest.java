@@ -82,7 +82,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void aSubscriberIsToldNoMoreThanItAskedForAndNoPageIsFetchedBefore() {
+    void keysAreEmittedAndPagesFetchedOnlyOnDemand() {
         RecordingSubscriber<ListedKey> told = subscriber(3, Optional.empty());
         told.subscription.join();
         assertThat(requests).isEmpty();
@@ -99,7 +99,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void theEndIsToldWithTheLastKeyAndNeedsNoFurtherDemand() throws Exception {
+    void completionFollowsTheLastKeyWithoutFurtherDemand() throws Exception {
         RecordingSubscriber<ListedKey> told = subscriber(2, Optional.empty());
         told.request(4);
 
@@ -111,7 +111,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void demandFromManyThreadsIsToldOneAfterTheOther() throws Exception {
+    void signalsAreSerializedUnderConcurrentDemand() throws Exception {
         int keys = 2_000;
         RecordingSubscriber<ListedKey> told = subscriber(keys / KEYS_OF_PAGE, Optional.empty());
         for (int i = 0; i < keys; i++) {
@@ -126,7 +126,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void demandThatCannotBeCountedIsWithoutEnd() throws Exception {
+    void overflowingDemandIsUnbounded() throws Exception {
         RecordingSubscriber<ListedKey> told = subscriber(5, Optional.empty());
         told.request(Long.MAX_VALUE);
         told.request(Long.MAX_VALUE);
@@ -135,7 +135,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void aPageThatIsNotServedEndsItWithAnError() throws Exception {
+    void aFailedPageSignalsAnError() throws Exception {
         RecordingSubscriber<ListedKey> told =
                 subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "Nobody leads.")));
         told.request(Long.MAX_VALUE);
@@ -150,7 +150,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void whoeverCancelsIsToldNothingMore() {
+    void cancellingStopsAllSignals() {
         RecordingSubscriber<ListedKey> told = new RecordingSubscriber<>(this::oneAtATime) {
             @Override
             public void onNext(ListedKey key) {
@@ -169,7 +169,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void aSubscriberThatAsksForNothingIsMistaken() throws Exception {
+    void requestingZeroSignalsAnError() throws Exception {
         RecordingSubscriber<ListedKey> told = subscriber(1, Optional.empty());
         told.request(0);
         assertThat(told.end()).isInstanceOf(IllegalArgumentException.class);
@@ -177,7 +177,7 @@ class ListingSubscriptionTest {
     }
 
     @Test
-    void closingTheClientEndsAListingThatIsWaitedFor() throws Exception {
+    void closingTheClientEndsABlockedListing() throws Exception {
         try (ScriptedWorker worker = new ScriptedWorker()) {
             worker.then(ScriptedWorker.disconnect());
             QuorateClient client = QuorateClient.builder()

@@ -149,7 +149,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void aBrokenConnectionIsFollowedByTheNextWorkerFromTheLastPosition() throws InterruptedException {
+    void aBrokenConnectionResumesOnTheNextWorkerFromTheLastPosition() throws InterruptedException {
         opens(alive(0), deleted(1), deleted(2), CUT).opens(alive(2), CUT).opens(alive(2), deleted(3), deleted(4));
 
         assertThat(positions(run(), 7)).containsExactly("at-0", "at-1", "at-2", "at-2", "at-2", "at-3", "at-4");
@@ -164,14 +164,14 @@ class ResumingWatchTest {
     }
 
     @Test
-    void itBeginsWhereItIsToldAndWithoutValuesIfThatIsWanted() throws InterruptedException {
+    void theStartPositionAndValuesOptionAreSent() throws InterruptedException {
         opens(alive(7));
         run(WatchOptions.of(Bytes.EMPTY).from("a+b").withoutValues()).next();
         assertThat(requests).extracting(Request::target).containsExactly("/watch?prefix=&values=false&from=a%2Bb");
     }
 
     @Test
-    void aConnectionThatIsSilentForFifteenSecondsIsGivenUp() throws InterruptedException {
+    void aConnectionIdleForFifteenSecondsIsClosed() throws InterruptedException {
         opens(alive(0), new Line.Ended("nothing came")).opens(alive(0));
 
         assertThat(positions(run(), 2)).hasSize(2);
@@ -180,7 +180,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void thePausesGrowUntilAConnectionGivesMoreThanItsFirstLine() throws InterruptedException {
+    void backoffGrowsUntilAConnectionDeliversASecondLine() throws InterruptedException {
         opens(alive(0), CUT).opens(alive(0), CUT).opens(alive(0), CUT).opens(alive(0), deleted(1), CUT);
         opens(alive(1));
 
@@ -189,7 +189,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void onceBegunItTriesOnForEver() throws InterruptedException {
+    void aStartedWatchRetriesIndefinitely() throws InterruptedException {
         opens(alive(0), CUT);
         for (int i = 0; i < 300; i++) {
             answers(i % 2 == 0 ? NOT_SENT : not(WorkerReplies.problem(Problem.NO_LEADER)));
@@ -201,7 +201,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void aDemandToComeBackLaterIsHonoured() throws InterruptedException {
+    void retryAfterIsHonored() throws InterruptedException {
         answers(not(WorkerReplies.problem(Problem.OVERLOADED, "not_applied", Map.of("Retry-After", "2"))))
                 .opens(alive(0));
 
@@ -211,7 +211,7 @@ class ResumingWatchTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POSITION_GONE", "BAD_REQUEST"})
-    void whatCannotBeTriedAgainEndsIt(Problem problem) {
+    void aNonRetryableErrorEndsTheWatch(Problem problem) {
         answers(not(WorkerReplies.problem(problem)));
 
         WatchEndedException end = end(run(WatchOptions.of(PREFIX).from("old")));
@@ -221,7 +221,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void aProblemInTheAnswerEndsItOrIsFollowedByTheNextWorker() throws InterruptedException {
+    void aProblemEventEndsTheWatchOrCausesAReconnect() throws InterruptedException {
         opens(alive(0), problem(Problem.OVERLOADED)).opens(alive(0), deleted(1), problem(Problem.POSITION_GONE));
         ResumingWatch run = run();
 
@@ -240,21 +240,21 @@ class ResumingWatchTest {
     }
 
     @Test
-    void whoeverReachesNobodyIsToldAfterOneRound() {
+    void anUnreachableClusterFailsAfterOneRound() {
         answers(NOT_SENT);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("refused"));
         assertThat(workersContacted()).containsExactly("w1", "w2", "w3");
     }
 
     @Test
-    void whoeverKnowsNoWorkerIsToldAtOnceUnlessThatMayChange() {
+    void havingNoWorkersFailsImmediatelyUnlessThatMayChange() {
         known = new Router.Candidates.None("no map", false);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("no map"));
         assertThat(timing.nanoTime()).isEqualTo(beginNanos);
     }
 
     @Test
-    void whatDoesNotBeginWithinTheDeadlineEnds() {
+    void aWatchThatDoesNotStartByTheDeadlineFails() {
         answers(not(WorkerReplies.problem(Problem.NO_LEADER)));
         ResumingWatch run = run();
         timing.pass(60_000);
@@ -265,7 +265,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void aLineThatIsTooLongOrNoEventEndsItAndAnUnknownEventIsPassedOver() throws InterruptedException {
+    void anOversizedLineEndsTheWatchAndAnUnknownEventIsSkipped() throws InterruptedException {
         opens(alive(0), line("{\"event\":\"later\",\"position\":\"at-1\"}"), new Line.TooLong(8_000));
         ResumingWatch run = run();
         positions(run, 1);
@@ -275,13 +275,13 @@ class ResumingWatchTest {
     }
 
     @Test
-    void aLineThatIsNoEventEndsIt() {
+    void aMalformedLineEndsTheWatch() {
         opens(line("<html>"));
         assertThat(end(run()).why().is(Problem.INTERNAL)).isTrue();
     }
 
     @Test
-    void aClosedOneGivesItsConnectionUpAndHasNoMoreEvents() throws InterruptedException {
+    void aClosedWatchReleasesItsConnectionAndHasNoMoreEvents() throws InterruptedException {
         opens(alive(0), deleted(1));
         ResumingWatch run = run();
         positions(run, 1);
@@ -293,7 +293,7 @@ class ResumingWatchTest {
     }
 
     @Test
-    void theReasonThatAWorkerGaveOutlivesWorkersThatAreNotReached() {
+    void aWorkersErrorIsRetainedAfterConnectionFailures() {
         answers(not(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of())), NOT_SENT);
 
         assertThat(end(run()).why().problem()).contains(Problem.NO_LEADER);

@@ -22,19 +22,19 @@ class BackoffTest {
     }
 
     @Test
-    void chanceSpreadsItOverTheUpperHalf() {
+    void jitterSpreadsThePauseOverItsUpperHalf() {
         assertThat(RULE.pauseMillis(3, 0, 0)).isEqualTo(40);
         assertThat(RULE.pauseMillis(3, 0, 0.5)).isEqualTo(60);
         assertThat(RULE.pauseMillis(3, 0, MOST)).isBetween(79L, 80L);
     }
 
     @Test
-    void itIsNeverShorterThanTheAnswerDemands() {
+    void thePauseIsNeverShorterThanRetryAfter() {
         assertThat(RULE.pauseMillis(1, 1_000, 0)).isEqualTo(1_010);
     }
 
     @Test
-    void aDemandIsReadFromTheAnswerInSeconds() {
+    void retryAfterIsParsedAsSeconds() {
         assertThat(Backoff.retryAfterMillis(answer("2"))).isEqualTo(2_000);
         assertThat(Backoff.retryAfterMillis(answer("soon"))).isZero();
         assertThat(Backoff.retryAfterMillis(answer("9999999999"))).isZero();

@@ -26,7 +26,7 @@ class BatchInputTest {
                 "{\n  \"op\": \"put\",\n  \"key\": \"k\",\n  \"value\": 8E-7\n}\n",
                 "{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":8E-7}]}"
             })
-    void aValueThatIsNoStringIsSentAsItStandsThere(String content) throws CommandFailedException {
+    void aNonStringValueIsSentVerbatim(String content) throws CommandFailedException {
         BatchItem item = new BatchItem.Write(new Command.Put(Bytes.utf8("k"), Value.json("8E-7")));
 
         for (Bytes file :
@@ -39,7 +39,7 @@ class BatchInputTest {
     }
 
     @Test
-    void whatIsNoItemIsToldWithAnExample() {
+    void anInvalidItemIsReportedWithAnExample() {
         for (String other :
                 List.of("{\"value\": NaN}", "op,key", "{\"op\":\"put\",\"key\":\"k\",\"ttl\":9e9999999999}")) {
             assertThatExceptionOfType(CommandFailedException.class)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The command that goes on with a watch. */
 class ResumeCommandLineTest {
     @Test
-    void itHasTheSameWordsAndTheNewPosition() {
+    void onlyThePositionIsReplaced() {
         assertThat(ResumeCommandLine.of(List.of("watch"), "p_1-x")).isEqualTo("quorate watch --from p_1-x");
         assertThat(ResumeCommandLine.of(List.of("watch", "a/", "--from", "old", "-o", "json"), "new"))
                 .isEqualTo("quorate watch --from new a/ -o json");
@@ -18,7 +18,7 @@ class ResumeCommandLineTest {
     }
 
     @Test
-    void itHasTheNumberThatIsLeftWhereThatIsLimited() {
+    void theLimitIsReplacedByTheRemainingCount() {
         assertThat(ResumeCommandLine.of(List.of("scan", "a/", "--limit", "9"), "c", OptionalLong.of(4)))
                 .isEqualTo("quorate scan --from c --limit 4 a/");
         assertThat(ResumeCommandLine.of(List.of("scan", "--limit=9", "--", "--limit"), "c", OptionalLong.of(4)))
@@ -28,7 +28,7 @@ class ResumeCommandLineTest {
     }
 
     @Test
-    void whatAShellWouldTakeApartIsQuoted() {
+    void shellMetacharactersAreQuoted() {
         assertThat(ResumeCommandLine.of(List.of("watch", "{it's} *"), "p"))
                 .isEqualTo("quorate watch --from p '{it'\\''s} *'");
         assertThat(ResumeCommandLine.of(List.of("watch", ""), "p")).isEqualTo("quorate watch --from p ''");
