@@ -1,6 +1,6 @@
 /**
- * The Java client of Quorate. The packages that are not exported may change with every release. The module has the name
- * that Java gave to the jar before it had a description, so that programs which require it still find it.
+ * The Java client for Quorate. Packages that are not exported may change in any release. The module name equals the
+ * jar's former automatic module name, so existing {@code requires} clauses keep working.
  */
 module quorate.client {
     requires transitive quorate.api;

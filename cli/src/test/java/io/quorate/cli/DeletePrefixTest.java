@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code del-prefix} asks, prints and ends with. */
+/** The requests, output and exit codes of {@code del-prefix}. */
 class DeletePrefixTest {
     private static final String FIRST = "DELETE /kv?confirm=yes&limit=1000&prefix=p%2F";
     private static final String SECOND = FIRST + "&cursor=c1";

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files as spreadsheets, scripts and other stores write them. A single quote in a sample stands for a double quote. */
+/**
+ * Imports files written by spreadsheets, scripts and other stores. Single quotes in the samples represent double
+ * quotes.
+ */
 @SuppressWarnings("NullAway.Init")
 class ImportFilesTest {
     @TempDir

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the verbs that are about one key send, print and end with. */
+/** The requests, output and exit codes of the single-key commands. */
 class KeyCommandsTest {
     private static final String WRITTEN =
             "{\"key\":\"k\",\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2}";

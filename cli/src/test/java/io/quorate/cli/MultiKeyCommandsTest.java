@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code scan} and {@code batch} send, print and end with. */
+/** The requests, output and exit codes of {@code scan} and {@code batch}. */
 class MultiKeyCommandsTest {
     private static final String PAGE = "{\"items\":[{\"key\":\"a\",\"value\":\"1\",\"revision\":\"7-41\"},"
             + "{\"keyBase64\":\"/wA=\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\",\"revision\":\"7-42\","
@@ -44,7 +44,6 @@ class MultiKeyCommandsTest {
     private final List<String> requests = new ArrayList<>();
     private final Deque<Response> answers = new ArrayDeque<>();
     private HttpServer worker;
-    /** How long an answer takes. */
     private volatile long responseDelayMillis;
 
     private record Response(int status, String body) {}
@@ -57,7 +56,7 @@ class MultiKeyCommandsTest {
         worker.start();
     }
 
-    /** Gives the answers that the test has set; the last one is repeated. */
+    /** Sends the scripted responses, repeating the last one. */
     private void answer(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                 + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));

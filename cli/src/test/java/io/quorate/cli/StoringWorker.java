@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A controller and a worker in one HTTP server, which stores what batches put. */
+/** A fake controller and worker in one HTTP server, which stores the puts of batches. */
 final class StoringWorker implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** A value ends with {@code +ttl} if it has one. */
+    /** A value has the suffix {@code +ttl} if it was written with a TTL. */
     final Map<String, String> values = new ConcurrentSkipListMap<>();
 
-    /** How many more batches are stored before the disk is full. */
+    /** The number of batches that are accepted before the disk is full. */
     final AtomicInteger batchesLeft = new AtomicInteger(Integer.MAX_VALUE);
 
     final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -63,7 +63,7 @@ final class StoringWorker implements AutoCloseable {
                         .formatted(problem, detail, status == 503));
     }
 
-    /** Single quotes in the JSON stand for double quotes. */
+    /** Single quotes in the JSON represent double quotes. */
     static void respond(HttpExchange exchange, int status, String json) throws IOException {
         byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, body.length);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code export}, {@code import} and {@code keys} ask, print and end with. */
+/** The requests, output and exit codes of {@code export}, {@code import} and {@code keys}. */
 class TransferCommandsTest {
     private static final String LINE = "{\"key\":\"a\",\"value\":\"1\",\"revision\":\"7-41\"}\n";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands that need every partition do while one has no leader. */
+/** Commands that need every partition, while one has no leader. */
 @SuppressWarnings("NullAway.Init")
 class UnavailablePartitionTest {
     private static final String REASON = "Partition 3 has no leader.";

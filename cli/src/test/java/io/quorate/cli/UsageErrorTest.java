@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is refused before anything is started: one line and an exit code. */
+/** Errors that are detected before anything starts produce one line and an exit code. */
 class UsageErrorTest {
 
     @TempDir

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code quorate watch} sends, prints and ends with. */
+/** The requests, output and exit codes of {@code quorate watch}. */
 class WatchCommandTest {
     private static final String AT = "\"revision\":\"7-41\",\"timeMillis\":1700000000123,\"partition\":3,\"position\":";
     private static final String BEGUN = "{\"event\":\"heartbeat\",\"position\":\"p0\"}";
@@ -30,7 +30,7 @@ class WatchCommandTest {
     private HttpServer worker;
     private String lines = "";
 
-    /** Shows the lines to whoever begins, and has nothing more for whoever goes on. */
+    /** Sends the lines to a new watch, and no further events to a resumed one. */
     @BeforeEach
     void startWorker() throws IOException {
         worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

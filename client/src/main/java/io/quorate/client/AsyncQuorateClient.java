@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 /**
- * The calls of a {@link QuorateClient} with futures; each method is described there.
+ * The asynchronous counterpart of {@link QuorateClient}, where each method is documented.
  *
  * <pre>{@code
  * client.async()
@@ -23,11 +23,11 @@ import java.util.concurrent.Flow;
  *         .thenAccept(result -> show(result));
  * }</pre>
  *
- * <p>A method returns at once. Its future is completed on a thread of the client's own, which may block, and never
- * exceptionally but for a bug. Beyond the client's calls under way a call is not sent: its result is {@code overloaded}.
- * Cancelling a future does not take back what was sent.
+ * <p>Every method returns immediately. Its future is completed on one of the client's threads, which may block, and
+ * completes exceptionally only because of a bug. A call beyond the limit of calls in flight is not sent, and its result
+ * is {@code overloaded}. Cancelling a future does not undo a request that was sent.
  *
- * <p>Thread-safe. It ends with the client that it belongs to.
+ * <p>Thread-safe. It is closed together with its {@code QuorateClient}.
  */
 public final class AsyncQuorateClient {
     private final CallRunner runner;
@@ -129,10 +129,10 @@ public final class AsyncQuorateClient {
     }
 
     /**
-     * As {@link QuorateClient#list}, for each subscriber anew. A page is fetched when a key of it is asked for, and kept
-     * until all of it was; nothing is open meanwhile. {@code onComplete} means that all keys were told. A subscriber is told
-     * {@code onError} with a {@link ListingEndedException} when a page is not served, with an {@link IllegalStateException}
-     * when it asks for keys of a closed client, and nothing more once it has cancelled; it may block.
+     * Like {@link QuorateClient#list}, with a separate listing for each subscriber. Pages are fetched on demand, one at
+     * a time, and no connection is held between them. {@code onComplete} means that all keys were delivered. {@code
+     * onError} receives a {@link ListingEndedException} if a page cannot be fetched, or an {@link
+     * IllegalStateException} if the client is closed. Subscribers may block.
      */
     public Flow.Publisher<ListedKey> list(ListOptions options) {
         runner.requireOpen();
@@ -151,9 +151,10 @@ public final class AsyncQuorateClient {
     }
 
     /**
-     * As {@link QuorateClient#watch}, for each subscriber anew. No more is read than is asked for, but for what one
-     * connection buffers. A subscriber is told {@code onError} with a {@link WatchEndedException} when the watch cannot go
-     * on, {@code onComplete} when the client is closed, and nothing more once it has cancelled; it may block.
+     * Like {@link QuorateClient#watch}, with a separate watch for each subscriber. Backpressure applies: no more is
+     * read than was requested, apart from the connection's buffer. {@code onError} receives a {@link
+     * WatchEndedException} if the watch cannot continue, and {@code onComplete} is called when the client is closed.
+     * Subscribers may block.
      */
     public Flow.Publisher<WatchEvent> watch(WatchOptions options) {
         runner.requireOpen();

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What became of an atomic batch, as far as it could be learned within the deadline.
+ * The outcome of an atomic batch, as far as it was known by the deadline.
  *
  * <pre>{@code
- * switch (client.atomicBatch(List.of(takeFromOne, giveToOther))) {
- *     case AtomicResult.Applied moved -> confirm(moved.revision());
- *     case AtomicResult.ConditionFailed failed -> readAnew(failed.item());
- *     case AtomicResult.NotApplied(Refusal why) -> complain(why.detail());
- *     case AtomicResult.Unknown open -> askAgain(open);
+ * switch (client.atomicBatch(List.of(debit, credit))) {
+ *     case AtomicResult.Applied applied -> confirm(applied.revision());
+ *     case AtomicResult.ConditionFailed failed -> reload(failed.item());
+ *     case AtomicResult.NotApplied(Refusal why) -> report(why.detail());
+ *     case AtomicResult.Unknown unknown -> retry(unknown);
  * }
  * }</pre>
  *
@@ -22,11 +22,11 @@ import java.util.OptionalLong;
  */
 public sealed interface AtomicResult {
     /**
-     * All of it is on the disks of the write quorum and applied, once, however often it was sent.
+     * The batch is durable on a write quorum, and was applied exactly once.
      *
-     * @param revision of every version that it wrote
-     * @param items what each command came to, in their order
-     * @param copies where it is; empty when the answer did not tell
+     * @param revision the revision of every key that it wrote
+     * @param items the result of each command, in order
+     * @param copies the replica counts; empty if the response did not include them
      */
     record Applied(Revision revision, List<Done> items, Optional<Copies> copies) implements AtomicResult {
         public Applied {
@@ -37,39 +37,39 @@ public sealed interface AtomicResult {
     /**
      * The result of one command.
      *
-     * @param existed whether its key was there before it
-     * @param sum the new number, for an addition
-     * @param found what the key had, for a {@link io.quorate.api.Command.Get}: as those before it in the batch leave it
+     * @param existed whether the key existed before the command
+     * @param sum the new value, for an addition
+     * @param found the value, for a {@link io.quorate.api.Command.Get}; it reflects the preceding commands of the batch
      */
     record Done(boolean existed, OptionalLong sum, Optional<ReadResult.Found> found) {
-        /** The result of a command that changes its key. */
+        /** Creates the result of a write. */
         public Done(boolean existed, OptionalLong sum) {
             this(existed, sum, Optional.empty());
         }
     }
 
     /**
-     * The condition of one of its commands did not hold; nothing was written.
+     * The condition of one command failed; nothing was written.
      *
-     * @param item the number of that command, from 0
-     * @param current the revision that its key has, {@link Revision#NONE} when it does not exist
+     * @param item the index of that command, from 0
+     * @param current the key's current revision, or {@link Revision#NONE} if it does not exist
      */
     record ConditionFailed(int item, Revision current) implements AtomicResult {}
 
     /**
-     * It is surely in no log, now and later.
+     * The batch was not applied, and never will be.
      *
-     * @param why the last reason that was given
+     * @param why the most recent error
      */
     record NotApplied(Refusal why) implements AtomicResult {}
 
     /**
-     * One of its attempts may have been taken, and none told its fate in time: all of it or nothing may have been applied,
-     * or be applied in the next moment.
+     * An attempt may have been accepted, but its outcome was not known by the deadline. The whole batch may have been
+     * applied, or may still be.
      *
-     * @param idempotencyKey the name under which the same batch can be sent again, within ten minutes, to learn its fate;
+     * @param idempotencyKey the key with which the same batch can be retried within ten minutes to learn its outcome;
      *     see {@link QuorateClient#atomicBatch(List, AtomicResult.Unknown)}
-     * @param detail a sentence for the person who reads it
+     * @param detail a human-readable description
      */
     record Unknown(String idempotencyKey, String detail) implements AtomicResult {}
 }

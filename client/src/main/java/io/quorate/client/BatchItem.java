@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 
 /**
- * One item of a batch: something to write or a key to read.
+ * One item of a batch: a write or a read.
  *
  * <pre>{@code
  * List<BatchItem> items = List.of(
@@ -15,13 +15,13 @@ import io.quorate.api.Command;
  * <p>Immutable and thread-safe.
  */
 public sealed interface BatchItem {
-    /** The key that it is about. */
+    /** Returns the key. */
     Bytes key();
 
-    /** The operation, in the word that {@code POST /batch} has for it: put, delete, add, expire or get. */
+    /** Returns the name of the operation in {@code POST /batch}: put, delete, add, expire or get. */
     String op();
 
-    /** A write; its result is a {@link WriteResult}. Not a {@link Command.Get}, which only an atomic batch has. */
+    /** A write, whose result is a {@link WriteResult}. {@link Command.Get} is allowed only in atomic batches. */
     record Write(Command command) implements BatchItem {
         @Override
         public Bytes key() {
@@ -47,14 +47,14 @@ public sealed interface BatchItem {
 
     private static String whyNot(Command command) {
         if (command instanceof Command.OpenSession) {
-            return "the client opens its sessions itself";
+            return "the client opens sessions automatically";
         }
         return command instanceof Command.Clear
-                ? "a client cannot clear a partition: delete its keys"
+                ? "a client cannot clear a partition; delete its keys instead"
                 : "a client cannot write records of other clusters";
     }
 
-    /** A linearizable read, done at the same time as the writes of the batch; its result is a {@link ReadResult}. */
+    /** A linearizable read that runs concurrently with the batch's writes. Its result is a {@link ReadResult}. */
     record Read(Bytes key) implements BatchItem {
         @Override
         public String op() {

@@ -1,14 +1,14 @@
 package io.quorate.client;
 
 /**
- * What became of one item of a batch: a {@link WriteResult} of a {@link BatchItem.Write}, a {@link ReadResult} of a
+ * The result of one item of a batch: a {@link WriteResult} for a {@link BatchItem.Write}, or a {@link ReadResult} for a
  * {@link BatchItem.Read}.
  *
  * <pre>{@code
  * switch (client.batch(items).getFirst()) {
  *     case WriteResult.Applied applied -> count(applied.sum().orElseThrow());
- *     case WriteResult other -> complain(other);
- *     case ReadResult read -> throw new IllegalStateException("it was a write");
+ *     case WriteResult other -> report(other);
+ *     case ReadResult read -> throw new IllegalStateException("expected a write");
  * }
  * }</pre>
  *

@@ -12,17 +12,13 @@ package io.quorate.client;
  * <p>Immutable and thread-safe.
  */
 public sealed interface CountResult {
-    /**
-     * The keys were counted, each partition at a moment of its own.
-     *
-     * @param count how many keys there are
-     */
+    /** The number of keys. Each partition is counted at a different point in time. */
     record Counted(long count) implements CountResult {}
 
     /**
-     * It was not answered within the deadline; it may be asked again.
+     * The count failed or timed out.
      *
-     * @param why the last reason that was given
+     * @param why the most recent error
      */
     record NotServed(Refusal why) implements CountResult {}
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A key as a listing found it.
+ * One key of a listing.
  *
  * <pre>{@code
  * for (ListedKey each : client.list(ListOptions.of(prefix).withValues())) {
@@ -17,9 +17,9 @@ import java.util.OptionalLong;
  *
  * <p>Immutable and thread-safe.
  *
- * @param key its bytes
- * @param value empty when the listing is without values
- * @param revision of this version
- * @param expiresMillis when it expires by the cluster's clock, milliseconds since 1970; empty when it does not
+ * @param key the key
+ * @param value empty if the listing does not include values
+ * @param revision the key's revision
+ * @param expiresMillis the expiry time by the cluster's clock, in milliseconds since 1970; empty without a TTL
  */
 public record ListedKey(Bytes key, Optional<Value> value, Revision revision, OptionalLong expiresMillis) {}

@@ -10,7 +10,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that begin with a prefix, ascending by their bytes, fetched page after page while somebody goes through them.
+ * The keys with a prefix in ascending byte order, fetched lazily one page at a time.
  *
  * <pre>{@code
  * for (ListedKey each : client.list(ListOptions.of(Bytes.utf8("user/")))) {
@@ -19,38 +19,40 @@ import org.jspecify.annotations.Nullable;
  * long old = client.list(ListOptions.of(Bytes.EMPTY).withValues()).stream().filter(this::isOld).count();
  * }</pre>
  *
- * <p>One page is kept at a time, and the next one is fetched when all of it was taken; between two pages nothing is open,
- * so a listing need not be closed and may take as long as it likes. A page is a call of its own with its attempts and its
- * deadline. The end without an exception means that all keys were given out; {@link ListingEndedException} says that a
- * page was not served, and where to go on. An interrupt of the thread has this effect, too, and stays set.
+ * <p>Only one page is in memory, and no connection is held between pages, so a listing need not be closed and may take
+ * any amount of time. Each page is a separate call with its own retries and deadline. If iteration ends normally, all
+ * keys were returned. Otherwise {@link ListingEndedException} reports the page that failed and the cursor to resume
+ * from. An interrupt also causes that exception, and the interrupt status stays set.
  *
- * <p>It is no snapshot: each partition shows the moment at which a page was read of it. A key that is there all the time
- * comes exactly once; one that comes or goes meanwhile may be left out.
+ * <p>A listing is not a snapshot. A key that exists throughout is returned exactly once; a key that is created or
+ * deleted meanwhile may be missing.
  *
- * <p>Thread-safe; each loop and each stream begins anew, and is for one thread.
+ * <p>Thread-safe. Each iterator or stream starts from the beginning, and must be used by one thread.
  */
 public final class Listing implements Iterable<ListedKey> {
     private final ListOptions options;
     private final Function<ListOptions, PageResult> pages;
 
-    /** @param pages fetches a page, and blocks for it */
+    /** @param pages fetches one page, blocking */
     Listing(ListOptions options, Function<ListOptions, PageResult> pages) {
         this.options = options;
         this.pages = pages;
     }
 
-    /** Begins to go through the keys; its methods throw {@link ListingEndedException}. */
+    /** Returns a new iterator, whose methods may throw {@link ListingEndedException}. */
     @Override
     public Iterator<ListedKey> iterator() {
         return new PagedListing(options, pages);
     }
 
-    /** The keys as a stream, which need not be closed; made parallel, one thread still fetches all pages. */
+    /**
+     * Returns the keys as a stream, which need not be closed. Even in a parallel stream, one thread fetches all pages.
+     */
     public Stream<ListedKey> stream() {
         return StreamSupport.stream(spliterator(), false);
     }
 
-    /** Never splits: whoever would take a part to keep it for another thread would keep more than a page. */
+    /** The spliterator never splits, because that would buffer more than one page. */
     @Override
     public Spliterator<ListedKey> spliterator() {
         return new InOrder(iterator());

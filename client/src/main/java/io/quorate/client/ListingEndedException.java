@@ -4,18 +4,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listing that cannot go on: its next page was not served within the deadline of a call. All keys before that page were
- * given out.
+ * Thrown when the next page of a listing cannot be fetched. All keys before that page have been returned.
  *
- * <p>{@code bad-request}: the cursor to begin at is none. {@code value-too-large}: a key with its value is longer than
- * this client takes. {@code unreached}, {@code overloaded}, {@code no-leader} and what else may be {@linkplain
- * Refusal#retryable() tried again}: the same listing from {@link #cursor} goes on where this one ended.
+ * <p>{@code bad-request} means that the cursor is invalid, and {@code value-too-large} that a single entry exceeds this
+ * client's response limit. After a {@linkplain Refusal#retryable() retryable} error such as {@code unreached}, {@code
+ * overloaded} or {@code no-leader}, the listing can be resumed from {@link #cursor}.
  *
  * <pre>{@code
  * try {
- *     client.list(options).forEach(this::take);
+ *     client.list(options).forEach(this::process);
  * } catch (ListingEndedException ended) {
- *     ended.cursor().ifPresent(this::goOnLaterFrom);
+ *     ended.cursor().ifPresent(this::resumeLater);
  * }
  * }</pre>
  *
@@ -29,11 +28,7 @@ public final class ListingEndedException extends RuntimeException {
     private final String detail;
     private final @Nullable String cursor;
 
-    /**
-     * Ends a listing.
-     *
-     * @param cursor where the page begins that was not served; empty for the first page
-     */
+    /** @param cursor the cursor of the page that failed; empty for the first page */
     public ListingEndedException(Refusal why, Optional<String> cursor) {
         super(why.type() + ": " + why.detail());
         this.type = why.type();
@@ -42,12 +37,12 @@ public final class ListingEndedException extends RuntimeException {
         this.cursor = cursor.orElse(null);
     }
 
-    /** Why the listing ended. */
+    /** Returns the error that ended the listing. */
     public Refusal why() {
         return new Refusal(type, retryable, detail);
     }
 
-    /** Where to go on, with {@link ListOptions#from(String)}; empty when it did not come beyond its beginning. */
+    /** Returns the cursor to pass to {@link ListOptions#from(String)}; empty if the first page failed. */
     public Optional<String> cursor() {
         return Optional.ofNullable(cursor);
     }

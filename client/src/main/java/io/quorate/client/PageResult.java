@@ -9,7 +9,7 @@ import java.util.Optional;
  * <pre>{@code
  * switch (client.page(ListOptions.of(prefix))) {
  *     case PageResult.Page(List<ListedKey> items, Optional<String> cursor) -> show(items, cursor);
- *     case PageResult.NotServed(Refusal why) -> complain(why.detail());
+ *     case PageResult.NotServed(Refusal why) -> report(why.detail());
  * }
  * }</pre>
  *
@@ -17,11 +17,11 @@ import java.util.Optional;
  */
 public sealed interface PageResult {
     /**
-     * The keys that come next, ascending by their bytes.
+     * The next keys, in ascending byte order.
      *
-     * @param items at most as many as were asked for, and perhaps fewer although more follow
-     * @param cursor where the next page begins, for {@link ListOptions#from(String)}, at any worker and however much later;
-     *     empty when this page is the last
+     * @param items at most the page size; a page that is not the last may be shorter
+     * @param cursor the start of the next page, for {@link ListOptions#from(String)}; it is valid on any worker and
+     *     does not expire. Empty on the last page
      */
     record Page(List<ListedKey> items, Optional<String> cursor) implements PageResult {
         public Page {
@@ -30,9 +30,9 @@ public sealed interface PageResult {
     }
 
     /**
-     * It was not answered within the deadline; it may be asked for again.
+     * The request failed or timed out.
      *
-     * @param why the last reason that was given
+     * @param why the most recent error
      */
     record NotServed(Refusal why) implements PageResult {}
 }

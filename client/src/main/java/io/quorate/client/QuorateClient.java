@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reads, writes, lists and watches the keys of a cluster. It knows who leads each partition and asks that worker; it tries
- * again, within its deadline, what is safe to try again.
+ * Reads, writes, lists and watches the keys of a cluster. The client routes each request to the leader of the key's
+ * partition, and retries within its deadline whenever that is safe.
  *
  * <pre>{@code
  * try (QuorateClient client = QuorateClient.builder().address("http://127.0.0.1:8000").build()) {
@@ -21,15 +21,15 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>The methods here block the calling thread until there is a result, at most for the deadline; {@link #async} has the
- * same ones with futures. What can be expected to happen is a result: {@link ReadResult}, {@link WriteResult}, {@link
- * AtomicResult}, {@link PageResult}, {@link CountResult}. Exceptions are mistakes: {@link IllegalArgumentException} for an
- * argument that has no form over HTTP, {@link IllegalStateException} for a closed client; a watch and a listing, which have
- * no one result, end with {@link WatchEndedException} and {@link ListingEndedException}. A thread that is interrupted gets
- * the result that is known so far and stays interrupted. A key has 1 to {@value io.quorate.api.Limits#MAX_KEY_BYTES}
- * bytes; any other is refused as a result.
+ * <p>These methods block until there is a result or the deadline expires; {@link #async} returns futures instead.
+ * Expected outcomes, including failures, are returned as values such as {@link ReadResult} and {@link WriteResult}.
+ * Exceptions indicate programming errors: {@link IllegalArgumentException} for an argument that the HTTP API cannot
+ * express, and {@link IllegalStateException} for a closed client. Watches and listings, which have no single result,
+ * fail with {@link WatchEndedException} and {@link ListingEndedException}. An interrupted call returns what is known so
+ * far, and leaves the interrupt status set. A key must have 1 to {@value io.quorate.api.Limits#MAX_KEY_BYTES} bytes;
+ * any other key yields an error result.
  *
- * <p>Thread-safe. One client is meant to serve a whole process.
+ * <p>Thread-safe. Share one client across the whole process.
  */
 public final class QuorateClient implements AutoCloseable {
     private final CallRunner runner;
@@ -42,12 +42,12 @@ public final class QuorateClient implements AutoCloseable {
         this.async = new AsyncQuorateClient(runner, watches);
     }
 
-    /** Begins the settings of a new client. */
+    /** Returns a builder for a new client. */
     public static QuorateClientBuilder builder() {
         return new QuorateClientBuilder();
     }
 
-    /** This client with futures: its methods return at once. */
+    /** Returns the asynchronous view of this client. */
     public AsyncQuorateClient async() {
         return async;
     }
@@ -57,194 +57,194 @@ public final class QuorateClient implements AutoCloseable {
         return get(key, Consistency.LINEARIZABLE);
     }
 
-    /** Reads with the given consistency and no further demands. */
+    /** Reads the key with the given consistency. */
     public ReadResult get(Bytes key, Consistency consistency) {
         return get(key, ReadOptions.of(consistency));
     }
 
     /**
-     * Reads with demands on what the answer has to include. A linearizable read asks the leader; one that promises less asks the replicas of
-     * the key in turn, and a replica that does not reach far enough has the leader answer. {@link
-     * io.quorate.api.ReadOutcome.Served} tells what was given.
+     * Reads the key with the given options. A linearizable read goes to the leader. Weaker reads are spread round-robin
+     * over the replicas, and a replica that is too far behind forwards them to the leader. {@link
+     * io.quorate.api.ReadOutcome.Served} reports which replica responded, and with what consistency.
      */
     public ReadResult get(Bytes key, ReadOptions options) {
         return runner.call(ClientCalls.read(key, options));
     }
 
-    /** Stores a value, whatever was there, until it is deleted. */
+    /** Stores a value unconditionally and without a TTL. */
     public WriteResult put(Bytes key, Value value) {
         return write(new Command.Put(key, value));
     }
 
-    /** Removes the key, if it is there. */
+    /** Deletes the key if it exists. */
     public WriteResult delete(Bytes key) {
         return write(new Command.Delete(key));
     }
 
     /**
-     * Adds to the whole number of 64 bits under the key, which is 0 when there is none. A value that is no such number is
-     * {@code not-an-integer}, and so is a sum that would not be one.
+     * Atomically adds to the 64-bit integer stored at the key; a missing key counts as 0. Fails with {@code
+     * not-an-integer} if the value is not such an integer, or the sum overflows.
      */
     public WriteResult add(Bytes key, long amount) {
         return write(new Command.Add(key, amount));
     }
 
     /**
-     * Makes the key expire that long after this write; {@code key-not-found} when it is not there.
+     * Sets the key's TTL. Fails with {@code key-not-found} if the key does not exist.
      *
-     * @param timeToLive 1 ms to a hundred years, of which milliseconds count
+     * @param timeToLive 1 ms to 100 years, truncated to milliseconds
      */
     public WriteResult expire(Bytes key, Duration timeToLive) {
         return write(ClientCalls.expire(key, timeToLive));
     }
 
-    /** Makes the key live until it is deleted; {@code key-not-found} when it is not there. */
+    /** Removes the key's TTL. Fails with {@code key-not-found} if the key does not exist. */
     public WriteResult persist(Bytes key) {
         return write(ClientCalls.persist(key));
     }
 
     /**
-     * Writes under a condition, or with a time to live: {@code new Command.Put(key, value, new Condition.Absent(), new
-     * Lifetime.For(30_000))}. The client names the write, so that it is done once however often it is sent.
+     * Runs a write command, which may have a condition or a TTL: {@code new Command.Put(key, value, new
+     * Condition.Absent(), new Lifetime.For(30_000))}. The client makes the write idempotent, so it is applied at most
+     * once despite retries.
      *
-     * @throws IllegalArgumentException for {@link Command.Replicate}, for a lifetime other than {@code Forever} and {@code
-     *     For}, for a value of form JSON that is not UTF-8, and for a content type that is longer than {@value
-     *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} or not printable ASCII
+     * @throws IllegalArgumentException for {@link Command.Replicate}, a lifetime other than {@code Forever} and {@code
+     *     For}, a JSON value that is not UTF-8, or a content type that is not printable ASCII or exceeds {@value
+     *     io.quorate.api.Limits#MAX_CONTENT_TYPE_BYTES} characters
      */
     public WriteResult write(Command command) {
         return runner.call(ClientCalls.write(command));
     }
 
     /**
-     * Writes to more replicas than the write quorum, or asks how the write went.
+     * Runs a write with options, such as more acknowledgements than the write quorum.
      *
-     * @throws IllegalArgumentException as {@link #write(Command, String)}
+     * @throws IllegalArgumentException as for {@link #write(Command, String)}
      */
     public WriteResult write(Command command, WriteOptions options) {
         return runner.call(ClientCalls.write(command, options));
     }
 
     /**
-     * Writes under a name that the caller chose: whoever sends the same again within ten minutes gets the outcome of the first
-     * and changes nothing. {@link WriteResult.NotApplied} speaks of this call alone; to ask again what became of a write, see
+     * Runs a write with the caller's idempotency key. Repeating it within ten minutes returns the original outcome and
+     * changes nothing. {@link WriteResult.NotApplied} refers to this call only; to resolve an unknown outcome, use
      * {@link #write(Command, WriteResult.Unknown)}.
      *
-     * @param idempotencyKey 1 to 255 characters of printable ASCII; the same name with another write is {@code
+     * @param idempotencyKey 1 to 255 printable ASCII characters; reusing it for a different write fails with {@code
      *     idempotency-reused}
-     * @throws IllegalArgumentException for another name, and as {@link #write(Command)}
+     * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #write(Command)}
      */
     public WriteResult write(Command command, String idempotencyKey) {
         return runner.call(ClientCalls.write(command, idempotencyKey));
     }
 
     /**
-     * Asks again what became of a write, under the name that it had: it is done now if it was not before, once. Whatever is
-     * answered speaks of the earlier attempts too, so it is never {@link WriteResult.NotApplied}.
+     * Resolves a write whose outcome is unknown, and applies it now if it was not applied before. The result covers the
+     * earlier attempts too, so it is never {@link WriteResult.NotApplied}.
      *
-     * @param command the same as before
-     * @throws IllegalArgumentException as {@link #write(Command)}
+     * @param command the same command as before
+     * @throws IllegalArgumentException as for {@link #write(Command)}
      */
     public WriteResult write(Command command, WriteResult.Unknown earlier) {
         return runner.call(ClientCalls.write(command, earlier));
     }
 
     /**
-     * Does several writes and reads at the same time, each for itself: they are in no order, and some may be done although
-     * others are not. The batch is named with a random UUID and each of its writes with that and its number, so that each is
-     * done once however often the batch is sent: it is sent again as long as an item has no result that lasts.
+     * Runs several independent writes and reads in one request. They are unordered, and some may succeed while others
+     * fail. The batch is retried until every item has a final result; each write has a random idempotency key, so it is
+     * applied at most once.
      *
-     * @param items 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS}; the values that they read have together at most
-     *     4 MiB, and one beyond that is {@code value-too-large}; what they write has together at most 6 MiB as JSON
-     * @return what became of each, in their order. A write of unknown fate can be asked for by itself, with {@link
-     *     #write(Command, WriteResult.Unknown)}
-     * @throws IllegalArgumentException for another number of items, and as {@link #write(Command)}
+     * @param items 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} items. Reads beyond a total of 4 MiB fail
+     *     with {@code value-too-large}; the request is limited to 6 MiB of JSON
+     * @return the results, in the order of the items. An unknown outcome can be resolved with {@link #write(Command,
+     *     WriteResult.Unknown)}
+     * @throws IllegalArgumentException for an invalid number of items, and as for {@link #write(Command)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items) {
         return runner.call(ClientCalls.batch(items));
     }
 
     /**
-     * Does a batch under a name that the caller chose: whoever sends the same items in the same order again within ten minutes gets
-     * the outcomes of the first time.
+     * Runs a batch with the caller's idempotency key. Repeating the same items in the same order within ten minutes
+     * returns the original outcomes.
      *
-     * @param idempotencyKey 1 to 251 characters of printable ASCII
-     * @throws IllegalArgumentException for another name, and as {@link #batch(List)}
+     * @param idempotencyKey 1 to 251 printable ASCII characters
+     * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #batch(List)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items, String idempotencyKey) {
         return runner.call(ClientCalls.batch(items, idempotencyKey));
     }
 
     /**
-     * Does several writes of one partition in one entry of the log, all of them or none: each finds what those before it
-     * leave. Keys share a partition when they have the same tag in braces, {@code {user7}/name} and {@code {user7}/mail};
-     * others are {@code bad-request}. It is named with a random UUID, so that it is done once however often it is sent.
+     * Applies several commands of one partition in order, all or nothing. Each command sees the effects of the
+     * preceding ones. Keys share a partition if they have the same hash tag, such as {@code {user7}/name} and {@code
+     * {user7}/mail}; keys of different partitions fail with {@code bad-request}. The batch has a random idempotency
+     * key, so it is applied at most once.
      *
-     * @param commands 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS}; what they change has together at most
-     *     2 MiB
-     * @throws IllegalArgumentException for another number of commands, and as {@link #write(Command)}
+     * @param commands 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} commands, which change at most 2 MiB in
+     *     total
+     * @throws IllegalArgumentException for an invalid number of commands, and as for {@link #write(Command)}
      */
     public AtomicResult atomicBatch(List<Command> commands) {
         return atomicBatch(commands, WriteOptions.usual());
     }
 
     /**
-     * Does an atomic batch under a name that the caller chose: whoever sends the same commands again within ten minutes gets the outcome of
-     * the first time.
+     * Runs an atomic batch with the caller's idempotency key. Repeating it within ten minutes returns the original
+     * outcome.
      *
-     * @param idempotencyKey 1 to 255 characters of printable ASCII
-     * @throws IllegalArgumentException for another name, and as {@link #atomicBatch(List)}
+     * @param idempotencyKey 1 to 255 printable ASCII characters
+     * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #atomicBatch(List)}
      */
     public AtomicResult atomicBatch(List<Command> commands, String idempotencyKey) {
         return atomicBatch(commands, WriteOptions.usual().named(idempotencyKey));
     }
 
     /**
-     * Does an atomic batch on more replicas than the write quorum, or under a name that the caller chose.
+     * Runs an atomic batch with options.
      *
-     * @throws IllegalArgumentException if it is to be explained, and as {@link #atomicBatch(List, String)}
+     * @throws IllegalArgumentException if the options request an explanation, and as for {@link #atomicBatch(List,
+     *     String)}
      */
     public AtomicResult atomicBatch(List<Command> commands, WriteOptions options) {
         return runner.call(ClientCalls.atomicBatch(commands, options));
     }
 
-    /** Asks again what became of an atomic batch, as {@link #write(Command, WriteResult.Unknown)}. */
+    /** Resolves an atomic batch whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
     public AtomicResult atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
         return runner.call(ClientCalls.atomicBatch(commands, earlier));
     }
 
-    /**
-     * Lists the keys of the whole cluster that begin with a prefix, ascending, page after page while somebody goes through
-     * them. Nobody is asked before that.
-     */
+    /** Lists the keys with a prefix in ascending order. No request is sent until iteration starts. */
     public Listing list(ListOptions options) {
         runner.requireOpen();
         return new Listing(options, this::page);
     }
 
-    /** Fetches one page of a listing; its cursor says where the next one begins. */
+    /** Fetches one page of a listing. */
     public PageResult page(ListOptions options) {
         return runner.call(ClientCalls.page(options));
     }
 
-    /** How many keys of the whole cluster begin with the prefix; empty for all keys. */
+    /** Counts the keys with a prefix. An empty prefix counts all keys. */
     public CountResult count(Bytes prefix) {
         return runner.call(ClientCalls.count(prefix));
     }
 
     /**
-     * Watches keys: their committed changes, those of one key in their order, each once. The first event is {@link
-     * WatchEvent.Progress}, and nothing that is written from then on is missed. When a connection breaks, the watch goes
-     * on at another worker where it was.
+     * Watches the keys with a prefix. Every committed change is delivered once, and in order for each key. The first
+     * event is {@link WatchEvent.Progress}; no later write is missed. If the connection breaks, the watch resumes from
+     * its position on another worker.
      *
-     * @throws WatchEndedException as {@code overloaded} when this client has 256 watches
+     * @throws WatchEndedException with {@code overloaded} if this client already has 256 watches
      */
     public Watch watch(WatchOptions options) {
         return new Watch(watches.start(options, () -> {}));
     }
 
     /**
-     * Gives up all connections. Watches end. What is under way ends at once: a write that may have been taken as {@link
-     * WriteResult.Unknown}. Later calls throw {@link IllegalStateException}.
+     * Closes all connections and watches. Calls in flight return immediately; a write that may have been accepted
+     * returns {@link WriteResult.Unknown}. Later calls throw {@link IllegalStateException}.
      */
     @Override
     public void close() {

@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 
 /**
- * The settings of a new client; all but the addresses have a default.
+ * Configures a {@link QuorateClient}. Only an address is required.
  *
  * <pre>{@code
  * QuorateClient client = QuorateClient.builder()
@@ -35,28 +35,28 @@ import javax.net.ssl.SSLContext;
  * <p>Not thread-safe.
  */
 public final class QuorateClientBuilder {
-    /** The deadline of a call unless {@link #deadline} says otherwise. */
+    /** The default for {@link #deadline}. */
     public static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    /** The longest deadline: a cluster remembers the names of writes for ten minutes. */
+    /** The maximum deadline. It is well below the ten minutes for which a cluster retains idempotency keys. */
     public static final Duration MAX_DEADLINE = Duration.ofMinutes(5);
 
-    /** The limit of an attempt unless {@link #attemptLimit} says otherwise: a worker answers within two seconds. */
+    /** The default for {@link #attemptLimit}. A worker responds within two seconds by default. */
     public static final Duration ATTEMPT_LIMIT = Duration.ofMillis(2_500);
 
-    /** How long a connection may take to be made unless {@link #connectLimit} says otherwise. */
+    /** The default for {@link #connectLimit}. */
     public static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
-    /** The most calls under way at once unless {@link #maxInFlight} says otherwise. */
+    /** The default for {@link #maxInFlight}. */
     public static final int MAX_IN_FLIGHT = 256;
 
-    /** The most attempts of one call unless {@link #maxAttempts} says otherwise. */
+    /** The default for {@link #maxAttempts}. */
     public static final int MAX_ATTEMPTS = 64;
 
-    /** The longest answer in bytes unless {@link #maxResponseBytes} says otherwise: the longest value and some more. */
+    /** The default for {@link #maxResponseBytes}: the largest value plus a margin. */
     public static final int MAX_RESPONSE_BYTES = Limits.MAX_VALUE_BYTES + (64 << 10);
 
-    /** The longest map in bytes unless {@link #maxMapBytes} says otherwise: 16,384 partitions with seven replicas. */
+    /** The default for {@link #maxMapBytes}: enough for 16,384 partitions with seven replicas. */
     public static final int MAX_MAP_BYTES = 32 << 20;
 
     private static final int IN_FLIGHT_CEILING = 65_536;
@@ -78,22 +78,22 @@ public final class QuorateClientBuilder {
     QuorateClientBuilder() {}
 
     /**
-     * Adds the address of a controller or of a worker, from which the client learns the map; with more of them it is likelier that one answers.
+     * Adds a controller or worker from which the client can fetch the partition map. Add several for fault tolerance.
      *
-     * @param url scheme, host and port, such as {@code http://127.0.0.1:8000}
-     * @throws IllegalArgumentException when the text is anything else
+     * @param url the scheme, host and port, such as {@code http://127.0.0.1:8000}
+     * @throws IllegalArgumentException if the URL has any other form
      */
     public QuorateClientBuilder address(String url) {
         addresses.add(Address.parse(url)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + url + "' is not an address: give http:// or https://, a host and a port")));
+                        "'" + url + "' is not an address: it must consist of http:// or https://, a host and a port")));
         return this;
     }
 
     /**
-     * Asks every process by TLS, whatever its address begins with, and trusts the certificates of that authority, in PEM.
+     * Trusts the CA certificates in this PEM file, and uses TLS for all connections regardless of their scheme.
      *
-     * @throws IllegalArgumentException when the file holds none
+     * @throws IllegalArgumentException if the file contains no certificate
      */
     public QuorateClientBuilder certificateAuthority(Path file) {
         tls = Optional.of(CaCertificates.trusted(file));
@@ -101,10 +101,10 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Signs in with a name and a password, which are sent with every request. Once an address begins with {@code https}, all
-     * processes are asked by TLS.
+     * Authenticates every request with a user name and password. If any address uses {@code https}, all connections use
+     * TLS.
      *
-     * @throws IllegalArgumentException when the name is empty or has a colon
+     * @throws IllegalArgumentException if the name is empty or contains a colon
      */
     public QuorateClientBuilder credentials(String name, String password) {
         credentials = Optional.of(Credentials.of(name, password));
@@ -112,71 +112,73 @@ public final class QuorateClientBuilder {
     }
 
     /**
-     * Signs in with a token, as {@link #credentials} does with a password.
+     * Authenticates every request with a token. TLS is used as for {@link #credentials}.
      *
-     * @throws IllegalArgumentException when the text cannot be a token
+     * @throws IllegalArgumentException if the token is malformed
      */
     public QuorateClientBuilder token(String token) {
         credentials = Optional.of(Credentials.token(token));
         return this;
     }
 
-    /** Asks only the given addresses, which have to be those of workers, in their order and without a map. */
+    /**
+     * Sends requests only to the given addresses, in order, without fetching the partition map. They must be workers.
+     */
     public QuorateClientBuilder onlyTheseWorkers() {
         fixed = true;
         return this;
     }
 
-    /** Says where this client is, such as {@code eu}: bounded and local reads go to the replicas there. */
+    /** Sets the client's region, such as {@code eu}. Bounded and local reads prefer replicas in that region. */
     public QuorateClientBuilder region(String name) {
         region = Objects.requireNonNull(name);
         return this;
     }
 
-    /** How long a call may take with all its attempts: 1 ms to {@link #MAX_DEADLINE}. */
+    /** Sets the timeout of a call, including all its retries: 1 ms to {@link #MAX_DEADLINE}. */
     public QuorateClientBuilder deadline(Duration time) {
         deadline = inRange("deadline", time);
         return this;
     }
 
-    /** How long one attempt may take before another worker is asked: 1 ms to {@link #MAX_DEADLINE}. */
+    /** Sets the timeout of one attempt, after which the next worker is tried: 1 ms to {@link #MAX_DEADLINE}. */
     public QuorateClientBuilder attemptLimit(Duration time) {
         attemptLimit = inRange("attemptLimit", time);
         return this;
     }
 
-    /** How long a connection may take to be made: 1 ms to {@link #MAX_DEADLINE}. */
+    /** Sets the connection timeout: 1 ms to {@link #MAX_DEADLINE}. */
     public QuorateClientBuilder connectLimit(Duration time) {
         connectLimit = inRange("connectLimit", time);
         return this;
     }
 
     /**
-     * The most calls under way at once, 1 to 65,536. No more connections than that are in use, except for one that fetches
-     * the map and one for each watch. Beyond it a blocking call waits within its deadline, and an asynchronous one is
-     * refused as {@code overloaded}.
+     * Limits the calls in flight, from 1 to 65,536. This also limits the connections in use, apart from one for the
+     * partition map and one per watch. At the limit, a blocking call waits until its deadline, and an asynchronous call
+     * fails with {@code overloaded}.
      */
     public QuorateClientBuilder maxInFlight(int calls) {
         maxInFlight = inRange("maxInFlight", calls, IN_FLIGHT_CEILING);
         return this;
     }
 
-    /** The most attempts of one call, 1 to 1,000,000. */
+    /** Limits the attempts of one call, from 1 to 1,000,000. */
     public QuorateClientBuilder maxAttempts(int attempts) {
         maxAttempts = inRange("maxAttempts", attempts, 1_000_000);
         return this;
     }
 
     /**
-     * The longest body of an answer to a read or a write of one key in bytes, 1 to 1 GiB; a longer value is not read. A page
-     * of a listing and a change of a watch may have eight times as many, the answer to a batch at least 32 MiB.
+     * Limits the response body of a single-key read or write, from 1 byte to 1 GiB. A larger value is not read. A page
+     * of a listing or a watch event may be eight times as large, and the response to a batch may always have 32 MiB.
      */
     public QuorateClientBuilder maxResponseBytes(int bytes) {
         maxResponseBytes = inRange("maxResponseBytes", bytes, BYTES_CEILING);
         return this;
     }
 
-    /** The longest map in bytes, 1 to 1 GiB. */
+    /** Limits the size of the partition map, from 1 byte to 1 GiB. */
     public QuorateClientBuilder maxMapBytes(int bytes) {
         maxMapBytes = inRange("maxMapBytes", bytes, BYTES_CEILING);
         return this;
@@ -184,22 +186,22 @@ public final class QuorateClientBuilder {
 
     private static Duration inRange(String name, Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(MAX_DEADLINE) > 0) {
-            throw new IllegalArgumentException(name + " is from 1 ms to " + MAX_DEADLINE + ", not " + time);
+            throw new IllegalArgumentException(name + " must be from 1 ms to " + MAX_DEADLINE + ", not " + time);
         }
         return time;
     }
 
     private static int inRange(String name, int number, int max) {
         if (number < 1 || number > max) {
-            throw new IllegalArgumentException(name + " is from 1 to " + max + ", not " + number);
+            throw new IllegalArgumentException(name + " must be from 1 to " + max + ", not " + number);
         }
         return number;
     }
 
     /**
-     * Makes the client, which connects to nobody before its first call.
+     * Creates the client. It does not connect until the first call.
      *
-     * @throws IllegalStateException when no address was given
+     * @throws IllegalStateException if no address was added
      */
     public QuorateClient build() {
         if (addresses.isEmpty()) {

@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a read has to see at least. The less it demands, the more replicas can answer it; no answer promises less than was
- * asked for.
+ * The consistency requirements of a read. The weaker they are, the more replicas can serve it.
  *
  * <pre>{@code
  * ReadResult recent = client.get(key, ReadOptions.bounded(Duration.ofSeconds(2)));
@@ -17,19 +16,19 @@ import java.util.Optional;
  *
  * <p>Immutable and thread-safe.
  *
- * @param consistency what is promised
- * @param maxStaleness how long ago at most what the answer lacks was acknowledged, 1 ms to 1 h, of which milliseconds
- *     count; only of {@link Consistency#BOUNDED}, and 500 ms of that when it is empty
- * @param minRevision what the answer takes into account at least: a revision that an earlier answer gave, of this key or
- *     of another of the same partition; one that the partition does not have is {@code bad-request}
+ * @param consistency the minimum consistency of the response
+ * @param maxStaleness for {@link Consistency#BOUNDED} only: the read sees every write that was acknowledged at least
+ *     this long ago. 1 ms to 1 h, truncated to milliseconds; 500 ms if empty
+ * @param minRevision the read sees at least this revision, which must come from an earlier response for a key of the
+ *     same partition. A revision that the partition does not have fails with {@code bad-request}
  */
 public record ReadOptions(Consistency consistency, Optional<Duration> maxStaleness, Optional<Revision> minRevision) {
-    /** The greatest staleness that can be asked for. */
+    /** The upper limit of {@code maxStaleness}. */
     public static final Duration MAX_STALENESS = Duration.ofMillis(ReadRequest.MAX_STALENESS_MILLIS);
 
     private static final Duration MIN_STALENESS = Duration.ofMillis(1);
 
-    /** @throws IllegalArgumentException for a staleness that is out of range or not of a bounded read */
+    /** @throws IllegalArgumentException if the staleness is out of range, or the read is not bounded */
     public ReadOptions {
         if (maxStaleness.isPresent() && consistency != Consistency.BOUNDED) {
             throw new IllegalArgumentException("a maximum staleness applies to consistency BOUNDED only");
@@ -39,36 +38,38 @@ public record ReadOptions(Consistency consistency, Optional<Duration> maxStalene
                 .isEmpty();
         if (!fits) {
             throw new IllegalArgumentException(
-                    "a maximum staleness is from 1 ms to 1 h, not " + maxStaleness.orElseThrow());
+                    "the maximum staleness must be from 1 ms to 1 h, not " + maxStaleness.orElseThrow());
         }
     }
 
-    /** Demands this consistency and nothing further. */
+    /** Returns options with this consistency and no other requirement. */
     public static ReadOptions of(Consistency consistency) {
         return new ReadOptions(consistency, Optional.empty(), Optional.empty());
     }
 
-    /** Demands to see every write that was acknowledged before the read began. */
+    /** The read sees every write that was acknowledged before it started. */
     public static ReadOptions linearizable() {
         return of(Consistency.LINEARIZABLE);
     }
 
     /**
-     * Demands to see every write that was acknowledged longer than that before the read began.
+     * The read sees every write that was acknowledged more than {@code maxStaleness} before it started.
      *
      * @param maxStaleness 1 ms to 1 h
-     * @throws IllegalArgumentException for another time
+     * @throws IllegalArgumentException if it is out of range
      */
     public static ReadOptions bounded(Duration maxStaleness) {
         return new ReadOptions(Consistency.BOUNDED, Optional.of(maxStaleness), Optional.empty());
     }
 
-    /** Takes any replica as it is, however old. */
+    /** Any replica may serve the read, however stale it is. */
     public static ReadOptions local() {
         return of(Consistency.LOCAL);
     }
 
-    /** These options, which also demand to see this revision, known from an earlier write or read. */
+    /**
+     * Returns a copy that also requires this revision from an earlier write or read, for read-your-writes consistency.
+     */
     public ReadOptions atLeast(Revision revision) {
         return new ReadOptions(consistency, maxStaleness, Optional.of(revision));
     }

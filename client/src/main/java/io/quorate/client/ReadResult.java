@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * <pre>{@code
  * String name = switch (client.get(Bytes.utf8("name"))) {
- *     case ReadResult.Found found -> found.value().bytes().asUtf8().orElse("(bytes)");
- *     case ReadResult.Missing missing -> "(nobody)";
+ *     case ReadResult.Found found -> found.value().bytes().asUtf8().orElse("(binary)");
+ *     case ReadResult.Missing missing -> "(none)";
  *     case ReadResult.NotServed(Refusal why) -> throw new IllegalStateException(why.detail());
  * };
  * }</pre>
@@ -23,11 +23,11 @@ public sealed interface ReadResult extends BatchItemResult {
     /**
      * The key exists.
      *
-     * @param value its bytes, their media type, and whether they were given as JSON
-     * @param revision of this version
-     * @param timeToLive how long it still lives, at least 1 ms, measured when the answer was sent, or for an item of a
-     *     batch by the clock of this machine when the answer arrived; empty when it does not expire
-     * @param served who answered; its worker and role are empty for an item of a batch, of which no answer tells it
+     * @param value the bytes and their content type
+     * @param revision the key's revision
+     * @param timeToLive the remaining TTL, at least 1 ms; empty if the key does not expire. It is measured when the
+     *     response is sent or, in a batch, by the local clock when the response arrives
+     * @param served the replica that served the read; its worker and role are empty in a batch
      */
     record Found(Value value, Revision revision, Optional<Duration> timeToLive, Served served) implements ReadResult {}
 
@@ -35,9 +35,9 @@ public sealed interface ReadResult extends BatchItemResult {
     record Missing(Served served) implements ReadResult {}
 
     /**
-     * It was not answered within the deadline; reads change nothing, so it may be asked again.
+     * The read failed or timed out. It is always safe to retry.
      *
-     * @param why the last reason that was given
+     * @param why the most recent error
      */
     record NotServed(Refusal why) implements ReadResult {}
 }

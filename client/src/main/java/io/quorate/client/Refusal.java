@@ -5,41 +5,41 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Why a request was not carried out.
+ * The reason why a request failed.
  *
  * <pre>{@code
  * if (result instanceof WriteResult.NotApplied(Refusal why) && why.is(Problem.NO_QUORUM)) {
- *     shed(why.detail());
+ *     shedLoad(why.detail());
  * }
  * }</pre>
  *
  * <p>Immutable and thread-safe.
  *
- * @param type the stable last part of the problem's type, for example {@code no-quorum}: a row of {@link Problem}, one of
- *     a later version, or {@link #UNREACHED}
+ * @param type a stable identifier such as {@code no-quorum}: the type of a {@link Problem}, a type from a later
+ *     release, or {@link #UNREACHED}
  * @param retryable whether the same request may succeed later
- * @param detail a sentence for the person who reads it
+ * @param detail a human-readable description
  */
 public record Refusal(String type, boolean retryable, String detail) {
-    /** The type when nobody who could answer was reached. */
+    /** The type used when no node could be reached. */
     public static final String UNREACHED = "unreached";
 
-    /** A refusal for the reason that this row of the table of errors gives. */
+    /** Creates a refusal for this problem. */
     public static Refusal of(Problem problem, String detail) {
         return new Refusal(problem.type(), problem.retryable(), detail);
     }
 
-    /** The refusal of a request that reached nobody who could answer; it may be tried again. */
+    /** Creates a retryable refusal of type {@link #UNREACHED}. */
     public static Refusal unreached(String detail) {
         return new Refusal(UNREACHED, true, detail);
     }
 
-    /** The row of the table of errors, empty for {@link #UNREACHED} and for what only a later version knows. */
+    /** Returns the problem; empty for {@link #UNREACHED} and for types from a later release. */
     public Optional<Problem> problem() {
         return Arrays.stream(Problem.values()).filter(this::is).findFirst();
     }
 
-    /** Whether the reason is this row of the table of errors. */
+    /** Whether this refusal has the type of that problem. */
     public boolean is(Problem problem) {
         return problem.type().equals(type);
     }

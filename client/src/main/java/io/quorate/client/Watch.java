@@ -6,22 +6,23 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * The changes of keys as they happen, one after the other, for a thread that waits for them.
+ * A blocking stream of changes to keys.
  *
  * <pre>{@code
  * try (Watch watch = client.watch(WatchOptions.of(Bytes.utf8("order/")))) {
  *     for (WatchEvent event : watch) {
  *         handle(event);
- *         remember(event.position());
+ *         save(event.position());
  *     }
  * }
  * }</pre>
  *
- * <p>The loop ends when the watch or its client is closed or the thread is interrupted, which it stays; it throws {@link
- * WatchEndedException} when the watch cannot go on. Nothing is read ahead but what one connection buffers, so a slow
- * loop slows the worker down, which cuts a connection that it cannot write to; the watch then goes on where it was.
+ * <p>Iteration ends when the watch or its client is closed, or when the thread is interrupted; the interrupt status
+ * stays set. It throws {@link WatchEndedException} if the watch cannot continue. Nothing is read ahead beyond the
+ * connection's buffer, so a slow consumer applies backpressure. If the worker closes a blocked connection, the watch
+ * resumes from its position.
  *
- * <p>One thread goes through it, once; {@link #close} is for any thread.
+ * <p>A watch is iterated once, by one thread. Any thread may call {@link #close}.
  */
 public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
     private final ResumingWatch watch;
@@ -56,13 +57,16 @@ public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
         }
     }
 
-    /** The events that are still to come; always the same iterator. */
+    /** Returns the iterator over the remaining events. Every call returns the same iterator. */
     @Override
     public Iterator<WatchEvent> iterator() {
         return events;
     }
 
-    /** Gives the connection up; whoever waits for an event goes on at once, or when its present attempt to connect ends. */
+    /**
+     * Closes the connection. A thread that waits for an event returns immediately, or when its current connection
+     * attempt ends.
+     */
     @Override
     public void close() {
         watch.close();

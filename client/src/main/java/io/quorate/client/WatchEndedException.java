@@ -4,13 +4,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that cannot go on.
- *
- * <p>{@code position-gone}: the changes after its position are not kept any more, so the keys are to be read anew. {@code
- * bad-request}: the position is not valid, or belongs to other partitions. {@code value-too-large}: a
- * change is longer than this client takes. {@code overloaded}: this client already has the most watches that it may have. {@code
- * unreached} and what else may be {@linkplain Refusal#retryable() tried again}: nobody let it begin within the deadline
- * of a call.
+ * Thrown when a watch cannot continue. The type of {@link #why} is one of:
+ * <ul>
+ * <li>{@code position-gone}: the changes after the position are no longer retained, so the keys must be read again.
+ * <li>{@code bad-request}: the position is invalid, or belongs to other partitions.
+ * <li>{@code value-too-large}: an event exceeds this client's response limit.
+ * <li>{@code overloaded}: this client has reached its limit of watches.
+ * <li>{@code unreached} or another {@linkplain Refusal#retryable() retryable} error: the watch did not start within the
+ *     deadline.
+ * </ul>
  */
 public final class WatchEndedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -20,11 +22,7 @@ public final class WatchEndedException extends RuntimeException {
     private final String detail;
     private final @Nullable String position;
 
-    /**
-     * Ends a watch.
-     *
-     * @param position of the last event, or the one to begin at when there was none yet
-     */
+    /** @param position the position of the last event, or the starting position if there was no event */
     public WatchEndedException(Refusal why, Optional<String> position) {
         super(why.type() + ": " + why.detail());
         this.type = why.type();
@@ -33,12 +31,12 @@ public final class WatchEndedException extends RuntimeException {
         this.position = position.orElse(null);
     }
 
-    /** Why the watch ended. */
+    /** Returns the error that ended the watch. */
     public Refusal why() {
         return new Refusal(type, retryable, detail);
     }
 
-    /** The position of the last event, or the one to begin at when there was none yet. */
+    /** Returns the position of the last event, or the starting position if there was no event. */
     public Optional<String> position() {
         return Optional.ofNullable(position);
     }

@@ -12,16 +12,16 @@ import java.util.OptionalLong;
  * <pre>{@code
  * switch (event) {
  *     case WatchEvent.Put put -> cache.put(put.key(), put.value().orElseThrow());
- *     case WatchEvent.Deleted gone -> cache.remove(gone.key());
- *     case WatchEvent.Expired gone -> cache.remove(gone.key());
- *     case WatchEvent.Progress alive -> remember(alive.position());
+ *     case WatchEvent.Deleted deleted -> cache.remove(deleted.key());
+ *     case WatchEvent.Expired expired -> cache.remove(expired.key());
+ *     case WatchEvent.Progress progress -> save(progress.position());
  * }
  * }</pre>
  *
  * <p>Immutable and thread-safe.
  */
 public sealed interface WatchEvent {
-    /** The position after this event, from which another watch can go on; text without a meaning for clients. */
+    /** An opaque token from which another watch can resume after this event. */
     String position();
 
     /** A committed change of one key. */
@@ -29,21 +29,21 @@ public sealed interface WatchEvent {
         /** The key that changed. */
         Bytes key();
 
-        /** The entry of the log that changed it. */
+        /** The revision of the change. */
         Revision revision();
 
-        /** The time of that entry, milliseconds since 1970. */
+        /** The time of the change, in milliseconds since 1970. */
         long timeMillis();
 
-        /** The partition of the key; changes of the same partition come in the order of its log. */
+        /** The key's partition. Changes within a partition arrive in log order. */
         int partition();
     }
 
     /**
-     * The key has a new version.
+     * The key was written.
      *
-     * @param value empty when the watch is without values
-     * @param expiresMillis when it expires, milliseconds since 1970; empty when it does not
+     * @param value empty if the watch does not include values
+     * @param expiresMillis the expiry time in milliseconds since 1970; empty without a TTL
      */
     record Put(
             Bytes key,
@@ -55,14 +55,15 @@ public sealed interface WatchEvent {
             String position)
             implements Change {}
 
-    /** A client deleted the key, which may not have been there. */
+    /** A client deleted the key, which may not have existed. */
     record Deleted(Bytes key, Revision revision, long timeMillis, int partition, String position) implements Change {}
 
-    /** The key's time to live ran out, and it was removed. */
+    /** The key was removed because its TTL expired. */
     record Expired(Bytes key, Revision revision, long timeMillis, int partition, String position) implements Change {}
 
     /**
-     * Nothing changed, and the watch is alive. It is the first event of a watch, after which no change is missed, and comes again every few seconds without a change.
+     * A heartbeat. It is the first event of a watch, after which no change is missed, and is repeated every few seconds
+     * while nothing changes.
      */
     record Progress(String position) implements WatchEvent {}
 }

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * What is watched, and from where.
+ * The options of a watch.
  *
  * <pre>{@code
  * WatchOptions orders = WatchOptions.of(Bytes.utf8("order/")).from(lastPosition);
@@ -12,22 +12,22 @@ import java.util.Optional;
  *
  * <p>Immutable and thread-safe.
  *
- * @param prefix of the keys; empty for all of them
- * @param from the position of an earlier event of a watch with this prefix; empty to begin now
- * @param values whether puts come with their values
+ * @param prefix the key prefix; empty for all keys
+ * @param from the position of an event from an earlier watch with the same prefix; empty to start now
+ * @param values whether put events include the value
  */
 public record WatchOptions(Bytes prefix, Optional<String> from, boolean values) {
-    /** The keys that begin with the prefix, from now on, with their values. */
+    /** Watches the keys with this prefix from now on, including their values. */
     public static WatchOptions of(Bytes prefix) {
         return new WatchOptions(prefix, Optional.empty(), true);
     }
 
-    /** These options, beginning after an earlier event, given by its position. */
+    /** Returns a copy that resumes after the event with this position. */
     public WatchOptions from(String position) {
         return new WatchOptions(prefix, Optional.of(position), values);
     }
 
-    /** These options, without the values of puts. */
+    /** Returns a copy that omits the values. */
     public WatchOptions withoutValues() {
         return new WatchOptions(prefix, from, false);
     }

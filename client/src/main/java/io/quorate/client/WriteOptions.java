@@ -4,7 +4,7 @@ import io.quorate.api.WriteRequest;
 import java.util.Optional;
 
 /**
- * What a write asks for besides its effect.
+ * The options of a write.
  *
  * <pre>{@code
  * WriteResult onAllDisks = client.write(new Command.Put(key, value), WriteOptions.usual().onAllReplicas());
@@ -13,42 +13,42 @@ import java.util.Optional;
  *
  * <p>Immutable and thread-safe.
  *
- * @param idempotencyKey a name that the caller chose, 1 to 255 characters of printable ASCII; the client names the write if it
- *     is empty
- * @param acks how many replicas are to have it on disk before it is answered, from the write quorum to the number of
- *     replicas, {@link WriteRequest#ALL} for that number, {@link WriteRequest#AS_THE_CLUSTER} for the write quorum. A write
- *     that fewer replicas confirm in time is applied all the same: {@link WriteResult.Applied#copies} tells how many did
- * @param explain whether {@link WriteResult.Applied#explanation} is to tell how it went
+ * @param idempotencyKey 1 to 255 printable ASCII characters; if empty, the client makes the write idempotent itself
+ * @param acks the number of replicas that must have the write on disk before the response, from the write quorum to the
+ *     replication factor. {@link WriteRequest#ALL} means all replicas, and {@link WriteRequest#AS_THE_CLUSTER} the
+ *     write quorum. If fewer replicas acknowledge in time, the write is still applied, and {@link
+ *     WriteResult.Applied#copies} reports how many did
+ * @param explain whether to return a timeline in {@link WriteResult.Applied#explanation}
  */
 public record WriteOptions(Optional<String> idempotencyKey, int acks, boolean explain) {
-    /** @throws IllegalArgumentException for less than no replicas */
+    /** @throws IllegalArgumentException if {@code acks} is negative */
     public WriteOptions {
         if (acks < 0) {
-            throw new IllegalArgumentException("a write cannot ask for " + acks + " replicas");
+            throw new IllegalArgumentException("acks must not be negative, but is " + acks);
         }
     }
 
-    /** The defaults: the write quorum, a name from the client, no explanation. */
+    /** Returns the defaults: the write quorum, no idempotency key from the caller, and no explanation. */
     public static WriteOptions usual() {
         return new WriteOptions(Optional.empty(), WriteRequest.AS_THE_CLUSTER, false);
     }
 
-    /** These options, with a name for the write. */
+    /** Returns a copy with this idempotency key. */
     public WriteOptions named(String name) {
         return new WriteOptions(Optional.of(name), acks, explain);
     }
 
-    /** These options, with the write answered once that many replicas have it on disk. */
+    /** Returns a copy that waits until this many replicas have the write on disk. */
     public WriteOptions onReplicas(int replicas) {
         return new WriteOptions(idempotencyKey, replicas, explain);
     }
 
-    /** These options, with the write answered once all replicas have it on disk. */
+    /** Returns a copy that waits until all replicas have the write on disk. */
     public WriteOptions onAllReplicas() {
         return onReplicas(WriteRequest.ALL);
     }
 
-    /** These options, with an explanation of how the write went. */
+    /** Returns a copy that requests a timeline of the write. */
     public WriteOptions explained() {
         return new WriteOptions(idempotencyKey, acks, true);
     }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What became of a write, as far as it could be learned within the deadline.
+ * The outcome of a write, as far as it was known by the deadline.
  *
  * <pre>{@code
- * String said = switch (client.add(Bytes.utf8("visits"), 1)) {
+ * String message = switch (client.add(Bytes.utf8("visits"), 1)) {
  *     case WriteResult.Applied applied -> "visit " + applied.sum().orElseThrow();
- *     case WriteResult.ConditionFailed failed -> "somebody else was faster";
+ *     case WriteResult.ConditionFailed failed -> "modified concurrently";
  *     case WriteResult.NotApplied(Refusal why) -> "not counted, try again: " + why.detail();
- *     case WriteResult.Unknown open -> "ask again: client.write(command, open)";
+ *     case WriteResult.Unknown unknown -> "resolve with client.write(command, unknown)";
  * };
  * }</pre>
  *
@@ -21,14 +21,14 @@ import java.util.OptionalLong;
  */
 public sealed interface WriteResult extends BatchItemResult {
     /**
-     * It is on the disks of the write quorum and applied, once, however often it was sent.
+     * The write is durable on a write quorum, and was applied exactly once.
      *
-     * @param revision of the version that it wrote; of the entry that removed the key for a delete
-     * @param existed whether the key was there before
-     * @param sum the new number, for an addition
-     * @param copies where it is; empty for a delete and for an item of a batch, of which no answer tells it unless it was
-     *     to be on more replicas than the write quorum
-     * @param explanation how it went, if that was asked for
+     * @param revision the revision of the new value, or of the deletion
+     * @param existed whether the key existed before
+     * @param sum the new value, for an addition
+     * @param copies the replica counts; empty for a delete and for an item of a batch, unless more acknowledgements
+     *     than the write quorum were requested
+     * @param explanation the timeline, if it was requested
      */
     record Applied(
             Revision revision,
@@ -37,42 +37,43 @@ public sealed interface WriteResult extends BatchItemResult {
             Optional<Copies> copies,
             Optional<Explanation> explanation)
             implements WriteResult {
-        /** An applied write that was not explained. */
+        /** Creates a result without an explanation. */
         public Applied(Revision revision, boolean existed, OptionalLong sum, Optional<Copies> copies) {
             this(revision, existed, sum, copies, Optional.empty());
         }
     }
 
     /**
-     * On how many disks a write is.
+     * The replication state of a write.
      *
-     * @param acks replicas known to have it on disk when the answer was sent, the leader among them
-     * @param replicas N
-     * @param quorum W
+     * @param acks the replicas known to have it on disk when the response was sent, including the leader
+     * @param replicas the replication factor
+     * @param quorum the write quorum
      */
     record Copies(int acks, int replicas, int quorum) {}
 
     /**
-     * Its condition did not hold; nothing was written.
+     * The condition failed; nothing was written.
      *
-     * @param current the revision that the key has, {@link Revision#NONE} when it does not exist
+     * @param current the key's current revision, or {@link Revision#NONE} if it does not exist
      */
     record ConditionFailed(Revision current) implements WriteResult {}
 
     /**
-     * It is surely in no log, now and later.
+     * The write was not applied, and never will be.
      *
-     * @param why the last reason that was given
+     * @param why the most recent error
      */
     record NotApplied(Refusal why) implements WriteResult {}
 
     /**
-     * One of its attempts may have been taken, and none told its fate in time: it may or may not have been applied, or be
-     * applied in the next moment.
+     * An attempt may have been accepted, but its outcome was not known by the deadline. The write may have been
+     * applied, or may still be.
      *
-     * @param idempotencyKey the name under which the same write can be sent again to learn its fate, within ten minutes
-     *     if it is the caller's, and otherwise within one; see {@link QuorateClient#write(io.quorate.api.Command, WriteResult.Unknown)}
-     * @param detail a sentence for the person who reads it
+     * @param idempotencyKey the key with which the same write can be retried to learn its outcome: within ten minutes
+     *     if the caller chose it, otherwise within one minute. See {@link QuorateClient#write(io.quorate.api.Command,
+     *     WriteResult.Unknown)}
+     * @param detail a human-readable description
      */
     record Unknown(String idempotencyKey, String detail) implements WriteResult {}
 }

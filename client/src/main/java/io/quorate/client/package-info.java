@@ -1,6 +1,5 @@
 /**
- * The Java client: reads, writes and lists keys with typed results, alone or in batches, repeats what is safe to repeat,
- * and watches keys.
+ * The Java client for Quorate: reads, writes, batches, listings and watches, with typed results and safe retries.
  *
  * <pre>{@code
  * import io.quorate.api.Bytes;
@@ -16,29 +15,30 @@
  * class Lock {
  *     private static final Bytes LOCK = Bytes.utf8("lock");
  *
- *     static String take(QuorateClient client, String name) {
- *         Command take = new Command.Put(LOCK, Value.json(name), new Condition.Absent(), new Lifetime.For(30_000));
- *         return switch (client.write(take)) {
- *             case WriteResult.Applied mine -> "mine for 30 s, as of " + mine.revision();
- *             case WriteResult.ConditionFailed taken -> "taken: " + owner(client.get(LOCK));
- *             case WriteResult.NotApplied(Refusal why) -> "not mine: " + why.detail();
- *             case WriteResult.Unknown open -> "mine or not, ask again as " + open.idempotencyKey();
+ *     static String acquire(QuorateClient client, String name) {
+ *         Command put = new Command.Put(LOCK, Value.json(name), new Condition.Absent(), new Lifetime.For(30_000));
+ *         return switch (client.write(put)) {
+ *             case WriteResult.Applied applied -> "acquired for 30 s at revision " + applied.revision();
+ *             case WriteResult.ConditionFailed held -> "held by " + owner(client.get(LOCK));
+ *             case WriteResult.NotApplied(Refusal why) -> "not acquired: " + why.detail();
+ *             case WriteResult.Unknown unknown -> "unknown; retry with " + unknown.idempotencyKey();
  *         };
  *     }
  *
  *     private static String owner(ReadResult read) {
  *         return switch (read) {
  *             case ReadResult.Found found -> found.value().bytes().toString();
- *             case ReadResult.Missing free -> "free again";
+ *             case ReadResult.Missing released -> "no one";
  *             case ReadResult.NotServed(Refusal why) -> why.detail();
  *         };
  *     }
  * }
  * }</pre>
  *
- * <p>It runs on Java 17. The examples switch over results, which takes Java 21; before that, {@code instanceof} does.
+ * <p>The client runs on Java 17. The examples use pattern matching in {@code switch}, which requires Java 21; use
+ * {@code instanceof} on earlier versions.
  *
- * <p>All types but the builder, and the loops over a {@link Watch} and a {@link Listing}, are thread-safe.
+ * <p>All types are thread-safe, except for the builder and the iterators of {@link Watch} and {@link Listing}.
  */
 @NullMarked
 package io.quorate.client;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client that says who it is. */
+/** Authentication with passwords and tokens. */
 @Timeout(60)
 class ClientAuthenticationTest {
     private static final Bytes KEY = Bytes.utf8("k");

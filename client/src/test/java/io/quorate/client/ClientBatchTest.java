@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Batches of a client against workers that answer what the test says. */
+/** Batches, against scripted workers. */
 @Timeout(60)
 class ClientBatchTest {
     private static final Bytes KEY = Bytes.utf8("k");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a client refuses by itself: arguments, keys, answers and calls beyond its limits. */
+/** The limits that the client enforces itself: on arguments, keys, responses and calls in flight. */
 @Timeout(60)
 class ClientLimitsTest {
     private static final Bytes KEY = Bytes.utf8("k");

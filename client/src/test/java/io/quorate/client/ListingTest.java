@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Listings of a client against workers that answer what the test says. */
+/** Listings, against scripted workers. */
 @Timeout(60)
 class ListingTest {
     private static final ListOptions ALL = ListOptions.of(Bytes.EMPTY);

@@ -13,13 +13,13 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The members of classes that a compiled program can use, each as a line with its erased signature. */
+/** Lists the members that a compiled program can link against, one erased signature per line. */
 final class PublicMembers {
     private static final List<String> PACKAGES = List.of("io.quorate.api.", "io.quorate.client.");
 
     private PublicMembers() {}
 
-    /** The public and protected members of a class, those that it inherits from Quorate included. */
+    /** Returns the public and protected members of a class, including those inherited from Quorate's types. */
     static Collection<String> of(Class<?> type) {
         Collection<String> members = new TreeSet<>();
         members.add(type.getName());
@@ -78,7 +78,7 @@ final class PublicMembers {
         return isOpen(type.getModifiers()) && (outer == null || isReachable(outer));
     }
 
-    /** Prints the members that the jars of a release have; the class path has to hold these jars and no later ones. */
+    /** Prints the members in the jars of a release. The class path must contain these jars and no later versions. */
     static void main(String[] jars) throws IOException, ClassNotFoundException {
         for (String jar : jars) {
             try (JarFile file = new JarFile(jar)) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The client against workers that answer what the test says. */
+/** The client, against scripted workers. */
 @Timeout(60)
 class QuorateClientTest {
     private static final Bytes KEY = Bytes.utf8("k");
@@ -251,7 +251,7 @@ class QuorateClientTest {
         assertThatIllegalStateException().isThrownBy(() -> client.async().get(KEY));
     }
 
-    /** An address at which nobody listens. */
+    /** Returns an address with no listener. */
     private static String nobody() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return "http://127.0.0.1:" + socket.getLocalPort();

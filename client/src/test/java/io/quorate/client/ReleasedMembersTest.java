@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a program could use of the first release: it runs with every later one, without being compiled again. */
+/** Binary compatibility: a program compiled against the first release must run with every later one. */
 class ReleasedMembersTest {
     private static final String FIRST_RELEASE = "first-release-members.txt";
 

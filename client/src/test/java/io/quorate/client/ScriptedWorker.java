@@ -17,14 +17,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A worker on a port of its own that answers what a test says; its last answer is repeated. */
+/** A fake worker on its own port that sends scripted responses, repeating the last one. */
 public final class ScriptedWorker implements AutoCloseable {
-    /** Answers one request. */
+    /** Responds to one request. */
     public interface Step {
         void answer(HttpExchange exchange) throws IOException;
     }
 
-    /** A request that it received. */
     record Received(String method, String target, Map<String, List<String>> headers, String body) {
         String header(String name) {
             return headers.entrySet().stream()
@@ -90,12 +89,11 @@ public final class ScriptedWorker implements AutoCloseable {
         exchange.close();
     }
 
-    /** Answers with this status, these headers and this body. */
     static Step with(int status, Map<String, String> headers, String body) {
         return exchange -> send(exchange, status, headers, body);
     }
 
-    /** Answers that a write is applied. */
+    /** Responds that the write was applied. */
     static Step written() {
         return with(
                 201,
@@ -103,17 +101,17 @@ public final class ScriptedWorker implements AutoCloseable {
                 WorkerReplies.writtenBody("7-41"));
     }
 
-    /** Answers a read with this value. */
+    /** Responds to a read with this value. */
     static Step found(String servedBy, String value) {
         return with(200, Map.of("ETag", "\"7-41\"", "Quorate-Served-By", servedBy), value);
     }
 
-    /** Cuts the connection without an answer. */
+    /** Closes the connection without a response. */
     public static Step disconnect() {
         return HttpExchange::close;
     }
 
-    /** Gives no answer until the latch is opened, and then cuts the connection. */
+    /** Blocks until the latch opens, and then closes the connection without a response. */
     static Step silence(CountDownLatch until) {
         return exchange -> {
             try {
@@ -125,7 +123,7 @@ public final class ScriptedWorker implements AutoCloseable {
         };
     }
 
-    /** Begins an answer that goes on, and lets the lines write it; its connection is cut when they are written. */
+    /** Streams the lines, and then drops the connection. */
     static Step stream(Lines lines) {
         return exchange -> {
             exchange.sendResponseHeaders(200, 0);
@@ -137,12 +135,12 @@ public final class ScriptedWorker implements AutoCloseable {
         };
     }
 
-    /** Writes the body of an answer that goes on. */
+    /** Writes the body of a streaming response. */
     interface Lines {
         void write(Body body) throws IOException;
     }
 
-    /** The body of an answer that goes on. */
+    /** The body of a streaming response. */
     interface Body {
         void write(String text) throws IOException;
     }
@@ -152,22 +150,20 @@ public final class ScriptedWorker implements AutoCloseable {
         return this;
     }
 
-    /** Sets what it answers when it is asked for the map. */
+    /** Sets the response to {@code GET /map}. */
     void serveMap(String whole) {
         map = whole;
     }
 
-    /** The requests that it received, except those for the map and for sessions. */
+    /** Returns the received requests, except those for the map and for sessions. */
     public List<Received> received() {
         return received;
     }
 
-    /** How many sessions it has opened. */
     int sessionsOpened() {
         return sessions.size();
     }
 
-    /** How often it was asked for the map. */
     int mapRequests() {
         return maps.size();
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Watches of a client against workers that answer what the test says. */
+/** Watches, against scripted workers. */
 @Timeout(60)
 class WatchTest {
     private static final WatchOptions ALL = WatchOptions.of(Bytes.EMPTY);
@@ -66,7 +66,7 @@ class WatchTest {
         });
     }
 
-    /** Writes the lines and then heartbeats until nobody takes them any more. */
+    /** Writes the lines, and then heartbeats until the client disconnects. */
     private ScriptedWorker.Step lastingAfter(String... lines) {
         return ScriptedWorker.stream(body -> {
             try {

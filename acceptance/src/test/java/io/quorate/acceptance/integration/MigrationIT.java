@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
-/** Keys come from a real Redis and from the export of a real etcd. */
+/** Imports from a real Redis server and from the export of a real etcd. */
 @Quorate(workers = 1)
 class MigrationIT {
     private static final int KEYS = 10_000;

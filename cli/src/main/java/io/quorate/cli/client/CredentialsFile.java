@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a file of credentials says: a user and a password, or a token. It is in no text. */
+/** A credentials file, which holds either a user and a password, or a token. Secrets never appear in messages. */
 public final class CredentialsFile {
     private static final String USER = "user";
     private static final String PASSWORD = "password";
     private static final String TOKEN = "token";
     private static final Set<Set<String>> VALID_KEY_SETS = Set.of(Set.of(USER, PASSWORD), Set.of(TOKEN));
-    private static final String EXPECTED_FORMAT = "a line user=… and a line password=…, or a line token=…";
+    private static final String EXPECTED_FORMAT = "the lines user=… and password=…, or the line token=…";
     private static final int MAX_BYTES = 1 << 16;
     private static final Set<PosixFilePermission> GROUP_OR_OTHER_ACCESS = EnumSet.of(
             PosixFilePermission.GROUP_READ,
@@ -37,15 +37,15 @@ public final class CredentialsFile {
         this.values = Map.copyOf(values);
     }
 
-    /** Reads the file; refused when others may read it, or when it has something else in it. */
+    /** Reads the file. It must not be accessible to other users, and must contain nothing but credentials. */
     public static CredentialsFile read(Path file) throws CommandFailedException {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), GROUP_OR_OTHER_ACCESS)) {
-                throw invalid(file, "is open to others: 'chmod 600 " + file + "' keeps them out.");
+                throw invalid(file, "is accessible to other users. Run 'chmod 600 " + file + "'.");
             }
             if (Files.size(file) > MAX_BYTES) {
-                throw invalid(file, "is no file of credentials: it has to have " + EXPECTED_FORMAT + ".");
+                throw invalid(file, "is too large. It must contain " + EXPECTED_FORMAT + ".");
             }
             return new CredentialsFile(values(file, TextDecoding.decode(Bytes.wrap(Files.readAllBytes(file)))));
         } catch (CharacterCodingException malformed) {
@@ -53,43 +53,46 @@ public final class CredentialsFile {
         } catch (IOException e) {
             throw invalid(
                     file,
-                    "cannot be read (" + e.getClass().getSimpleName() + "): name a file with " + EXPECTED_FORMAT + ".");
+                    "cannot be read (" + e.getClass().getSimpleName() + "). Specify a file with " + EXPECTED_FORMAT
+                            + ".");
         }
     }
 
-    /** What a line says is in no refusal, as it may be the secret. */
+    /** Errors never quote a line, because it may contain the secret. */
     private static Map<String, String> values(Path file, String text) throws CommandFailedException {
         Map<String, String> values = new TreeMap<>();
         try {
             for (SettingLines.Line line : SettingLines.read(text)) {
                 if (!Set.of(USER, PASSWORD, TOKEN).contains(line.name())) {
                     throw invalid(
-                            file, "has something else in line " + line.number() + " than " + EXPECTED_FORMAT + ".");
+                            file,
+                            "has an unknown setting on line " + line.number() + ". It must contain " + EXPECTED_FORMAT
+                                    + ".");
                 }
-                // A token that was pasted in from a file brings that file's byte-order mark along.
+                // A token that was pasted from another file may include that file's byte-order mark.
                 values.put(line.name(), line.name().equals(TOKEN) ? line.value().replace("\uFEFF", "") : line.value());
             }
         } catch (SettingLines.AmbiguousLineException ambiguous) {
             throw invalid(file, "cannot be read: " + ambiguous.getMessage() + ".");
         }
         if (!VALID_KEY_SETS.contains(values.keySet()) || values.containsValue("")) {
-            throw invalid(file, "has to have " + EXPECTED_FORMAT + ".");
+            throw invalid(file, "must contain " + EXPECTED_FORMAT + ".");
         }
         return values;
     }
 
     private static CommandFailedException invalid(Path file, String reason) {
-        return CommandFailedException.usage("The file of credentials " + file + " " + reason);
+        return CommandFailedException.usage("The credentials file " + file + " " + reason);
     }
 
-    /** For {@link Http}. */
+    /** Returns the credentials for {@link Http}. */
     public Credentials credentials() {
         return values.containsKey(TOKEN)
                 ? Credentials.token(value(TOKEN))
                 : Credentials.of(value(USER), value(PASSWORD));
     }
 
-    /** For the Java client. */
+    /** Configures the Java client with these credentials. */
     public void addTo(QuorateClientBuilder client) {
         if (values.containsKey(TOKEN)) {
             client.token(value(TOKEN));

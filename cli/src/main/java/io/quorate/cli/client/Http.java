@@ -16,7 +16,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends requests to controllers and workers; thread-safe. */
+/** A blocking HTTP client for requests other than key operations. Thread-safe. */
 public final class Http implements AutoCloseable {
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -25,7 +25,7 @@ public final class Http implements AutoCloseable {
     private final ConnectionSecurity security;
     private final HttpClient client;
 
-    /** Goes by the addresses, and signs nobody in. */
+    /** Creates a client without credentials or a custom CA. */
     public Http() {
         this(ConnectionSecurity.DEFAULT);
     }
@@ -35,21 +35,15 @@ public final class Http implements AutoCloseable {
         this.client = security.client().connectTimeout(CONNECT_TIMEOUT).build();
     }
 
-    /** What became of a request. */
+    /** The result of one request. */
     public sealed interface Reply {
-        /**
-         * The server answered.
-         *
-         * @param status the HTTP status
-         * @param text the body
-         */
+        /** A response with any status. */
         record Response(int status, String text) implements Reply {
-            /** Whether the status is 2xx. */
             public boolean isSuccess() {
                 return status >= 200 && status < 300;
             }
 
-            /** The body as JSON; an empty object when it is none. */
+            /** Returns the body as JSON, or an empty object if it is empty or malformed. */
             public JsonNode json() {
                 try {
                     return text.isEmpty() ? MAPPER.createObjectNode() : MAPPER.readTree(text);
@@ -59,39 +53,35 @@ public final class Http implements AutoCloseable {
             }
         }
 
-        /** Nobody was reached, so nothing was sent. */
+        /** No connection was established, so nothing was sent. */
         record NotSent(String detail) implements Reply {}
 
-        /** The request may have been received, but no answer came. */
+        /** The request may have been received, but no response arrived. */
         record Lost(String detail) implements Reply {}
     }
 
-    /** Sends a request without a body and with a wish for JSON. */
     public Reply get(String address, String target, Duration timeout) {
         return send(address, new Request("GET", target, Optional.empty()), timeout);
     }
 
-    /**
-     * A request.
-     *
-     * @param json the body, if there is one
-     */
+    /** A request with an optional JSON body. */
     public record Request(String method, String target, Optional<String> json) {}
 
-    /** Sends a request. */
-    public Reply send(String address, Request asked, Duration timeout) {
-        HttpRequest.Builder request;
+    public Reply send(String address, Request request, Duration timeout) {
+        HttpRequest.Builder builder;
         try {
-            request = security.request(security.resolve(address), asked.target())
+            builder = security.request(security.resolve(address), request.target())
                     .timeout(timeout)
                     .header("Accept", "application/json");
         } catch (UnknownHostException e) {
             return new Reply.NotSent("the host name cannot be resolved");
         }
-        asked.json().ifPresent(json -> request.header("Content-Type", "application/json"));
-        return send(request.method(
-                asked.method(),
-                asked.json().map(HttpRequest.BodyPublishers::ofString).orElseGet(HttpRequest.BodyPublishers::noBody)));
+        request.json().ifPresent(json -> builder.header("Content-Type", "application/json"));
+        return send(builder.method(
+                request.method(),
+                request.json()
+                        .map(HttpRequest.BodyPublishers::ofString)
+                        .orElseGet(HttpRequest.BodyPublishers::noBody)));
     }
 
     private Reply send(HttpRequest.Builder builder) {

@@ -23,36 +23,33 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Reads, writes and lists keys for verbs, which end when that does not succeed. */
+/** Adapts {@link QuorateClient} for commands: every unsuccessful result becomes a {@link RequestFailedException}. */
 public final class KeyClient implements AutoCloseable {
     private final QuorateClient client;
 
-    /** Wraps the client and closes it in the end. */
+    /** Takes ownership of the client. */
     public KeyClient(QuorateClient client) {
         this.client = client;
     }
 
-    /** What is found under the key. */
     public ReadResult.Found read(Bytes key, ReadOptions options) throws RequestFailedException {
         return found(key, client.get(key, options));
     }
 
-    /** The value that was read; a missing key is refused. */
+    /** Returns the value that was read, or throws if the key does not exist. */
     public static ReadResult.Found found(Bytes key, ReadResult result) throws RequestFailedException {
         return switch (result) {
             case ReadResult.Found found -> found;
             case ReadResult.Missing _ ->
-                throw RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "There is no key " + key + ".");
+                throw RequestFailedException.notApplied(Problem.KEY_NOT_FOUND, "Key " + key + " does not exist.");
             case ReadResult.NotServed(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
         };
     }
 
-    /** The keys of the whole cluster, fetched while somebody goes through them. */
     public Listing list(ListOptions options) {
         return client.list(options);
     }
 
-    /** The number of keys that begin with the prefix. */
     public long count(Bytes prefix) throws RequestFailedException {
         return switch (client.count(prefix)) {
             case CountResult.Counted(long count) -> count;
@@ -60,14 +57,12 @@ public final class KeyClient implements AutoCloseable {
         };
     }
 
-    /** What became of several writes and reads, each for itself. */
     public List<BatchItemResult> batch(List<BatchItem> items, Optional<String> idempotencyKey)
             throws RequestFailedException {
         return rejectingInvalidArguments(
                 () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
     }
 
-    /** Does several writes of one partition, all or none. */
     public AtomicResult.Applied atomicBatch(List<Command> commands, Optional<String> idempotencyKey)
             throws RequestFailedException {
         AtomicResult result = rejectingInvalidArguments(() -> idempotencyKey.isPresent()
@@ -77,34 +72,29 @@ public final class KeyClient implements AutoCloseable {
             case AtomicResult.Applied applied -> applied;
             case AtomicResult.ConditionFailed(int item, Revision _) ->
                 throw RequestFailedException.notApplied(
-                        Problem.CONDITION_FAILED,
-                        "The condition of item " + item + " did not hold; nothing was written.");
+                        Problem.CONDITION_FAILED, "The condition of item " + item + " failed; nothing was written.");
             case AtomicResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
             case AtomicResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
         };
     }
 
-    /** Stores a value. */
     public WriteResult.Applied put(Bytes key, Value value, Lifetime ttl, Terms terms) throws RequestFailedException {
         return write(new Command.Put(key, value, terms.condition(), ttl), terms.options());
     }
 
-    /** Removes the key. */
     public WriteResult.Applied delete(Bytes key, Terms terms) throws RequestFailedException {
         return write(new Command.Delete(key, terms.condition()), terms.options());
     }
 
-    /** Adds to the number under the key. */
     public WriteResult.Applied add(Bytes key, long amount, Terms terms) throws RequestFailedException {
         return write(new Command.Add(key, amount, terms.condition()), terms.options());
     }
 
-    /** Gives the key another lifetime. */
     public WriteResult.Applied expire(Bytes key, Lifetime ttl, Terms terms) throws RequestFailedException {
         return write(new Command.Retime(key, ttl, terms.condition()), terms.options());
     }
 
-    /** A verb writes once: a session for that would be one more round trip. */
+    /** Uses an idempotency key: a command writes only once, and a session would cost another round trip. */
     private WriteResult.Applied write(Command command, WriteOptions options) throws RequestFailedException {
         WriteOptions idempotent = options.idempotencyKey().isPresent()
                 ? options
@@ -118,7 +108,8 @@ public final class KeyClient implements AutoCloseable {
                 applied.copies().filter(copies -> copies.acks() < Math.min(requestedAcks, copies.replicas()));
         if (tooFew.isPresent()) {
             throw RequestFailedException.tooFewAcks(
-                    "Written as revision %s and on %d of %d replicas; that more have it was not confirmed in time. Do not send it again."
+                    ("Written as revision %s, but only %d of %d replicas acknowledged it in time. Do not"
+                                    + " retry the write.")
                             .formatted(
                                     applied.revision(),
                                     tooFew.get().acks(),
@@ -127,13 +118,13 @@ public final class KeyClient implements AutoCloseable {
         return applied;
     }
 
-    /** The write that was applied; any other result is refused. */
+    /** Returns the result if the write was applied, and throws otherwise. */
     public static WriteResult.Applied applied(WriteResult result) throws RequestFailedException {
         return switch (result) {
             case WriteResult.Applied applied -> applied;
             case WriteResult.ConditionFailed(Revision _) ->
                 throw RequestFailedException.notApplied(
-                        Problem.CONDITION_FAILED, "The condition did not hold; nothing was written.");
+                        Problem.CONDITION_FAILED, "The condition failed; nothing was written.");
             case WriteResult.NotApplied(Refusal refusal) -> throw RequestFailedException.notApplied(refusal);
             case WriteResult.Unknown(String _, String detail) -> throw RequestFailedException.unknownOutcome(detail);
         };

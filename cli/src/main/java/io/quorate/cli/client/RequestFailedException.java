@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** A request that did not get what it asked for, with what is known of its fate. */
+/** A request that failed, with its problem type, its outcome (applied, not applied or unknown) and the exit code. */
 public final class RequestFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -29,17 +29,17 @@ public final class RequestFailedException extends Exception {
         this.outcome = outcome;
     }
 
-    /** Nobody was reached, so nothing was changed. */
+    /** No node was reachable, so nothing was changed. */
     static RequestFailedException unreachable(String message) {
         return new RequestFailedException(ExitCode.UNREACHABLE, Refusal.UNREACHED, NOT_APPLIED, message);
     }
 
-    /** The request was surely not carried out, for a reason that has a {@link Problem}. */
+    /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Problem problem, String message) {
         return new RequestFailedException(problem.exitCode(), problem.type(), NOT_APPLIED, message);
     }
 
-    /** The request was surely not carried out. */
+    /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Refusal refusal) {
         return refusal.type().equals(Refusal.UNREACHED)
                 ? unreachable(Sentence.terminated(refusal.detail()) + " Nothing was changed.")
@@ -50,41 +50,42 @@ public final class RequestFailedException extends Exception {
                         withHint(refusal.type(), refusal.detail()));
     }
 
-    /** Its fate was not learned in time. */
+    /** The outcome was still unknown at the deadline. */
     public static RequestFailedException unknownOutcome(String message) {
         return new RequestFailedException(ExitCode.UNKNOWN, Problem.DEADLINE.type(), UNKNOWN, message);
     }
 
-    /** The write was applied, but on fewer replicas than were asked for. */
+    /** The write was applied, but on fewer replicas than requested. */
     static RequestFailedException tooFewAcks(String message) {
         return new RequestFailedException(
                 Problem.TOO_FEW_ACKS.exitCode(), Problem.TOO_FEW_ACKS.type(), APPLIED, message);
     }
 
-    /** A write that was sent and not answered. */
+    /** The request was sent, but no response arrived. */
     static RequestFailedException noResponse(String message) {
         return new RequestFailedException(ExitCode.UNKNOWN, "no-answer", UNKNOWN, message);
     }
 
-    /** Takes the reason from the answer. */
+    /** Reads the problem from an error response. */
     public static RequestFailedException fromResponse(Http.Reply.Response response) {
         JsonNode body = response.json();
         String type = body.path("type").asString("").replace(TYPE_PREFIX, "");
         String outcome = body.path("outcome").asString(UNKNOWN);
-        String detail = body.path("detail").asString("The answer has the status " + response.status() + ".");
+        String detail =
+                body.path("detail").asString("The server responded with HTTP status " + response.status() + ".");
         boolean unknown = outcome.equals(UNKNOWN);
         int exitCode = unknown ? ExitCode.UNKNOWN : exitCode(type);
         return new RequestFailedException(exitCode, type, outcome, withHint(type, detail));
     }
 
-    /** A process says what is wrong, and this what to do about it on the command line. */
+    /** Adds command-line advice to authentication and authorization errors. */
     private static String withHint(String type, String detail) {
         if (type.equals(Problem.UNAUTHENTICATED.type())) {
             return Sentence.terminated(detail)
-                    + " They are taken from the file that --credentials or CREDENTIALS names.";
+                    + " Credentials are read from the file given by --credentials or CREDENTIALS.";
         }
         return type.equals(Problem.FORBIDDEN.type())
-                ? Sentence.terminated(detail) + " An administrator can give another role with 'quorate user set'."
+                ? Sentence.terminated(detail) + " An administrator can assign another role with 'quorate user set'."
                 : detail;
     }
 
@@ -96,22 +97,21 @@ public final class RequestFailedException extends Exception {
                 .orElse(ExitCode.FAILED);
     }
 
-    /** The exit code of the process. */
     public int exitCode() {
         return exitCode;
     }
 
-    /** Whether it may have been carried out. */
+    /** Whether the request may have been applied. */
     public boolean isUnknown() {
         return outcome.equals(UNKNOWN);
     }
 
-    /** Whether nobody was there to ask. */
+    /** Whether no node was reachable. */
     public boolean isUnreachable() {
         return type.equals(Refusal.UNREACHED);
     }
 
-    /** A copy with a further sentence that says what to do. */
+    /** Returns a copy with a sentence of advice appended. */
     public RequestFailedException withAdvice(String sentence) {
         return new RequestFailedException(exitCode, type, outcome, Sentence.terminated(message()) + " " + sentence);
     }
@@ -120,7 +120,7 @@ public final class RequestFailedException extends Exception {
         return String.valueOf(getMessage());
     }
 
-    /** The refusal as the members of a JSON object. */
+    /** Returns the error for {@code -o json}. */
     public Map<String, Object> json() {
         LinkedHashMap<String, Object> json = new LinkedHashMap<>();
         json.put("error", type);

@@ -1,4 +1,6 @@
-/** What the command line asks a running cluster over HTTP. */
+/**
+ * The command line's access to a running cluster: HTTP requests to controllers, key operations, credentials and errors.
+ */
 @NullMarked
 package io.quorate.cli.client;
 

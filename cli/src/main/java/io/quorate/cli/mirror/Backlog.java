@@ -13,12 +13,15 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** What a mirror has yet to look at, and since when. Thread-safe. */
+/**
+ * The keys and full comparisons that the mirror has yet to process, each with the time at which it was queued. The
+ * oldest time gives the lag. Thread-safe.
+ */
 final class Backlog {
-    /** With more than this, a side is compared as a whole instead. */
+    /** Beyond this many keys, a full comparison of the side is queued instead. */
     static final int MAX_KEYS = 50_000;
 
-    /** A watch that is alive says so every five seconds. */
+    /** A healthy watch sends a heartbeat every five seconds. */
     private static final long SILENCE_MILLIS = 7_000;
 
     private final LongSupplier clockMillis;
@@ -28,7 +31,7 @@ final class Backlog {
     private final Set<Side> watched = EnumSet.noneOf(Side.class);
     private long inProgressSinceMillis = Long.MAX_VALUE;
 
-    /** Keys to look at, and sides to compare. */
+    /** Keys to reconcile, and sides to compare in full. */
     record Work(List<Bytes> keys, List<Side> sides) {}
 
     Backlog(LongSupplier clockMillis) {
@@ -36,7 +39,7 @@ final class Backlog {
         Stream.of(Side.values()).forEach(side -> onWatchEvent.put(side, clockMillis.getAsLong()));
     }
 
-    /** A watch has said something. What came before its first event has to be found by a comparison. */
+    /** Records a watch event. The first event of a watch queues a full comparison, which finds earlier changes. */
     synchronized void onWatchEvent(Side side, Optional<Bytes> changed) {
         long now = clockMillis.getAsLong();
         long last = Objects.requireNonNull(onWatchEvent.put(side, now));
@@ -52,7 +55,7 @@ final class Backlog {
         watched.remove(side);
     }
 
-    /** Waits for work. What was taken before counts as done. */
+    /** Marks the previous work as complete, and blocks until there is more. */
     synchronized Work take(int maxKeys) throws InterruptedException {
         inProgressSinceMillis = Long.MAX_VALUE;
         while (keys.isEmpty() && comparisons.isEmpty()) {
@@ -69,7 +72,7 @@ final class Backlog {
         return work;
     }
 
-    /** Puts keys back that are not equal yet. */
+    /** Requeues keys that still differ. */
     synchronized void requeue(List<Bytes> changedKeys) {
         changedKeys.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
     }
@@ -79,7 +82,7 @@ final class Backlog {
                 .reduce(inProgressSinceMillis, Math::min);
     }
 
-    /** How long the oldest change that may be missing has waited; 0 only if there is none. */
+    /** Returns the age of the oldest change that may not have been replicated; 0 only if there is none. */
     synchronized long lagMillis() {
         long now = clockMillis.getAsLong();
         long oldest = onWatchEvent.entrySet().stream()

@@ -20,17 +20,17 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A running cluster.
+ * A {@link Site} backed by a running cluster.
  *
- * @param id its UUID when the mirror began
+ * @param id the cluster's UUID when the mirror started
  */
 public record ClusterSite(String id, ClusterClient http, QuorateClient client) implements Site {
-    /** Asks who the cluster is, and whether it can be mirrored. */
+    /** Fetches the cluster's ID, and verifies that its feature level supports mirroring. */
     public static ClusterSite of(ClusterClient http, QuorateClient client) throws RequestFailedException {
         return new ClusterSite(health(http).path("cluster").asString(""), http, client);
     }
 
-    /** A controller that is not active may not have applied a salvage yet. */
+    /** Requires the active controller, because a standby may not have applied a salvage yet. */
     private static JsonNode health(ClusterClient http) throws RequestFailedException {
         JsonNode health = http.controller("/health");
         if (!health.path("active").asBoolean(false)
@@ -38,8 +38,8 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
             throw RequestFailedException.notApplied(
                     Problem.NOT_READY,
                     "The cluster of " + health.path("address").asString("a controller")
-                            + " is still starting, or has nodes that do not answer or run an older release:"
-                            + " 'quorate status' names them.");
+                            + " is still starting, or has nodes that are unreachable or run an older release. Run"
+                            + " 'quorate status' to list them.");
         }
         return health;
     }
@@ -54,7 +54,7 @@ public record ClusterSite(String id, ClusterClient http, QuorateClient client) i
     public List<String> rollbacks() throws RequestFailedException {
         JsonNode health = health(http);
         if (!health.path("cluster").asString("").equals(id)) {
-            throw Reconciler.stopped("Another cluster answers in place of " + id);
+            throw Reconciler.stopped("A different cluster has replaced cluster " + id);
         }
         return health.path("rollbacks")
                 .valueStream()

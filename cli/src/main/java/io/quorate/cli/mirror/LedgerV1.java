@@ -28,13 +28,18 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
- * The agreement on each key, in a RocksDB of its own, which has the checksums. The empty key holds the version, what is
- * mirrored, and the rollbacks that the clusters had before. Thread-safe.
+ * The mirror's persistent state: the {@link MergeBase} of every key, stored in RocksDB, which provides the checksums.
+ * Thread-safe.
+ *
+ * <p>The empty key holds the {@linkplain #header header}. Every other row holds, for the source and then the target,
+ * the term and index of the revision as varints and a list of 64-bit digests, followed by a 64-bit expiry time if the
+ * key has a TTL.
  */
 public final class LedgerV1 implements AutoCloseable {
-    /** What a mirror does with a new ledger, for whoever has to choose. */
-    static final String NEW_LEDGER_ADVICE = "With a new --state folder the mirror deletes nothing that it finds: with"
-            + " --both-ways it copies such writes back, and without, the source's versions replace the others.";
+    /** Explains the effect of starting with a new ledger. */
+    static final String NEW_LEDGER_ADVICE =
+            "With a new --state directory, the mirror deletes no existing keys: with --both-ways it copies such"
+                    + " writes back; otherwise the source's versions overwrite the target's.";
 
     private static final Pattern HEADER = Pattern.compile("(?s)(?:1 |2\n(.+?\n)\n)(.*)");
     private static final int TEXT_LOGS = 2;
@@ -52,9 +57,13 @@ public final class LedgerV1 implements AutoCloseable {
     }
 
     /**
-     * @param identity what is mirrored; the ledger of anything else is refused, since it would have keys deleted
-     * @param fromRollbacks those of the source so far; only a new ledger records them, as it has no key that they affect
-     * @param toRollbacks the same of the other cluster
+     * Opens or creates the ledger.
+     *
+     * @param identity the clusters and the prefix; a ledger with another identity is rejected, because it would cause
+     *     deletions
+     * @param fromRollbacks the source's rollbacks so far; only a new ledger records them, as they affect none of its
+     *     keys
+     * @param toRollbacks the same for the target
      */
     public static LedgerV1 open(Path directory, String identity, List<String> fromRollbacks, List<String> toRollbacks)
             throws CommandFailedException {
@@ -69,10 +78,10 @@ public final class LedgerV1 implements AutoCloseable {
             Matcher parts = HEADER.matcher(header);
             if (!parts.matches() || !parts.group(2).equals(identity)) {
                 ledger.close();
-                throw CommandFailedException.usage(directory
-                        + " is for other clusters, another prefix, or a newer release: name another folder with"
-                        + " --state. If a cluster was replaced, the other may have the only copy of some writes. "
-                        + NEW_LEDGER_ADVICE);
+                throw CommandFailedException.usage(
+                        directory + " belongs to other clusters, another prefix or a newer release. Specify another"
+                                + " directory with --state. If a cluster was replaced, the other one may have the"
+                                + " only copy of some writes. " + NEW_LEDGER_ADVICE);
             }
             ledger.rollbacks.addAll(
                     Objects.requireNonNullElse(parts.group(1), "").lines().toList());
@@ -80,11 +89,11 @@ public final class LedgerV1 implements AutoCloseable {
             return ledger;
         } catch (RocksDBException | IOException | StoreOpenException e) {
             throw new CommandFailedException(
-                    directory + " cannot be opened, or another mirror uses it: " + e.getMessage());
+                    directory + " cannot be opened, or is in use by another mirror: " + e.getMessage());
         }
     }
 
-    /** Version 1 has only the purpose. Version 2 puts a line for each rollback and an empty line before it. */
+    /** Version 1 contains only the identity. Version 2 precedes it with one line per rollback and an empty line. */
     static String header(String identity, List<String> fromRollbacks, List<String> toRollbacks) {
         StringBuilder lines = new StringBuilder();
         for (Side side : Side.values()) {
@@ -98,7 +107,7 @@ public final class LedgerV1 implements AutoCloseable {
         return side.pick("from ", "to ") + rollback;
     }
 
-    /** Whether that side's rollback came before this ledger. */
+    /** Whether the rollback happened before this ledger was created. */
     boolean hasRollback(Side side, String rollback) {
         return rollbacks.contains(line(side, rollback));
     }
@@ -112,7 +121,7 @@ public final class LedgerV1 implements AutoCloseable {
         }
     }
 
-    /** They are on disk on return. */
+    /** Writes the rows atomically and durably. */
     void save(Map<Bytes, MergeBase> bases) {
         if (bases.isEmpty()) {
             return;
@@ -131,7 +140,7 @@ public final class LedgerV1 implements AutoCloseable {
         }
     }
 
-    /** Goes through a side's keys, which are in order, and names those that are not as agreed, missing ones included. */
+    /** Merges a side's sorted listing with the ledger, and reports every key that was added, changed or removed. */
     void compare(Side side, Iterable<ListedKey> listing, Consumer<Bytes> differing) {
         try (RocksIterator rows = db.newIterator()) {
             rows.seek(new byte[1]);
@@ -164,7 +173,7 @@ public final class LedgerV1 implements AutoCloseable {
             writer.list(state.sent(), MergeBase.MAX_SENT, ByteWriter::fixed64);
         }
         if (base.expiresMillis() != Record.NEVER) {
-            // Release 0.2.0 ignores what follows the two halves.
+            // Release 0.2.0 ignores trailing bytes.
             writer.fixed64(base.expiresMillis());
         }
         return writer.toBytes();

@@ -9,20 +9,22 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The versions that a key had when both sides were last equal: the base of a three-way merge.
+ * The revisions of a key when both clusters last had the same value: the base of a three-way merge.
  *
- * @param expiresMillis when the first of the two may expire, by the mirror's clock; {@link Record#NEVER} without a TTL
+ * @param expiresMillis the earliest time at which either version may expire, by the mirror's clock; {@link
+ *     Record#NEVER} without a TTL
  */
 record MergeBase(SideState from, SideState to, long expiresMillis) {
-    /** Of a key that neither side had. */
+    /** The base of a key that existed in neither cluster. */
     static final MergeBase NONE = of(Revision.NONE, Revision.NONE);
 
     static final int MAX_SENT = 1_024;
 
     /**
-     * One side's part.
+     * The state of the key in one cluster.
      *
-     * @param sent digests of what the mirror has tried to write here since, so that it never takes its own write for a client's
+     * @param sent digests of the versions that the mirror has tried to write there since, so that it never mistakes its
+     *     own write for a client's
      */
     record SideState(Revision revision, List<Long> sent) {
         boolean isChanged(Optional<Record> current) {
@@ -46,12 +48,15 @@ record MergeBase(SideState from, SideState to, long expiresMillis) {
         return record.map(Record::revision).orElse(Revision.NONE);
     }
 
-    /** Whether that side has nothing to look at. */
+    /** Whether that side still has the base revision, and the mirror has no write in doubt there. */
     boolean isUnchanged(Side side, Revision listed) {
         return side.pick(from, to).equals(new SideState(listed, List.of()));
     }
 
-    /** The side whose version both are to have, given that they differ. */
+    /**
+     * Resolves a difference: a client's write beats the mirror's own, a changed side beats an unchanged one, and
+     * otherwise the last write wins.
+     */
     Side winner(Optional<Record> atFrom, Optional<Record> atTo) {
         if (to.isOwnWrite(atTo) != from.isOwnWrite(atFrom)) {
             return to.isOwnWrite(atTo) ? Side.FROM : Side.TO;
@@ -62,12 +67,12 @@ record MergeBase(SideState from, SideState to, long expiresMillis) {
         return writtenMillis(atFrom) >= writtenMillis(atTo) ? Side.FROM : Side.TO;
     }
 
-    /** Nobody knows when a key was deleted, so any write wins over that. */
+    /** The time of a deletion is unknown, so any write wins over it. */
     private static long writtenMillis(Optional<Record> record) {
         return record.map(Record::modifiedMillis).orElse(Long.MIN_VALUE);
     }
 
-    /** What is noted before a version is sent to a side, to replace the one there. */
+    /** Returns the base to persist before {@code version} is sent to replace {@code replaced} on the target. */
     MergeBase sending(Side target, Optional<Record> version, Optional<Record> replaced) {
         SideState state = target.pick(from, to);
         Stream<Long> known =
@@ -81,7 +86,7 @@ record MergeBase(SideState from, SideState to, long expiresMillis) {
         return new MergeBase(target.pick(updated, from), target.pick(to, updated), expiresMillis);
     }
 
-    /** Whether value and expiry are the same. */
+    /** Whether the values and expiry times are equal. */
     static boolean areEqual(Optional<Record> one, Optional<Record> other) {
         return one.map(MergeBase::content).equals(other.map(MergeBase::content));
     }

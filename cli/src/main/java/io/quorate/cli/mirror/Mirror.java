@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Watches both clusters and works the backlog off. It waits out whatever may pass, for as long as it takes. */
+/**
+ * Runs a mirror. One thread per cluster watches for changes and fills the {@link Backlog}; a third drains it through
+ * the {@link Reconciler}. Transient failures are retried indefinitely.
+ */
 public final class Mirror {
     private static final int CONCURRENT_BATCHES = 16;
     private static final int ROUND_KEYS = CONCURRENT_BATCHES * WriteRequest.MAX_COMMANDS;
@@ -39,10 +42,10 @@ public final class Mirror {
     private volatile String trouble = "";
 
     /**
-     * How a mirror stands.
+     * The progress of a mirror.
      *
-     * @param copied writes and deletions since its start
-     * @param trouble what it waits for; empty for nothing
+     * @param copied the writes and deletions replicated since it started
+     * @param trouble the error that currently blocks it; empty if there is none
      */
     public record Status(long lagMillis, long copied, String trouble) {}
 
@@ -59,13 +62,13 @@ public final class Mirror {
         return new Status(lagMillis, reconciler.copied.get(), lagMillis == 0 ? "" : trouble);
     }
 
-    /** Begins on threads of its own; the answer completes with the reason if it cannot go on. */
+    /** Starts the threads. The future completes with the cause if the mirror stops. */
     public CompletableFuture<RequestFailedException> start() {
         Thread.Builder builder = Thread.ofPlatform()
                 .daemon()
                 .name("mirror")
                 .uncaughtExceptionHandler((_, failure) -> stopped.complete(RequestFailedException.notApplied(
-                        Problem.INTERNAL, "The mirror cannot go on, and loses nothing: " + failure.getMessage())));
+                        Problem.INTERNAL, "The mirror stopped; no data is lost: " + failure.getMessage())));
         Stream.of(Side.values()).forEach(side -> builder.start(() -> watch(side)));
         builder.start(this::work);
         return stopped;
@@ -133,7 +136,7 @@ public final class Mirror {
                 .forEach(backlog::requeue);
     }
 
-    /** A batch whose values are too large together is done in halves. */
+    /** Reconciles the keys, splitting the batch in half if it is too large. */
     private List<Bytes> reconcile(List<Bytes> keys) {
         while (!stopped.isDone()) {
             try {
@@ -156,7 +159,7 @@ public final class Mirror {
 
     private void pauseOrStop(RequestFailedException failure) {
         if (Patience.passes(failure.exitCode()) || failure.exitCode() == Problem.DISK_FULL.exitCode()) {
-            // Without the advice behind the cause, which is for whoever repeats things by hand.
+            // Strips the advice after the cause, since the mirror retries by itself.
             trouble = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
             Pause.millis(PAUSE_MILLIS);
         } else {

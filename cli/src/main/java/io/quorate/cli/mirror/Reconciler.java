@@ -15,9 +15,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Makes keys equal on both sides. It may be broken off anywhere and repeated. Thread-safe for different keys. */
+/**
+ * Makes keys equal in both clusters with a three-way merge. Every write is recorded in the ledger before it is sent and
+ * is conditional on the revision that was read, so the process can be interrupted anywhere and repeated. Thread-safe
+ * for disjoint keys.
+ */
 final class Reconciler {
-    /** Covers the error of comparing clocks, and the difference between the nodes of one cluster. */
+    /** Covers the error in measuring a clock offset, and the skew between the nodes of one cluster. */
     private static final long CLOCK_TOLERANCE_MILLIS = 2_000;
 
     final AtomicLong copied = new AtomicLong();
@@ -38,7 +42,7 @@ final class Reconciler {
         this.bothWays = bothWays;
     }
 
-    /** Answers the keys that somebody changed meanwhile, which need another look. */
+    /** Returns the keys that were modified concurrently and must be reconciled again. */
     List<Bytes> reconcile(List<Bytes> keys) throws RequestFailedException {
         List<Optional<Record>> allFrom = from.read(keys);
         List<Optional<Record>> allTo = to.read(keys);
@@ -60,7 +64,7 @@ final class Reconciler {
                 continue;
             }
             if (bothWays && (atFrom.isEmpty() || atTo.isEmpty()) && isDue(before.expiresMillis())) {
-                // The missing one may have expired by a wrong clock, which is no reason to delete the other.
+                // The missing version may have expired early because of clock skew, which must not delete the other.
                 before = MergeBase.NONE;
                 if (isDue(expiry(atFrom.or(() -> atTo), aheadMillis))) {
                     updates.put(key, before);
@@ -89,7 +93,9 @@ final class Reconciler {
         return conflicts;
     }
 
-    /** How far the foremost of the two clusters' clocks is ahead of the mirror's, if that matters for these records. */
+    /**
+     * Returns how far the faster cluster clock is ahead of the mirror's, or 0 if that is irrelevant for these records.
+     */
     private long aheadMillis(List<Optional<Record>> allFrom, List<Optional<Record>> allTo)
             throws RequestFailedException {
         boolean expires =
@@ -109,8 +115,8 @@ final class Reconciler {
     }
 
     /**
-     * Refuses if a side that is copied from has lost writes since the ledger began, which would look like deletions. Asked
-     * after that side was read, it covers everything that the read can have seen.
+     * Throws if a source has been rolled back since the ledger was created, because lost writes would look like
+     * deletions. Call it after reading that side, so that it covers everything that the read can have seen.
      */
     void requireNoRollback(Side side) throws RequestFailedException {
         for (String rollback : side.pick(from, to).rollbacks()) {
@@ -120,7 +126,7 @@ final class Reconciler {
         }
     }
 
-    /** A cluster that was started from old copies of its folders reports no rollback, but its revisions go back. */
+    /** A cluster that was restarted from stale disks reports no rollback, but its revisions decrease. */
     private void requireNoRegression(Side side, MergeBase base, Optional<Record> now) throws RequestFailedException {
         Revision copied = side.pick(base.from(), base.to()).revision();
         if (isSource(side) && now.isPresent() && now.get().revision().compareTo(copied) < 0) {
@@ -134,7 +140,7 @@ final class Reconciler {
     }
 
     private static String name(Side side) {
-        return side.pick("The source cluster", "The cluster of --to");
+        return side.pick("The source cluster", "The target cluster (--to)");
     }
 
     static RequestFailedException stopped(String cause) {

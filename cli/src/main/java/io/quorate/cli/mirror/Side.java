@@ -1,6 +1,6 @@
 package io.quorate.cli.mirror;
 
-/** One of the two clusters. */
+/** The source or the target cluster. */
 public enum Side {
     FROM,
     TO;

@@ -7,25 +7,28 @@ import io.quorate.cli.client.RequestFailedException;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys of a cluster. Calls block, and take as many keys as a batch does. Thread-safe. */
+/** The mirror's view of one cluster. Calls block, and accept up to one batch of keys. Thread-safe. */
 interface Site {
-    /** A version, or the lack of one, that is to replace exactly that revision. */
+    /**
+     * A conditional write of {@code version}, or a deletion if it is empty, that requires the {@code expected}
+     * revision.
+     */
     record Copy(Bytes key, Optional<Record> version, Revision expected) {}
 
-    /** How far the cluster's clock is ahead of this process's; negative if it is behind. */
+    /** Returns how far the cluster's clock is ahead of the local clock; negative if it is behind. */
     long aheadMillis() throws RequestFailedException;
 
     List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException;
 
     /**
-     * For each copy the key's revision now; empty where somebody else had changed it. After a refusal, any of them may have
-     * been written.
+     * Returns each key's new revision, or empty if its condition failed. After an exception, any of the writes may have
+     * been applied.
      */
     List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException;
 
     /**
-     * The salvages and restores after which keys may be missing or older, as the active controller names them. Refuses if
-     * another cluster has taken this one's address.
+     * Returns the salvages and restores that may have lost writes, as reported by the active controller. Throws if
+     * another cluster now responds at this address.
      */
     List<String> rollbacks() throws RequestFailedException;
 }

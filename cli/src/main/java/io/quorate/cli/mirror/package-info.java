@@ -1,9 +1,9 @@
 /**
- * Keeps the keys of two clusters equal.
+ * Asynchronous replication between two clusters.
  *
- * <p>Watches and listings only say which keys to look at. {@link io.quorate.cli.mirror.Reconciler} reads such a key on both
- * sides, and its last {@link io.quorate.cli.mirror.MergeBase} tells which side has changed. So a change that no watch saw,
- * a deletion too, is found after a break of any length.
+ * <p>Watches and listings only identify the keys to examine. {@link io.quorate.cli.mirror.Reconciler} reads each such
+ * key in both clusters, and compares the versions with the key's {@link io.quorate.cli.mirror.MergeBase} to find which
+ * side changed. It therefore finds changes that no watch reported, including deletions, after an outage of any length.
  */
 @NullMarked
 package io.quorate.cli.mirror;

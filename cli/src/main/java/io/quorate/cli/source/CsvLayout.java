@@ -8,20 +8,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The dialect of a CSV file, which its header row decides.
+ * The dialect of a CSV file, as detected from its header row.
  *
  * @param preamble the lines above the header: blank lines, comments, titles and Excel's {@code sep=} line
- * @param padded whether spaces around a separator belong to the layout and not to the cells
+ * @param padded whether spaces around a separator are padding rather than cell content
  */
 public record CsvLayout(List<String> preamble, char separator, boolean padded) {
     private static final Pattern SEPARATOR = Pattern.compile("[,;\\t|]");
     private static final Pattern JSON = Pattern.compile("\\s*[{\\[]");
 
     /**
-     * The layout of the text that begins with {@code head}; empty if it is not CSV.
+     * Detects the layout from the start of a file; empty if it is not CSV.
      *
-     * @param isKeyColumn recognizes the column that every header has
-     * @param hasCsvExtension whether the name of the file says that it is CSV
+     * @param isKeyColumn recognizes the column that every header must have
      */
     public static Optional<CsvLayout> of(String head, Predicate<String> isKeyColumn, boolean hasCsvExtension) {
         List<String> lines = head.lines().toList();
@@ -36,7 +35,7 @@ public record CsvLayout(List<String> preamble, char separator, boolean padded) {
         if (header.isPresent()) {
             return Optional.of(around(header.get(), lines));
         }
-        // A table without a header is still a table, and is refused as one.
+        // A table without a header is still treated as CSV, so that the error mentions the missing header.
         return beforeJson.stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .findFirst()

@@ -34,9 +34,9 @@ public final class CsvRows implements AutoCloseable {
     private long rowChars;
     private int columns;
 
-    /** A row, or the reason why neither it nor anything after it can be read. */
+    /** A row, or an error that prevents reading any further. */
     public sealed interface Row {
-        /** The line on which it begins, from 1. */
+        /** The line on which the row starts, counted from 1. */
         long line();
 
         record Cells(long line, List<String> cells) implements Row {}
@@ -48,7 +48,7 @@ public final class CsvRows implements AutoCloseable {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Takes over the reader, which is at the start of the text. */
+    /** Takes ownership of the reader, which must be at the start of the text. */
     public CsvRows(Reader reader, CsvLayout layout, Quotes quotes, int maxRowChars) throws IOException {
         this.layout = layout;
         this.quotes = quotes;
@@ -79,7 +79,7 @@ public final class CsvRows implements AutoCloseable {
         };
     }
 
-    /** The next row; empty after the last. */
+    /** Returns the next row, or empty at the end of the input. */
     public Optional<Row> next() throws IOException {
         rowChars = 0;
         try {
@@ -101,8 +101,8 @@ public final class CsvRows implements AutoCloseable {
         } catch (JacksonException malformed) {
             return Optional.of(new Row.Broken(
                     line,
-                    "it is not CSV: a quote is not closed at the end of its cell. Inside a quoted cell, write a quote"
-                            + " as \"\"." + QUOTES_HINT));
+                    "invalid CSV: a quote is not closed at the end of its cell. Inside a quoted cell,"
+                            + " write a quote as \"\"." + QUOTES_HINT));
         }
     }
 
@@ -129,8 +129,8 @@ public final class CsvRows implements AutoCloseable {
     }
 
     /**
-     * Whether the first and the last line would each be a complete row. An escaped quote shows that the writer knew the
-     * quoting rules, and a comma followed by a space is taken for prose.
+     * Whether the first and the last line would each be a complete row. An escaped quote shows that the writer follows
+     * the quoting rules, and a comma followed by a space indicates prose.
      */
     private boolean looksLikeRows(String text) {
         List<String> lines = text.lines().filter(each -> !each.isBlank()).toList();

@@ -2,7 +2,7 @@ package io.quorate.cli.source;
 
 /** What a double quote at the start of a CSV cell means. */
 public enum Quotes {
-    /** As {@link #CSV}, but a quoted cell whose lines look like rows of their own is an error. */
+    /** Like {@link #CSV}, but a quoted cell whose lines look like separate rows is an error. */
     AUTO,
     /** It opens a quoted cell, as in RFC 4180. */
     CSV,

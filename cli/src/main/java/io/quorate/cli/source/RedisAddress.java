@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Redis URL. Every part of it is either obeyed or refused. {@link java.net.URI} is not used, because it rejects host
- * names with underscores. No message repeats the text, which may contain a password.
+ * A Redis URL. Every component is either honored or rejected. {@link java.net.URI} is not used, because it rejects host
+ * names with underscores. Error messages never quote the URL, which may contain a password.
  *
  * @param host a name or an IP address, without brackets
  * @param user empty for the default user
@@ -25,7 +25,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
             + "(?:(?<name>[\\w.-]+)|\\[(?<ip>[\\w:.%]+)])(?::(?<port>\\d{1,5})?)?(?:/(?<db>\\d{1,9})?)?"
             + "(?:\\?(?<query>[^#@]*))?");
 
-    /** Whether the text is meant as an address and not as a file name. */
+    /** Whether the text is a URL rather than a file name. */
     public static boolean isUrl(String text) {
         return ANY_URL.matcher(text).lookingAt();
     }
@@ -42,7 +42,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
         }
         String[] login = Objects.requireNonNullElse(url.group("login"), "").split(":", 2);
         String first = decoded(login[0]);
-        // As for redis-cli, a single word before the @ is the password, unless that is given elsewhere.
+        // As in redis-cli, a single word before the @ is the password, unless the password is given elsewhere.
         return new RedisAddress(
                 url.group("tls") != null,
                 Objects.requireNonNullElse(url.group("name"), url.group("ip")),
@@ -60,7 +60,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
                 int named = Integer.parseInt(parameter.substring("db=".length()));
                 if (database.orElse(named) != named) {
                     throw CommandFailedException.usage(
-                            "The address names two databases, " + database.orElseThrow() + " and " + named + ".");
+                            "The address specifies two databases, " + database.orElseThrow() + " and " + named + ".");
                 }
                 database = Optional.of(named);
             } else if (!parameter.isEmpty()) {
@@ -88,7 +88,7 @@ public record RedisAddress(boolean tls, String host, int port, int database, Str
                 + " REDISCLI_AUTH.");
     }
 
-    /** The address without its credentials. */
+    /** Returns the address without its credentials. */
     @Override
     public String toString() {
         return "%s://%s:%d/%d"

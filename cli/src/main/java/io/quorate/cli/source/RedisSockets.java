@@ -36,7 +36,7 @@ public final class RedisSockets implements JedisSocketFactory {
     private final Optional<SSLContext> tls;
 
     /**
-     * @param ca the CAs to trust instead of the system's, in PEM
+     * @param ca the CA certificates to trust instead of the system's, in PEM
      * @param certificate the client certificate, in PEM
      * @param key its private key, unless that is in the same file
      */
@@ -58,7 +58,7 @@ public final class RedisSockets implements JedisSocketFactory {
                     null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
@@ -66,7 +66,6 @@ public final class RedisSockets implements JedisSocketFactory {
         return address;
     }
 
-    /** The credentials, the database and the timeout of a connection. */
     public JedisClientConfig config() {
         return DefaultJedisClientConfig.builder()
                 .autoNegotiateProtocol(false)
@@ -89,24 +88,24 @@ public final class RedisSockets implements JedisSocketFactory {
         }
     }
 
-    /** The failure with its cause and its remedy, as the end of a sentence. */
+    /** Translates the failure into a cause and a remedy, worded as the end of a sentence. */
     public IOException withAdvice(JedisException failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         String reason = String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
         if (reason.startsWith("NOAUTH")) {
-            reason = "it asks for a password: put that into REDISCLI_AUTH";
+            reason = "the server requires a password; set REDISCLI_AUTH";
         } else if (reason.startsWith("MOVED")) {
-            reason = "it is a replica in a Redis Cluster, or its slots are moving: import from each primary";
+            reason = "the server is a Redis Cluster replica, or its slots are migrating; import from each primary";
         } else if (reason.contains("PKIX path building")) {
-            reason = "its certificate is not from a trusted CA: name the CA's certificate with --redis-ca";
+            reason = "its certificate is not signed by a trusted CA; specify the CA certificate with --redis-ca";
         } else if (cause instanceof UnknownHostException) {
             reason = "the host " + address.host() + " is unknown";
         } else if (reason.contains("subject alternative") || reason.contains("No name matching")) {
             reason = "its certificate is not valid for " + address.host() + ": use a host name that it lists";
         } else if (failure instanceof JedisConnectionException && failure.getSuppressed().length == 0) {
             reason += address.tls()
-                    ? ". If the server requires a client certificate, name one that it trusts with --redis-cert and"
-                            + " --redis-key; if it has no TLS, use redis://"
+                    ? ". If the server requires a client certificate, specify one with --redis-cert and"
+                            + " --redis-key; if it does not use TLS, use redis://"
                     : ". If the server requires TLS, use rediss://";
         }
         return new IOException(reason, failure);
@@ -115,7 +114,7 @@ public final class RedisSockets implements JedisSocketFactory {
     private Socket startTls(Socket plaintext, SSLContext context) throws IOException, CertificateParsingException {
         SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(plaintext, address.host(), address.port(), true);
-        // The JDK's check rejects every name with an underscore, whatever the certificate says.
+        // The JDK's host name verification rejects every name with an underscore.
         boolean checkedByJdk = !address.host().contains("_");
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(checkedByJdk ? "HTTPS" : null);

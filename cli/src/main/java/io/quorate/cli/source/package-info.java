@@ -1,4 +1,4 @@
-/** The conventions of the programs that an import reads from: CSV dialects, Redis addresses and Redis connections. */
+/** Support for external import sources: CSV dialects, Redis URLs and Redis connections. */
 @NullMarked
 package io.quorate.cli.source;
 

@@ -21,19 +21,23 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * Gathers records into batches, of different keys each, as the items of one are done at the same time. Not thread-safe.
+ * Groups the records of an import into batches. The writes of a batch are unordered, so a repeated key starts a new
+ * batch. Not thread-safe.
  */
 final class BatchSource {
-    /** The most records of one request. */
+    /** The records per batch if the number of partitions is unknown. */
     static final int MAX_RECORDS = WriteRequest.MAX_COMMANDS;
 
-    /** A batch has at most so many bytes of keys and values, or one record. */
+    /** The maximum bytes of keys and values in a batch. A larger record is a batch of its own. */
     static final int MAX_BYTES = 1 << 20;
 
-    /** So many lines or files are passed over before it is kept that they are. */
+    /** A batch ends after this many entries, including skipped ones, so that progress is saved regularly. */
     private static final int MAX_ENTRIES_PER_BATCH = 10_000;
 
-    /** The years 2001 to 5138 in seconds. As milliseconds they end in 1973, and every such key would be dropped. */
+    /**
+     * The years 2001 to 5138 in seconds. Read as milliseconds, they end in 1973, and every such key would be dropped as
+     * expired.
+     */
     private static final long MIN_EPOCH_SECONDS = 1_000_000_000L;
 
     private static final long MAX_EPOCH_SECONDS = 100_000_000_000L;
@@ -47,23 +51,20 @@ final class BatchSource {
     private final CRC32C checksum = new CRC32C();
     private long number;
 
-    /** One record of a batch. */
+    /** A record, with its location in the input. */
     record Item(String location, KeyedRecord record) {}
 
     /**
-     * A batch.
+     * One batch of records.
      *
-     * @param items may be none
-     * @param skipped what was left out among them
-     * @param after where the next batch begins
-     * @param malformed what is no record, at which the import ends
-     * @param isLast whether there is no further one
+     * @param items may be empty
+     * @param skipped the counts of the entries that were skipped between them
+     * @param after the position at which the next batch starts
+     * @param malformed the error that stops the import, if any
      */
     record Batch(List<Item> items, ImportCounts skipped, Position after, Optional<String> malformed, boolean isLast) {}
 
-    /**
-     * @param notes is told what is left out because it is no record
-     */
+    /** @param notes receives a warning for each invalid record that is skipped */
     BatchSource(RecordSource source, ImportOptions options, LongSupplier clockMillis, Consumer<String> notes) {
         this.source = source;
         this.keyPrefix = Bytes.utf8(options.keyPrefix());
@@ -72,7 +73,7 @@ final class BatchSource {
         this.notes = notes;
     }
 
-    /** Skips the records before the place, and returns whether they are the ones that it was taken after. */
+    /** Skips to a saved position, and returns whether the checksum of the skipped records matches. */
     boolean skipTo(Position place) throws IOException {
         while (number < place.number()) {
             Optional<Entry> next = source.next();
@@ -88,7 +89,7 @@ final class BatchSource {
         return new Position(number, Long.toHexString(checksum.getValue()));
     }
 
-    /** The checksum covers what is imported and not how it is spelled, so it serves every format. */
+    /** The checksum covers the parsed content rather than the raw text, so it works for every format. */
     private void advance(ParseResult result) {
         if (result instanceof ParseResult.Blank) {
             return;
@@ -109,7 +110,7 @@ final class BatchSource {
         checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(field).flip());
     }
 
-    /** A source that fails ends the import like a broken record, so that what was written is reported. */
+    /** An I/O error stops the import like a fatal syntax error, so that the records written so far are reported. */
     private Optional<Entry> read() {
         try {
             return source.next();

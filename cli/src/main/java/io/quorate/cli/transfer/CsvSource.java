@@ -18,11 +18,14 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A table whose header names the members of a record. Not thread-safe. */
+/** Reads a CSV table whose header names the members of a record. Not thread-safe. */
 final class CsvSource implements RecordSource {
     private static final String EXPIRES = "expiresMillis";
 
-    /** Stands for bytes that cannot be decoded, so that their line can be named. No valid text has a lone surrogate. */
+    /**
+     * Replaces bytes that cannot be decoded, so that their line can be reported. Valid text never contains a lone
+     * surrogate.
+     */
     private static final int UNDECODABLE = 0xDFFF;
 
     /** How databases and R write a missing value. A key or a value is never missing. */
@@ -36,7 +39,7 @@ final class CsvSource implements RecordSource {
     private List<String> header = List.of();
     private List<String> columns = List.of();
 
-    /** Takes over the stream, which is after any byte-order mark. */
+    /** Takes ownership of the stream, which must be positioned after any byte-order mark. */
     CsvSource(InputStream in, Charset encoding, CsvLayout layout, Quotes quotes) throws IOException {
         var decoder = encoding.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
@@ -84,19 +87,19 @@ final class CsvSource implements RecordSource {
 
     private Optional<String> headerError() {
         if (columns.stream().noneMatch(CsvSource::isKeyColumn)) {
-            return Optional.of("this is not a header with a column key");
+            return Optional.of("the header has no column key");
         }
         for (String column : columns.stream().filter(each -> !each.isEmpty()).toList()) {
             if (!RecordLine.MEMBERS.contains(column)) {
                 return Optional.of("the column '" + column + "' is unknown");
             }
             if (columns.indexOf(column) != columns.lastIndexOf(column)) {
-                return Optional.of("the column " + column + " is there twice");
+                return Optional.of("the column " + column + " appears twice");
             }
         }
         return columns.contains("value") || columns.contains("valueBase64")
                 ? Optional.empty()
-                : Optional.of("there is no column value");
+                : Optional.of("the header has no column value");
     }
 
     private ParseResult row(List<String> cells) {
@@ -105,22 +108,25 @@ final class CsvSource implements RecordSource {
             return new ParseResult.Blank();
         }
         if (cells.stream().anyMatch(cell -> cell.codePoints().anyMatch(each -> each == UNDECODABLE))) {
-            return new ParseResult.Fatal("it is not UTF-8 or UTF-16; save the file as UTF-8 (\"CSV UTF-8\" in Excel)");
+            return new ParseResult.Fatal(
+                    "the text is not UTF-8 or UTF-16; save the file as UTF-8 (\"CSV UTF-8\" in Excel)");
         }
         if (isHeaderOfAppendedFile(cells)) {
             return new ParseResult.Blank();
         }
         if (cells.equals(header)) {
-            warnings.add("A row repeats the header and was imported as a record. Delete its key if it is not one.");
+            warnings.add(
+                    "A row repeats the header and was imported as a record. Delete its key if that was not intended.");
         }
         if (cells.size() > columns.size()
                 || !columns.subList(cells.size(), columns.size()).stream().allMatch(String::isEmpty)) {
-            return new ParseResult.Malformed("it has " + cells.size() + " cells, and the header " + columns.size());
+            return new ParseResult.Malformed(
+                    "the row has " + cells.size() + " cells, but the header has " + columns.size());
         }
         return record(cells);
     }
 
-    /** Only a byte-order mark proves that: {@code key,value} is also a valid record. */
+    /** Only a byte-order mark proves this, since {@code key,value} is also a valid record. */
     private boolean isHeaderOfAppendedFile(List<String> cells) {
         if (!cells.getFirst().startsWith("\uFEFF")) {
             return false;
@@ -148,7 +154,7 @@ final class CsvSource implements RecordSource {
         }
         return record.has("key") || record.has("keyBase64")
                 ? RecordLine.read(record)
-                : new ParseResult.Malformed("its key is empty");
+                : new ParseResult.Malformed("the key is empty");
     }
 
     /** An empty cell sets nothing, so that a table may have both {@code value} and {@code valueBase64}. */

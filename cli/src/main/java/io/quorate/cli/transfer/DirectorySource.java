@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A folder with one JSON file per key, read in the order of the files' names. Not thread-safe. */
+/** Reads a directory with one JSON file per key, in file name order. Not thread-safe. */
 public final class DirectorySource implements RecordSource {
     private final RecordDirectory directory;
     private final List<String> names;

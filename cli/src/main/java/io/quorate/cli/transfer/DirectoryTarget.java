@@ -10,15 +10,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** A folder with one JSON file per key, which is whole or not there. */
+/** Exports to a directory with one JSON file per key. The directory appears atomically when the export is complete. */
 public final class DirectoryTarget implements ExportTarget {
     private final PartialExport export;
 
-    /** The folder, which is not there yet or empty. */
+    /** @param destination a directory that is empty or does not exist */
     public DirectoryTarget(Path destination) throws IOException, InvalidTransferException {
         this.export = PartialExport.of(destination);
         if (Files.exists(export.destination()) && !isEmptyDirectory(export.destination())) {
-            throw new InvalidTransferException(destination + " is there already: name a folder that is not.");
+            throw new InvalidTransferException(destination + " already exists. Specify a new or empty directory.");
         }
     }
 
@@ -41,8 +41,7 @@ public final class DirectoryTarget implements ExportTarget {
         Directories.ensurePrivate(part);
         if (isCaseInsensitive(part)) {
             throw new InvalidTransferException("The file system of " + part
-                    + " does not tell capital letters from small ones, so one key's file would replace another's:"
-                    + " export into a file instead.");
+                    + " is case-insensitive, so one key's file could overwrite another's. Export to a file instead.");
         }
         return start;
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
 
-/** Records that are the elements of an array, or each on several lines. Not thread-safe. */
+/** Reads records from a JSON array, or from objects that span several lines. Not thread-safe. */
 final class DocumentSource implements RecordSource {
     private final JsonDocuments documents;
 
@@ -19,7 +19,7 @@ final class DocumentSource implements RecordSource {
         try {
             return documents.next().map(RecordLine::read).map(this::read);
         } catch (MalformedJsonException malformed) {
-            return Optional.of(read(new ParseResult.Fatal("it is not JSON: " + malformed.getMessage())));
+            return Optional.of(read(new ParseResult.Fatal("invalid JSON: " + malformed.getMessage())));
         }
     }
 

@@ -25,13 +25,13 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code etcdctl get -w json} or {@code consul kv export} wrote. Not thread-safe. */
+/** Reads the output of {@code etcdctl get -w json} or {@code consul kv export}. Not thread-safe. */
 final class EtcdOrConsulSource implements RecordSource {
-    /** How etcd's export begins, or Consul's, whose entries have flags. */
+    /** Matches the start of an etcd export, or of a Consul export, whose entries have flags. */
     static final Pattern SIGNATURE = Pattern.compile(
             "\\s*(\\{\\s*\"(header|count|kvs)\"\\s*:|\\[\\s*\\{\\s*(\"(key|value)\"\\s*:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\"\\s*,\\s*){0,2}\"flags\"\\s*:)");
 
-    /** How many entries without a value are held back before the export is taken to have no values at all. */
+    /** After this many entries without a value, the export is assumed to contain no values. */
     private static final int MAX_BUFFERED = 100_000;
 
     private static final int MAX_BUFFERED_KEY_CHARS = 8 << 20;
@@ -48,8 +48,8 @@ final class EtcdOrConsulSource implements RecordSource {
     private final Set<String> warnings = new TreeSet<>();
 
     /**
-     * etcd omits an empty value, and with {@code --keys-only} every value. Entries wait here until one with a value
-     * shows which of the two it is.
+     * etcd omits an empty value, and with {@code --keys-only} every value. Entries are buffered until one with a value
+     * distinguishes the two cases.
      */
     private final Deque<Entry> buffered = new ArrayDeque<>();
 
@@ -81,7 +81,7 @@ final class EtcdOrConsulSource implements RecordSource {
         } catch (JacksonIOException unreadable) {
             throw unreadable.getCause();
         } catch (JacksonException malformed) {
-            return broken("it is not JSON, or cut off: " + MalformedJsonException.reason(malformed));
+            return broken("invalid or truncated JSON: " + MalformedJsonException.reason(malformed));
         }
     }
 
@@ -89,7 +89,10 @@ final class EtcdOrConsulSource implements RecordSource {
         return Optional.of(new Entry("entry " + (number - buffered.size() + 1), new ParseResult.Fatal(reason)));
     }
 
-    /** Returns why the export cannot be imported. The entries of both formats are the only objects in an array. */
+    /**
+     * Processes a token, and returns an error if the export cannot be imported. In both formats, the entries are the
+     * only objects inside an array.
+     */
     private Optional<String> accept(JsonToken token) {
         if (token.isStructStart() && parser.streamReadContext().getParent().inRoot()) {
             etcd = token == JsonToken.START_OBJECT;
@@ -103,9 +106,10 @@ final class EtcdOrConsulSource implements RecordSource {
         } else if (token == JsonToken.PROPERTY_NAME
                 && parser.currentName().startsWith("key")
                 && parser.streamReadContext().getParent().inRoot()) {
-            return Optional.of("the input begins like an etcd export, but has plain records. Remove that first object");
+            return Optional.of(
+                    "the input starts like an etcd export, but contains plain records. Remove the first object");
         } else if (token == JsonToken.VALUE_TRUE && "more".equals(parser.currentName())) {
-            warnings.add("etcd had more keys than this export: leave --limit out.");
+            warnings.add("The etcd export is incomplete. Export again without --limit.");
         } else if (token == JsonToken.VALUE_NUMBER_INT && "count".equals(parser.currentName())) {
             count = parser.getLongValue();
         }
@@ -133,12 +137,13 @@ final class EtcdOrConsulSource implements RecordSource {
 
     private ParseResult parse(JsonNode entry) {
         if (entry.path("lease").asDouble(0) != 0) {
-            warnings.add("Keys with a lease come without a time to live, since the export does not tell it.");
+            warnings.add("Keys with a lease are imported without a TTL, because the export does not contain it.");
         }
         if (entry.path("flags").asDouble(0) != 0) {
-            warnings.add("Consul's flags do not come along.");
+            warnings.add("Consul flags are not imported.");
         }
-        ParseResult notBase64 = new ParseResult.Malformed("it is not Base64, as exports of etcd and Consul are");
+        ParseResult notBase64 =
+                new ParseResult.Malformed("the entry is not Base64-encoded, as etcd and Consul exports must be");
         if (entry.hasNonNull("value") && !entry.path("value").isString()) {
             return notBase64;
         }

@@ -3,14 +3,14 @@ package io.quorate.cli.transfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an export has got.
+ * The content of an export's progress file.
  *
- * @param format 1
- * @param prefix of its keys
- * @param cursor of the next page; empty for the first one
- * @param keys that are written
- * @param bytes of a file with lines: how many the lines of these keys have
- * @param cluster the ID of the cluster that it reads; empty or absent if unknown
+ * @param format always 1
+ * @param prefix the key prefix being exported
+ * @param cursor the cursor of the next page; empty for the first page
+ * @param keys the number of keys written
+ * @param bytes for a JSON Lines file, its length after these keys
+ * @param cluster the ID of the source cluster; empty or absent if unknown
  */
 record ExportProgress(
         int format,
@@ -21,12 +21,10 @@ record ExportProgress(
         @Nullable String cluster) {
     static final int FORMAT = 1;
 
-    /** The progress of an export that has not written anything yet. */
     static ExportProgress start(String prefix) {
         return new ExportProgress(FORMAT, prefix, "", 0, 0, "");
     }
 
-    /** The progress after one more page. */
     ExportProgress afterPage(String next, long pageKeys, long bytesNow, String from) {
         return new ExportProgress(FORMAT, prefix, next, keys + pageKeys, bytesNow, from);
     }

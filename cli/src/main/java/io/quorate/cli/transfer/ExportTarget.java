@@ -4,24 +4,22 @@ import io.quorate.api.KeyedRecord;
 import java.io.IOException;
 import java.util.List;
 
-/** Where an export writes to. */
+/** The destination of an export. */
 public interface ExportTarget extends AutoCloseable {
     /**
-     * Opens the target.
+     * Opens the target, and returns the progress to start from.
      *
-     * @param prefix of the keys
-     * @param resume whether to go on where an interrupted export ended, if there is one
-     * @return where the export begins
+     * @param resume whether to resume an interrupted export, if there is one
      */
     ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException;
 
-    /** Writes a page; answers how many bytes of lines there are now. */
+    /** Writes a page, and returns the total length of the JSON Lines output, or 0 for a directory. */
     long write(List<KeyedRecord> page) throws IOException;
 
-    /** Makes what was written durable, and with it how far that is. */
+    /** Syncs the data written so far, and then saves the progress. */
     void saveProgress(ExportProgress progress) throws IOException;
 
-    /** Makes all that was written whole: it gets its name. */
+    /** Syncs the output and renames it to its final name. */
     void finish() throws IOException;
 
     @Override

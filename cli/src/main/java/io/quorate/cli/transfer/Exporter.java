@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import tools.jackson.databind.JsonNode;
 
-/** Writes all keys that begin with a prefix to a target, page by page, so that one page at a time is in memory. */
+/**
+ * Exports all keys with a prefix, one page at a time. Progress is saved after every page, so that an interrupted export
+ * can be resumed.
+ */
 public final class Exporter {
     /** The most keys of one page. */
     static final int PAGE = 1_000;
@@ -31,9 +34,7 @@ public final class Exporter {
         }
     }
 
-    /**
-     * @param progress is told how many keys are written
-     */
+    /** @param progress receives the number of keys written */
     public Exporter(Pages pages, Patience patience, LongConsumer progress) {
         this.pages = pages;
         this.patience = patience;
@@ -41,9 +42,9 @@ public final class Exporter {
     }
 
     /**
-     * Writes all keys that begin with the prefix.
+     * Runs the export.
      *
-     * @param resume whether to go on where an interrupted export ended, if there is one
+     * @param resume whether to resume an interrupted export, if there is one
      */
     public void run(String prefix, ExportTarget target, boolean resume)
             throws RequestFailedException, IOException, InvalidTransferException {
@@ -69,7 +70,7 @@ public final class Exporter {
         progress.accept(keys);
     }
 
-    /** How many keys are written, those of an interrupted export that it went on with among them. */
+    /** Returns the number of keys written, including those written before a resume. */
     public long keys() {
         return keys;
     }

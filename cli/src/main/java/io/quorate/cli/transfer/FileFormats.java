@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognizes the format of a file by its beginning. */
+/** Detects the format of an import file from its first bytes. */
 final class FileFormats {
     private static final int HEAD_BYTES = 16_384;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -20,7 +20,7 @@ final class FileFormats {
     /** An array, an object that does not end on its line, or lines that end with a bare carriage return. */
     private static final Pattern OTHER_DOCUMENTS = Pattern.compile("\\s*(\\[|\\{[ \\t]*[\\r\\n]|\\{.*\\r\\{)");
 
-    /** What to do about a file that begins with these bytes. */
+    /** The magic bytes of unsupported formats, with advice for each. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
             "PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0", "it is a workbook or a ZIP archive; save it as CSV, or unpack it",
             "\\x28\\xB5\\x2F\\xFD|\\xFD7zXZ|BZh\\d1AY", "it is compressed, but not with gzip; decompress it first",
@@ -29,7 +29,7 @@ final class FileFormats {
 
     private FileFormats() {}
 
-    /** The records of the stream, which may be compressed with gzip. */
+    /** Opens a source for the stream, which may be compressed with gzip. */
     static RecordSource open(InputStream in, String name, Quotes quotes) throws IOException {
         BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);

@@ -4,15 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What became of the records of an import.
+ * The number of records of an import by outcome.
  *
- * @param written put into the cluster, or with a dry run fit for it
- * @param expired left out, as they have expired
- * @param existing left out, as their keys exist
- * @param malformed left out, as they are no records
- * @param refused not written, for what they are or because the import stopped
- * @param unknown which may be written
- * @param writtenOrExisting of which the keys exist, written by this import, whose answer was lost, or by somebody else
+ * @param written written to the cluster or, in a dry run, valid
+ * @param expired skipped because they have expired
+ * @param existing skipped because the key exists
+ * @param malformed skipped because they cannot be parsed
+ * @param refused not written, because they were rejected or the import stopped
+ * @param unknown possibly written
+ * @param writtenOrExisting the key exists, and may have been written by an attempt whose response was lost
  */
 public record ImportCounts(
         long written, long expired, long existing, long malformed, long refused, long unknown, long writtenOrExisting) {
@@ -46,7 +46,6 @@ public record ImportCounts(
                 writtenOrExisting + other.writtenOrExisting);
     }
 
-    /** The number of records that were left out on purpose. */
     long skipped() {
         return expired + existing + malformed;
     }
@@ -55,7 +54,6 @@ public record ImportCounts(
         return written + skipped() + refused + unknown + writtenOrExisting;
     }
 
-    /** The counts as the members of a JSON object. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("written", written);

@@ -11,17 +11,15 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** What is imported, and where it is kept how far that is. */
+/** The input of an import. */
 public sealed interface ImportInput {
-    /** Opens the input at its beginning. */
     RecordSource open() throws IOException;
 
-    /** The file or folder beside which the progress is kept; empty when it cannot be gone on with. */
+    /** Returns the file or directory next to which progress is saved; empty if the import cannot be resumed. */
     default Optional<Path> path() {
         return Optional.empty();
     }
 
-    /** The standard input. */
     record StandardInput(InputStream in, Quotes quotes) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
@@ -30,9 +28,9 @@ public sealed interface ImportInput {
     }
 
     /**
-     * A running Redis or Valkey.
+     * A running Redis or Valkey server.
      *
-     * @param asJson whether collections come as JSON
+     * @param asJson whether collections are imported as JSON
      */
     record Redis(RedisSockets server, boolean asJson) implements ImportInput {
         @Override
@@ -41,7 +39,6 @@ public sealed interface ImportInput {
         }
     }
 
-    /** A file. */
     record File(Path file, Quotes quotes) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {
@@ -54,14 +51,14 @@ public sealed interface ImportInput {
             }
         }
 
-        /** Empty, as a pipe can be read only once. */
+        /** Empty for a pipe, which can be read only once. */
         @Override
         public Optional<Path> path() {
             return Optional.of(file).filter(Files::isRegularFile);
         }
     }
 
-    /** Records that somebody else reads. */
+    /** Records supplied by the caller, for example from a backup. */
     record Records(Iterator<KeyedRecord> records) implements ImportInput, RecordSource {
         @Override
         public RecordSource open() {
@@ -80,7 +77,7 @@ public sealed interface ImportInput {
         public void close() {}
     }
 
-    /** A folder with one JSON file per key. */
+    /** A directory with one JSON file per key. */
     record Directory(Path directory) implements ImportInput {
         @Override
         public RecordSource open() throws IOException {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Keeps beside what is imported how far that is, in {@code <name>.import-progress}. Not thread-safe. */
+/** Saves the progress of an import next to its input, in {@code <name>.import-progress}. Not thread-safe. */
 final class ImportJournal {
     private static final long SAVE_INTERVAL_MILLIS = 500;
 
@@ -17,9 +17,7 @@ final class ImportJournal {
     private long savedMillis;
     private boolean unwritable;
 
-    /**
-     * @param path where, if its progress is to be kept
-     */
+    /** @param path the input; empty if progress is not saved */
     ImportJournal(Optional<Path> path, LongSupplier clockMillis, Consumer<String> notes) {
         this.file = path.map(at -> at.toAbsolutePath().normalize())
                 .filter(at -> at.getFileName() != null)
@@ -29,12 +27,12 @@ final class ImportJournal {
         this.notes = notes;
     }
 
-    /** Where to begin: where an import was interrupted, if that is wanted and there is one, else at the start. */
+    /** Returns the saved progress if {@code resume} is set and there is any, and {@code start} otherwise. */
     ImportProgress open(ImportProgress start, boolean resume) throws IOException, InvalidTransferException {
         if (file.isEmpty()) {
             if (resume) {
                 throw new InvalidTransferException(
-                        "An import from the standard input cannot be continued: name a file or a folder.");
+                        "An import from standard input cannot be resumed. Specify a file or a directory.");
             }
             return start;
         }
@@ -45,28 +43,28 @@ final class ImportJournal {
         ImportProgress saved = file.get().load().orElse(start);
         String path = file.get().path() + " ";
         if (saved.format() == 1) {
-            notes.accept(path + "has no checksum of the records that were imported, so the import starts again.");
+            notes.accept(path + "has no checksum of the imported records, so the import restarts from the beginning.");
             return start;
         }
         if (saved.format() != ImportProgress.FORMAT) {
-            throw new InvalidTransferException(path + "is of another release: begin without --resume.");
+            throw new InvalidTransferException(
+                    path + "was written by another release. Run the command without --resume.");
         }
         if (!saved.keyPrefix().equals(start.keyPrefix())) {
-            throw new InvalidTransferException(path + "is of an import with --prefix-with '" + saved.keyPrefix()
-                    + "': go on with that, or begin without --resume.");
+            throw new InvalidTransferException(path + "belongs to an import with --prefix-with '" + saved.keyPrefix()
+                    + "'. Use the same prefix, or run the command without --resume.");
         }
         ProgressFile.requireCluster(saved.cluster(), start.cluster());
         return saved;
     }
 
-    /** Keeps how far it is, unless that was done a moment ago. */
     void saveIfDue(ImportProgress progress) {
         if (clockMillis.getAsLong() - savedMillis >= SAVE_INTERVAL_MILLIS) {
             save(progress);
         }
     }
 
-    /** Keeps how far the import has got; where nothing can be written, it goes on without that. */
+    /** Saves the progress. If the file cannot be written, the import continues without it. */
     void save(ImportProgress progress) {
         savedMillis = clockMillis.getAsLong();
         if (file.isEmpty() || unwritable) {
@@ -76,11 +74,10 @@ final class ImportJournal {
             file.get().save(progress);
         } catch (IOException e) {
             unwritable = true;
-            notes.accept("How far it is cannot be kept (" + e + "): --resume will not go on from here.");
+            notes.accept("Progress cannot be saved (" + e + "); --resume will not continue from here.");
         }
     }
 
-    /** Removes the file, as the import is complete. */
     void delete() throws IOException {
         if (file.isPresent() && Files.exists(file.get().path())) {
             file.get().delete();

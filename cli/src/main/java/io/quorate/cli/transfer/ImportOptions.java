@@ -1,13 +1,13 @@
 package io.quorate.cli.transfer;
 
 /**
- * How records are imported.
+ * The options of an import.
  *
- * @param keyPrefix what is put before every key
- * @param onlyAbsent whether keys that exist stay as they are
- * @param dryRun whether nothing is written
- * @param resume whether to go on where an interrupted import ended, if there is one
- * @param skipMalformed whether what is no record is left out
+ * @param keyPrefix prepended to every key
+ * @param onlyAbsent whether existing keys are left unchanged
+ * @param dryRun whether to validate without writing
+ * @param resume whether to resume an interrupted import, if there is one
+ * @param skipMalformed whether malformed records are skipped
  */
 public record ImportOptions(
         String keyPrefix, boolean onlyAbsent, boolean dryRun, boolean resume, boolean skipMalformed) {}

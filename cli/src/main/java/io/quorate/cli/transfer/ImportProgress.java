@@ -3,13 +3,13 @@ package io.quorate.cli.transfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an import has got.
+ * The content of an import's progress file.
  *
  * @param format 2; format 1 has neither a cluster nor a checksum
- * @param keyPrefix what it puts before every key
- * @param cluster the ID of the cluster that it writes to; empty if unknown
- * @param place up to which every record has its outcome
- * @param counts of the records before it
+ * @param keyPrefix prepended to every key
+ * @param cluster the ID of the target cluster; empty if unknown
+ * @param place every record before this position has a final outcome
+ * @param counts the outcomes of those records
  */
 record ImportProgress(
         int format, String keyPrefix, @Nullable String cluster, Position place, ImportCounts counts) {

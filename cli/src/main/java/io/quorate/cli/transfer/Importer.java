@@ -17,9 +17,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
 
-/** Writes what a file or folder holds into a cluster, batch by batch, so that one batch at a time is in memory. */
+/**
+ * Imports records into a cluster. A {@link RecordSource} parses the input, a {@link BatchSource} groups the records,
+ * and each batch is written with one bulk write before the {@link ImportJournal} advances past it. Only one batch is in
+ * memory at a time.
+ */
 public final class Importer {
-    /** The most records of which it is told why they were not written. */
+    /** The maximum number of records whose errors are printed. */
     static final int MAX_WARNINGS = 20;
 
     private static final int SAMPLE_RECORDS = 10;
@@ -55,9 +59,9 @@ public final class Importer {
     }
 
     /**
-     * How an import ended.
+     * The result of an import.
      *
-     * @param stopped why before the end of what it reads
+     * @param stopped the error that stopped it before the end of the input
      */
     public record Result(ImportCounts counts, int exitCode, Optional<String> stopped) {}
 
@@ -86,7 +90,6 @@ public final class Importer {
         this.progress = progress;
     }
 
-    /** Writes all records of the input. */
     public Result run(ImportInput input) throws IOException, InvalidTransferException {
         Optional<Path> progressPath = options.dryRun() ? Optional.empty() : input.path();
         ImportJournal journal = new ImportJournal(progressPath, clockMillis, notes);
@@ -94,8 +97,9 @@ public final class Importer {
         try (RecordSource source = input.open()) {
             BatchSource batches = new BatchSource(source, options, clockMillis, this::warn);
             if (!batches.skipTo(start.place())) {
-                throw new InvalidTransferException("The first " + start.place().number() + " records differ from those"
-                        + " that the interrupted import read. Run it without --resume to import all of them.");
+                throw new InvalidTransferException("The first " + start.place().number()
+                        + " records differ from the records that the interrupted import read. Run the command"
+                        + " without --resume to import all of them.");
             }
             Result result = write(batches, start, journal);
             source.warnings().forEach(notes);
@@ -127,13 +131,13 @@ public final class Importer {
         }
         journal.delete();
         ImportCounts counts = done.counts();
-        // If nothing but malformed records was skipped, the input has the wrong format.
+        // If every record was malformed, the input has the wrong format.
         boolean malformed =
                 counts.malformed() > 0 && (!options.skipMalformed() || counts.malformed() == counts.total());
         return new Result(counts, malformed || counts.refused() > 0 ? ExitCode.USAGE : ExitCode.OK, Optional.empty());
     }
 
-    /** The first records that were read. */
+    /** Returns the first records of the input. */
     public List<KeyedRecord> sample() {
         return List.copyOf(sample);
     }
@@ -184,7 +188,7 @@ public final class Importer {
         if (warnings <= MAX_WARNINGS) {
             notes.accept(Printable.of(line));
         } else if (warnings == MAX_WARNINGS + 1) {
-            notes.accept("Further ones are not shown.");
+            notes.accept("Further errors are not shown.");
         }
     }
 }

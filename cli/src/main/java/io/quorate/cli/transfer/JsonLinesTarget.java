@@ -13,18 +13,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A file with one JSON object per line, which is whole or not there. Not thread-safe. */
+/** Exports to a JSON Lines file, which appears atomically when the export is complete. Not thread-safe. */
 public final class JsonLinesTarget implements ExportTarget {
     private final PartialExport export;
     private @Nullable FileChannel file;
     private long bytes;
 
-    /** The file, which is replaced if it is there. */
+    /** @param destination a file, which is replaced if it exists */
     public JsonLinesTarget(Path destination) throws InvalidTransferException {
         this.export = PartialExport.of(destination);
         if (Files.exists(export.destination()) && !Files.isRegularFile(export.destination())) {
             throw new InvalidTransferException(
-                    destination + " is not a file: name one, - for the standard output, or a folder with --folder.");
+                    destination + " is not a regular file. Specify a file, - for standard output, or a directory with"
+                            + " --folder.");
         }
     }
 
@@ -35,7 +36,8 @@ public final class JsonLinesTarget implements ExportTarget {
                 export.part(), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), Directories.PRIVATE_FILE);
         file = opened;
         if (opened.size() < start.bytes()) {
-            throw new InvalidTransferException(export.part() + " is shorter than it was: begin without --resume.");
+            throw new InvalidTransferException(
+                    export.part() + " has been truncated. Run the command without --resume.");
         }
         opened.truncate(start.bytes());
         opened.position(start.bytes());
@@ -64,7 +66,7 @@ public final class JsonLinesTarget implements ExportTarget {
 
     private FileChannel opened() throws IOException {
         if (file == null) {
-            throw new IOException("not begun");
+            throw new IOException("the export is not open");
         }
         return file;
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** A file, or what flows in, with one JSON object per line. Not thread-safe. */
+/** Reads JSON Lines: one object per line. Not thread-safe. */
 public final class LineSource implements RecordSource {
     private static final int CHUNK_BYTES = 1 << 16;
     private static final Bytes BYTE_ORDER_MARK = Bytes.copyOf(new byte[] {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF});
@@ -32,7 +32,7 @@ public final class LineSource implements RecordSource {
                 end++;
             }
             ended = end < to;
-            // Of a line that is too long only its length matters.
+            // An oversized line is only measured, not buffered.
             if (length <= RecordLine.MAX_BYTES) {
                 line.write(chunk, from, end - from);
             }
@@ -57,10 +57,10 @@ public final class LineSource implements RecordSource {
     private ParseResult parse(ByteArrayOutputStream line, long length) {
         if (length > RecordLine.MAX_BYTES) {
             return new ParseResult.Unsupported(
-                    "it has " + length + " bytes, and no record more than " + RecordLine.MAX_BYTES);
+                    "the line has " + length + " bytes; the limit is " + RecordLine.MAX_BYTES);
         }
         Bytes content = Bytes.wrap(line.toByteArray());
-        // Any line may be the first of a file that was appended to another.
+        // Concatenated files can have a byte-order mark on any line.
         boolean marked = content.startsWith(BYTE_ORDER_MARK);
         return RecordLine.read(marked ? content.slice(BYTE_ORDER_MARK.length(), content.length()) : content);
     }

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What an export writes until it is whole, beside the name that it then gets: {@code <name>.part}, and in
- * {@code <name>.export-progress} how far it is.
+ * The temporary files of an incomplete export: the data in {@code <name>.part}, and the progress in {@code
+ * <name>.export-progress}.
  *
- * @param destination the name, absolute
+ * @param destination the absolute final path
  */
 record PartialExport(Path destination) {
     static PartialExport of(Path path) throws InvalidTransferException {
         Path destination = path.toAbsolutePath().normalize();
         if (destination.getFileName() == null) {
-            throw new InvalidTransferException(path + " is not a name that an export can have.");
+            throw new InvalidTransferException(path + " is not a valid name for an export.");
         }
         return new PartialExport(destination);
     }
@@ -32,12 +32,13 @@ record PartialExport(Path destination) {
         return destination.resolveSibling(destination.getFileName() + suffix);
     }
 
-    /** Where to begin: where an interrupted export ended, if that is wanted and there is one, else at the start. */
+    /** Returns the saved progress if {@code resume} is set and there is any, and the initial progress otherwise. */
     ExportProgress open(String prefix, boolean resume) throws IOException, InvalidTransferException {
         ExportProgress start = ExportProgress.start(prefix);
         boolean hasProgress = Files.exists(progress().path());
         if (Files.exists(part()) && !hasProgress) {
-            throw new InvalidTransferException(part() + " is in the way, and not of an export: move it away.");
+            throw new InvalidTransferException(
+                    part() + " already exists and does not belong to an export. Move or delete it.");
         }
         if (!Files.exists(part()) || !resume) {
             progress().save(start);
@@ -45,11 +46,12 @@ record PartialExport(Path destination) {
         }
         ExportProgress saved = progress().load().orElse(start);
         if (saved.format() != ExportProgress.FORMAT) {
-            throw new InvalidTransferException(progress().path() + " is of another release: begin without --resume.");
+            throw new InvalidTransferException(
+                    progress().path() + " was written by another release. Run the command without --resume.");
         }
         if (!saved.prefix().equals(prefix)) {
-            throw new InvalidTransferException("The export in " + part() + " is of the keys with the prefix '"
-                    + saved.prefix() + "': go on with that, or begin without --resume.");
+            throw new InvalidTransferException("The export in " + part() + " was started with the prefix '"
+                    + saved.prefix() + "'. Use the same prefix, or run the command without --resume.");
         }
         return saved;
     }
@@ -58,7 +60,7 @@ record PartialExport(Path destination) {
         progress().save(progress);
     }
 
-    /** Gives what is on disk its name. */
+    /** Renames the data, which must already be synced, to its final name. */
     void finish() throws IOException {
         DurableFiles.move(part(), destination);
         DurableFiles.syncDirectory(ProgressFile.directoryOf(destination));

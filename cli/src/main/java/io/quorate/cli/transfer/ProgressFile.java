@@ -11,21 +11,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How far a transfer is, in a file beside what it writes or reads, so that it can go on after an interruption.
+ * A JSON file that stores the progress of an import or export, so that it can be resumed.
  *
- * @param path where the file is
- * @param type what is kept in it: a record with a member {@code format}
+ * @param type a record with a {@code format} component
  */
 record ProgressFile<T>(Path path, Class<T> type) {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** Replaces what was kept; it is on disk on return. */
+    /** Replaces the file atomically and durably. */
     void save(T progress) throws IOException {
         DurableFiles.replace(path, Bytes.utf8(MAPPER.writeValueAsString(progress) + "\n"));
         DurableFiles.syncDirectory(directoryOf(path));
     }
 
-    /** What was kept; empty when there is no file. */
+    /** Returns the saved progress, or empty if the file does not exist. */
     Optional<T> load() throws IOException, InvalidTransferException {
         if (!Files.exists(path)) {
             return Optional.empty();
@@ -34,20 +33,19 @@ record ProgressFile<T>(Path path, Class<T> type) {
             return Optional.of(MAPPER.readValue(Files.readString(path), type));
         } catch (JacksonException malformed) {
             throw new InvalidTransferException(
-                    path + " is not what keeps the progress of a transfer: move it away, or begin without --resume.");
+                    path + " is not a valid progress file. Delete it, or run the command without --resume.");
         }
     }
 
-    /** Refuses to resume with another cluster. An ID that is empty or absent is unknown, and matches any. */
+    /** Prevents resuming with another cluster. An empty or absent ID is unknown, and matches any cluster. */
     static void requireCluster(@Nullable String saved, @Nullable String current) throws InvalidTransferException {
         if (saved != null && current != null && !saved.isEmpty() && !current.isEmpty() && !saved.equals(current)) {
             throw new InvalidTransferException(
                     "The interrupted transfer used cluster " + saved + ", but this is cluster " + current
-                            + ": name the same cluster as before, or begin without --resume.");
+                            + ". Specify the same cluster, or run the command without --resume.");
         }
     }
 
-    /** Removes the file. */
     void delete() throws IOException {
         Files.deleteIfExists(path);
     }

@@ -22,14 +22,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A record as one JSON object: {@code key} or {@code keyBase64}, {@code value} or {@code valueBase64},
- * {@code contentType} of a value that is stored as bytes, {@code revision}, {@code expiresMillis} if it has one.
+ * Encodes and decodes a record as a JSON object with the members {@code key} or {@code keyBase64}, {@code value} or
+ * {@code valueBase64}, {@code contentType} (for raw values), {@code revision}, and {@code expiresMillis} (for keys with
+ * a TTL).
  */
 public final class RecordLine {
-    /** The longest line that is read: each byte of the longest key and value may be written as an escape. */
+    /** The maximum line length: every byte of the largest key and value may be a six-character escape. */
     static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
 
-    private static final String EXAMPLE = "; a record is such as {\"key\":\"a\",\"value\":\"1\"}";
+    private static final String EXAMPLE = "; example of a record: {\"key\":\"a\",\"value\":\"1\"}";
 
     public static final Set<String> MEMBERS =
             Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
@@ -37,7 +38,6 @@ public final class RecordLine {
 
     private RecordLine() {}
 
-    /** What keeps an object from being a record. */
     private static final class InvalidRecordException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -46,7 +46,7 @@ public final class RecordLine {
         }
     }
 
-    /** Writes records as lines; answers how many bytes those have. */
+    /** Writes one line per record, and returns the number of bytes written. */
     static long write(List<KeyedRecord> page, OutputStream out) throws IOException {
         long bytes = 0;
         for (KeyedRecord each : page) {
@@ -58,7 +58,7 @@ public final class RecordLine {
         return bytes;
     }
 
-    /** Writes a record as a line, including the end of the line. */
+    /** Returns the record as a line, including the newline. */
     static byte[] of(KeyedRecord keyed) {
         ObjectNode line = MAPPER.createObjectNode();
         Record record = keyed.record();
@@ -71,7 +71,7 @@ public final class RecordLine {
         return (MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A member with the bytes as text, or under {@code <name>Base64} when they are not UTF-8. */
+    /** Adds the bytes as a string, or as {@code <name>Base64} if they are not UTF-8. */
     public static void put(ObjectNode object, String name, Bytes bytes) {
         bytes.asUtf8()
                 .ifPresentOrElse(
@@ -79,7 +79,6 @@ public final class RecordLine {
                         () -> object.put(name + "Base64", Base64.getEncoder().encodeToString(bytes.toArray())));
     }
 
-    /** Adds the members that say the value. */
     public static void putValue(ObjectNode object, Value value) {
         put(object, "value", value.bytes());
         if (value.form() == ValueForm.RAW) {
@@ -87,11 +86,10 @@ public final class RecordLine {
         }
     }
 
-    /** Reads a line. */
     static ParseResult read(Bytes line) {
         Optional<String> text = line.asUtf8();
         if (text.isEmpty()) {
-            return new ParseResult.Malformed("it is not UTF-8");
+            return new ParseResult.Malformed("invalid UTF-8");
         }
         if (text.get().isBlank()) {
             return new ParseResult.Blank();
@@ -99,11 +97,10 @@ public final class RecordLine {
         try {
             return read(JsonDocuments.only(text.get()));
         } catch (MalformedJsonException malformed) {
-            return new ParseResult.Malformed("it is not a JSON object: " + malformed.getMessage() + EXAMPLE);
+            return new ParseResult.Malformed("not a JSON object: " + malformed.getMessage() + EXAMPLE);
         }
     }
 
-    /** Reads a JSON object. */
     public static ParseResult read(JsonNode object) {
         try {
             return new ParseResult.Parsed(record(object));
@@ -114,15 +111,15 @@ public final class RecordLine {
 
     private static KeyedRecord record(JsonNode object) throws InvalidRecordException {
         if (!object.isObject()) {
-            throw new InvalidRecordException("it is not a JSON object" + EXAMPLE);
+            throw new InvalidRecordException("not a JSON object" + EXAMPLE);
         }
         Optional<String> unknown = object.propertyNames().stream()
                 .filter(name -> !MEMBERS.contains(name))
                 .findFirst();
         if (unknown.isPresent()) {
-            throw new InvalidRecordException("there is no member '" + unknown.get() + "'" + EXAMPLE);
+            throw new InvalidRecordException("unknown member '" + unknown.get() + "'" + EXAMPLE);
         }
-        // Scripts write null for what a record does not have. A value that is null is the text "null" by now.
+        // Scripts write null for absent members. A null value has already been converted to the text "null".
         ObjectNode given = MAPPER.createObjectNode().setAll((ObjectNode) object);
         return givenRecord(given.removeNulls());
     }
@@ -130,23 +127,23 @@ public final class RecordLine {
     private static KeyedRecord givenRecord(JsonNode object) throws InvalidRecordException {
         Bytes key = bytes(object, "key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
-            throw new InvalidRecordException("a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+            throw new InvalidRecordException("a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
         return new KeyedRecord(key, new Record(value(object), revision(object), 0, expiresMillis(object), ""));
     }
 
-    /** Any JSON value stands for its text, as in a {@code PUT}; a key is a text. */
+    /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. A key must be a string. */
     private static Bytes bytes(JsonNode object, String name) throws InvalidRecordException {
         return switch (BytesMember.of(object, name)) {
             case BytesMember.Present _
             when name.equals("key") && object.has(name) && !object.path(name).isString() ->
-                throw new InvalidRecordException("key is a text");
+                throw new InvalidRecordException("key must be a string");
             case BytesMember.Present(Bytes bytes) -> bytes;
             case BytesMember.BothOrNeither _ ->
-                throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is needed");
-            case BytesMember.NotBase64 _ -> throw new InvalidRecordException(name + "Base64 is not Base64");
+                throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is required");
+            case BytesMember.NotBase64 _ -> throw new InvalidRecordException(name + "Base64 is not valid Base64");
             case BytesMember.UnpairedSurrogate _ ->
-                throw new InvalidRecordException(name + " has half of a surrogate pair, which no UTF-8 text can have");
+                throw new InvalidRecordException(name + " has an unpaired surrogate, which UTF-8 cannot encode");
         };
     }
 
@@ -160,7 +157,7 @@ public final class RecordLine {
                 && type.stringValue().length() <= Limits.MAX_CONTENT_TYPE_BYTES
                 && type.stringValue().chars().allMatch(c -> c >= ' ' && c < 0x7F);
         if (!valid) {
-            throw new InvalidRecordException("contentType is a text of at most " + Limits.MAX_CONTENT_TYPE_BYTES
+            throw new InvalidRecordException("contentType must be a string of at most " + Limits.MAX_CONTENT_TYPE_BYTES
                     + " printable ASCII characters");
         }
         return Value.raw(bytes, type.stringValue());
@@ -171,7 +168,7 @@ public final class RecordLine {
         return revision.isMissingNode()
                 ? Revision.NONE
                 : Revision.parse(revision.asString(""))
-                        .orElseThrow(() -> new InvalidRecordException("revision is a text such as 7-41"));
+                        .orElseThrow(() -> new InvalidRecordException("revision must be a string such as 7-41"));
     }
 
     private static long expiresMillis(JsonNode object) throws InvalidRecordException {
@@ -181,7 +178,7 @@ public final class RecordLine {
         }
         if (!expires.canConvertToExactIntegral() || !expires.canConvertToLong() || expires.longValue() < 0) {
             throw new InvalidRecordException(
-                    "expiresMillis is an integer, the milliseconds since 1970, and not " + expires);
+                    "expiresMillis must be an integer (milliseconds since 1970), not " + expires);
         }
         return expires.longValue();
     }

@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Where an import reads from, one after the other. */
+/** A sequence of entries to import. */
 public interface RecordSource extends AutoCloseable {
     /**
-     * A line or file.
+     * One entry of the input.
      *
-     * @param location it is, for people
+     * @param location identifies it in messages, such as {@code line 7}
      */
     record Entry(String location, ParseResult result) {}
 
-    /** The next one, after the last empty. */
+    /** Returns the next entry, or empty at the end of the input. */
     Optional<Entry> next() throws IOException;
 
-    /** What the source had that does not come along, in sentences. */
+    /** Returns warnings about data in the source that was not imported. */
     default List<String> warnings() {
         return List.of();
     }

@@ -23,22 +23,23 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The keys of one database of a running Redis or Valkey, which is only read. Not thread-safe. */
+/** Reads the keys of one database of a running Redis or Valkey server, without modifying it. Not thread-safe. */
 final class RedisSource implements RecordSource {
     private static final int PAGE_KEYS = 500;
 
-    /** What PTTL answers for a key that does not expire. */
+    /** The PTTL reply for a key without a TTL. */
     private static final long NO_EXPIRY = -1;
 
-    private static final String ONE_SHARD = "Warning: this is one node of a Redis Cluster, and only its own keys were"
-            + " read: import from each of its primaries.";
+    private static final String ONE_SHARD =
+            "Warning: this is one node of a Redis Cluster, and only its own keys were read. Import from each"
+                    + " primary.";
     private static final String NO_INFO = "Warning: the server denied INFO, so it is unknown whether";
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final Jedis redis;
 
-    /** Has the values of a page on their way, which are read one by one. */
+    /** A second connection, on which the PTTL and GET commands of a page are pipelined. */
     private final Connection values;
 
     private final boolean asJson;
@@ -108,7 +109,7 @@ final class RedisSource implements RecordSource {
         }
         if (!asJson || !List.of("hash", "list", "set", "zset").contains(type)) {
             return new ParseResult.Unsupported(
-                    "it is a " + type + ", not a string; --as-json takes hashes, lists, sets and sorted sets");
+                    "it is a " + type + ", not a string; --as-json imports hashes, lists, sets and sorted sets");
         }
         ObjectNode object = MAPPER.createObjectNode();
         ArrayNode array = MAPPER.createArrayNode();
@@ -124,7 +125,7 @@ final class RedisSource implements RecordSource {
             }
         } catch (NoSuchElementException noText) {
             return new ParseResult.Unsupported(
-                    "this " + type + " has bytes that are not UTF-8, which JSON cannot hold");
+                    "this " + type + " contains bytes that are not UTF-8, which JSON cannot represent");
         }
         return ParseResult.of(key, Value.json((array.isEmpty() ? object : array).toString()), expiresMillis);
     }
@@ -138,7 +139,7 @@ final class RedisSource implements RecordSource {
         return warnings;
     }
 
-    /** Warnings about keys that this server has, or knows of, and that the import does not see. */
+    /** Returns warnings about keys that the import cannot see: other shards, other databases, or a stale replica. */
     private List<String> incompleteSourceWarnings() {
         List<String> info;
         try {
@@ -159,14 +160,14 @@ final class RedisSource implements RecordSource {
                 warnings.add("Warning: this replica is not connected to its primary, so its keys may be out of date.");
             } else if (line.matches("db\\d+:.*")
                     && !line.startsWith("db" + server.address().database() + ":")) {
-                warnings.add("Database %1$s has keys too: end the address with /%1$s for those."
+                warnings.add("Database %1$s also has keys. To import them, end the address with /%1$s."
                         .formatted(line.substring(2, line.indexOf(':'))));
             }
         }
         return warnings;
     }
 
-    /** No ACL can deny HELLO, but servers before Redis 6 and some proxies do not have it. */
+    /** No ACL can deny HELLO, but servers before Redis 6 and some proxies do not support it. */
     private Optional<String> modeByHello() {
         try {
             if (SafeEncoder.encodeObject(redis.sendCommand(Command.HELLO, "2")) instanceof List<?> fields
@@ -184,7 +185,7 @@ final class RedisSource implements RecordSource {
         try {
             redis.close();
             values.close();
-        } catch (JedisException broken) { // Whoever read from it has been told.
+        } catch (JedisException broken) { // The read that failed has already reported the error.
         }
     }
 }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** One JSON object per line to whatever the process is connected to. */
+/** Exports JSON Lines to a stream, such as standard output. */
 public final class StreamTarget implements ExportTarget {
     private final OutputStream out;
     private long bytes;
@@ -18,7 +18,7 @@ public final class StreamTarget implements ExportTarget {
     @Override
     public ExportProgress open(String prefix, boolean resume) throws InvalidTransferException {
         if (resume) {
-            throw new InvalidTransferException("An export to the standard output cannot be continued: name a file.");
+            throw new InvalidTransferException("An export to standard output cannot be resumed. Specify a file.");
         }
         return ExportProgress.start(prefix);
     }

@@ -1,4 +1,4 @@
-/** Keys and values on their way out of a cluster into files, and from files into a cluster. */
+/** Resumable import and export: input formats, output targets and progress files. */
 @NullMarked
 package io.quorate.cli.transfer;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two clusters in memory, whose answers get lost. */
+/** Reconciles two in-memory clusters that can lose responses. */
 @SuppressWarnings("NullAway.Init")
 class ReconcilerTest {
     private static final Bytes KEY = Bytes.utf8("k");
@@ -53,7 +53,7 @@ class ReconcilerTest {
         boolean losesRequests;
         boolean losesAnswers;
 
-        /** An empty text deletes. */
+        /** An empty string deletes the key. */
         void set(Bytes key, String text) {
             store(key, Optional.of(Value.json(text)).filter(_ -> !text.isEmpty()), Record.NEVER);
         }
@@ -117,7 +117,7 @@ class ReconcilerTest {
         ledger.close();
     }
 
-    /** Does what a mirror does when it starts; answers whether there was nothing to do. */
+    /** Runs a mirror's initial comparison, and returns whether the clusters were already in sync. */
     private boolean pass(boolean bothWays) {
         Set<Bytes> differing = new TreeSet<>();
         for (Side side : Side.values()) {
@@ -142,7 +142,7 @@ class ReconcilerTest {
         }
     }
 
-    /** {@code <a} writes a at the source, {@code >} alone deletes at the other side, and a dot is a pass. */
+    /** {@code <a} writes a at the source, {@code >} alone deletes at the target, and a dot runs one pass. */
     @ParameterizedTest
     @CsvSource({
         "true, <a >b, b, b",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every part of a Redis URL is obeyed or refused. */
+/** Every component of a Redis URL is either honored or rejected. */
 class RedisAddressTest {
     @ParameterizedTest
     @CsvSource({

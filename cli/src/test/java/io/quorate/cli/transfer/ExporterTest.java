@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an export writes, and that one which was interrupted anywhere is gone on with. */
+/** The output of an export, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ExporterTest {
     private static final Patience THREE_TIMES = new Patience(3, 0, 0);
@@ -144,7 +144,7 @@ class ExporterTest {
             assertThatExceptionOfType(RequestFailedException.class)
                     .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));
             assertThat(names()).containsExactly("all.ndjson.export-progress", "all.ndjson.part");
-            // Half a line that was written when the process ended.
+            // A partial line that was written when the process died.
             Files.writeString(root.resolve("all.ndjson.part"), "{\"key\":\"x", StandardOpenOption.APPEND);
 
             cluster.failsAt = -1;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables, and the exports of other stores. */
+/** CSV tables, and the exports of etcd and Consul. */
 class ForeignFormatsTest {
     private static List<String> read(String text) throws IOException {
         List<String> found = new ArrayList<>();

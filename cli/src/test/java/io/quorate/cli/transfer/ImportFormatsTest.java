@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The forms in which people have the records that they import. */
+/** The file formats that an import accepts. */
 @SuppressWarnings("NullAway.Init")
 class ImportFormatsTest {
     private static final int RECORDS = 300;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How far an import is, as it is kept. */
+/** The format of an import's progress file. */
 @SuppressWarnings("NullAway.Init")
 class ImportProgressTest {
     @TempDir

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an import sends, counts and ends with, and that one which was interrupted anywhere is gone on with. */
+/** The writes, counts and exit codes of an import, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ImporterTest {
     private static final Patience THREE_TIMES = new Patience(3, 0, 0);
@@ -134,7 +134,7 @@ class ImporterTest {
                 "2 written, 1 left out (1 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
         assertThat(cluster.records.get(Bytes.utf8("soon")))
                 .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + 1) + "}");
-        // The longest that a key can be given.
+        // The maximum TTL.
         assertThat(cluster.records.get(Bytes.utf8("late")))
                 .hasToString("{\"value\":\"v\",\"expiresMillis\":" + (NOW_MILLIS + Lifetime.MAX_MILLIS) + "}");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What lines say, and where each ends. */
+/** Parsing JSON Lines. */
 class LineSourceTest {
     private static List<Entry> reads(byte[] content) throws IOException {
         List<Entry> reads = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Admits calls and runs each on a thread that may block: the caller's own, or a virtual one. */
+/** Limits the calls in flight, and runs each on a thread that may block: the caller's, or one from the executor. */
 public final class CallRunner implements AutoCloseable {
     private final ClientCall.Context context;
     private final Transport transport;
@@ -32,7 +32,7 @@ public final class CallRunner implements AutoCloseable {
         this.permits = new Semaphore(settings.maxInFlight());
     }
 
-    /** Carries the call out on the calling thread, which waits for a place within the deadline. */
+    /** Runs the call on the calling thread, waiting for a permit until the deadline. */
     public <T> T call(RoutedCall<T> routed) {
         requireOpen();
         Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
@@ -46,7 +46,7 @@ public final class CallRunner implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return call.rejected(Refusal.unreached("The thread was interrupted before a worker was asked."));
+            return call.rejected(Refusal.unreached("The thread was interrupted before the request was sent."));
         }
         try {
             return call.run(context, routed.route(), deadline);
@@ -55,7 +55,7 @@ public final class CallRunner implements AutoCloseable {
         }
     }
 
-    /** Carries the call out on a thread of its own, if there is a place. */
+    /** Runs the call on another thread, or rejects it if no permit is available. */
     public <T> CompletableFuture<T> callAsync(RoutedCall<T> routed) {
         requireOpen();
         Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
@@ -72,7 +72,7 @@ public final class CallRunner implements AutoCloseable {
         return result;
     }
 
-    /** Frees the place before it completes the future, so that the caller can make the next call at once. */
+    /** Releases the permit before completing the future, so that a callback can make the next call immediately. */
     private <T> void complete(CompletableFuture<T> result, RoutedCall<T> routed, Deadline deadline) {
         try {
             T value;
@@ -87,12 +87,12 @@ public final class CallRunner implements AutoCloseable {
         }
     }
 
-    /** The threads on which subscribers are told. */
+    /** Returns the executor on which subscribers are called. */
     public Executor executor() {
         return executor;
     }
 
-    /** @throws IllegalStateException when it is closed */
+    /** @throws IllegalStateException if the client is closed */
     public void requireOpen() {
         if (timing.isClosed()) {
             throw new IllegalStateException("this client is closed");
@@ -102,10 +102,10 @@ public final class CallRunner implements AutoCloseable {
     private Refusal overloaded() {
         return Refusal.of(
                 Problem.OVERLOADED,
-                "This client already has " + settings.maxInFlight() + " calls under way, the most that it may have.");
+                "This client has reached its limit of " + settings.maxInFlight() + " calls in flight.");
     }
 
-    /** Ends every call, whether it waits for an answer, for the next attempt or for a place. */
+    /** Aborts every call, whether it is waiting for a response, a retry or a permit. */
     @Override
     public void close() {
         timing.close();

@@ -4,19 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.client.Refusal;
 import io.quorate.client.timing.Deadline;
 
-/** A call as the caller made it, however many requests it takes. */
+/** One call of the public API, which may need several requests. */
 interface ClientCall<T> {
-    /**
-     * What calls are carried out with.
-     *
-     * @param retryLoop sends one request until it has a result
-     * @param writes names writes
-     */
+    /** The collaborators that a call runs with. */
     record Context(RetryLoop retryLoop, SessionWrites writes) {}
 
-    /** Carries it out on the calling thread; an interrupt ends it and stays set. */
+    /** Runs the call on the calling thread. An interrupt stops it, and the interrupt status stays set. */
     T run(Context context, Bytes key, Deadline deadline);
 
-    /** The result when nothing was sent, for the given reason. */
+    /** Returns the result for a call that was rejected before anything was sent. */
     T rejected(Refusal why);
 }

@@ -33,14 +33,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
-/** Checks what a caller asks for and makes a call of it, for the blocking and for the asynchronous client. */
+/** Validates arguments and builds the calls of both the blocking and the asynchronous client. */
 public final class ClientCalls {
-    /** How many characters the number of an item adds to the name of its batch: {@code #} and three digits. */
+    /** The length of the suffix that an item adds to its batch's idempotency key: {@code #} and three digits. */
     private static final int ITEM_SUFFIX_CHARS = 4;
 
     private ClientCalls() {}
 
-    /** A write that the client is to name. */
+    /** A write without an idempotency key, which {@link SessionWrites} makes idempotent. */
     private record SessionWrite(WireRequest request) implements ClientCall<WriteResult> {
         @Override
         public WriteResult run(Context context, Bytes key, Deadline deadline) {
@@ -84,7 +84,7 @@ public final class ClientCalls {
                 command.key(), idempotent(KeyRequests.write(command), idempotencyKey), validateKey(command.key()));
     }
 
-    /** A name that a client made up comes from a write of unknown fate, which has been sent before. */
+    /** A session header can only come from an unknown outcome, so such a write has been sent before. */
     private static Retryable<WriteResult> idempotent(WireRequest request, String writeId) {
         return SessionHeader.matches(writeId)
                 ? RetryableWrite.resent(request, writeId)
@@ -116,7 +116,7 @@ public final class ClientCalls {
         List<BatchItem> items = List.copyOf(given);
         requireSize(items);
         if (items.stream().anyMatch(ClientCalls::isGet)) {
-            throw new IllegalArgumentException("a batch that is not atomic reads with BatchItem.Read");
+            throw new IllegalArgumentException("use BatchItem.Read for reads in a batch that is not atomic");
         }
         WireRequest request = request(items, false, idempotencyKey);
         Retryable<List<BatchItemResult>> call =
@@ -141,7 +141,6 @@ public final class ClientCalls {
         return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, RetryableWrite::atomicResent);
     }
 
-    /** Makes the call of an atomic batch. */
     private interface AtomicCallFactory {
         Retryable<AtomicResult> of(
                 WireRequest request, List<Command> commands, String writeId, LongSupplier clockMillis);
@@ -160,7 +159,7 @@ public final class ClientCalls {
                 validate(items, request));
     }
 
-    /** The request of the batch, without its items when they are too long to be sent. */
+    /** Omits the items if they are too large to send; {@link #validate} then rejects the call. */
     private static WireRequest request(List<BatchItem> items, boolean atomic, String idempotencyKey) {
         return BatchRequests.batch(BatchRequests.exceedsBodyLimit(items) ? List.of() : items, atomic, idempotencyKey);
     }
@@ -173,7 +172,10 @@ public final class ClientCalls {
         return new Command.Retime(key, Lifetime.FOREVER, Condition.ALWAYS);
     }
 
-    /** Any worker takes a request about all partitions; a random key spreads such requests over the workers. */
+    /**
+     * Returns the routing key for a prefix. Any worker can serve a request that spans partitions, so a random key
+     * spreads the load.
+     */
     public static Bytes routeOf(Bytes prefix) {
         boolean ofOnePartition = new Partitioning(2).ofAll(prefix).isPresent();
         return ofOnePartition ? prefix : Bytes.utf8(randomKey());
@@ -188,15 +190,15 @@ public final class ClientCalls {
                 && idempotencyKey.length() <= maxChars
                 && idempotencyKey.chars().allMatch(c -> c >= ' ' && c <= '~');
         if (!valid) {
-            throw new IllegalArgumentException("an idempotency key has 1 to " + maxChars
-                    + " characters of printable ASCII, not all of them spaces");
+            throw new IllegalArgumentException("an idempotency key must have 1 to " + maxChars
+                    + " printable ASCII characters, and must not be blank");
         }
     }
 
     private static void requireSize(List<BatchItem> items) {
         if (items.isEmpty() || items.size() > WriteRequest.MAX_COMMANDS) {
             throw new IllegalArgumentException(
-                    "a batch has 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + items.size());
+                    "a batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + items.size());
         }
     }
 
@@ -216,8 +218,8 @@ public final class ClientCalls {
         return tooLong
                 ? Optional.of(Refusal.of(
                         Problem.VALUE_TOO_LARGE,
-                        "The batch is longer than the " + BatchRequests.MAX_BODY_BYTES
-                                + " bytes that this client sends. Nothing was written."))
+                        "The batch exceeds this client's limit of " + BatchRequests.MAX_BODY_BYTES
+                                + " bytes. Nothing was written."))
                 : Optional.empty();
     }
 
@@ -234,7 +236,7 @@ public final class ClientCalls {
                 ? Optional.empty()
                 : Optional.of(Refusal.of(
                         Problem.KEY_TOO_LARGE,
-                        "The " + what + " has " + bytes.length() + " bytes; the longest key has " + Limits.MAX_KEY_BYTES
+                        "The " + what + " has " + bytes.length() + " bytes; the limit is " + Limits.MAX_KEY_BYTES
                                 + "."));
     }
 }

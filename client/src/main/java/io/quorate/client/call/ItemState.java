@@ -13,38 +13,41 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What is known of one item of a batch. Each attempt sends the whole batch again, with the item under the same name.
+ * The state of one item of a batch across attempts. Every attempt resends the whole batch with the same idempotency
+ * key.
  */
 sealed interface ItemState {
-    /** The batch reached nobody. */
+    /** The batch did not reach any worker. */
     void onNotSent(String detail);
 
-    /** The batch may have been taken, or not. */
+    /** The batch may or may not have been accepted. */
     void onLost(String detail);
 
-    /** The batch was answered as a whole: it was refused, or its fate is open. */
+    /** The batch failed as a whole: it was rejected, or its outcome is unknown. */
     void onResponse(ProblemBody problem);
 
-    /** The item was answered. */
+    /** The response contains a result for this item. */
     void onResponse(Json item);
 
-    /** The result, unless the item has to be sent again. */
+    /** Returns the result, or empty if the item needs another attempt. */
     Optional<BatchItemResult> result();
 
-    /** The result when the batch is not sent again. */
+    /** Returns the result when there are no more attempts. */
     BatchItemResult finalResult();
 
-    /** The result when the batch was never sent. */
+    /** Returns the result for a batch that was never sent. */
     BatchItemResult rejected(Refusal why);
 
-    /** What is known of a write in a batch. */
     final class OfWrite implements ItemState {
         private final WriteState<WriteResult> state;
         private Optional<WriteResult> result = Optional.empty();
-        /** The cluster remembers the result under the item's name, so that further attempts change nothing. */
+        /**
+         * Whether the cluster has an idempotency record for this item, so that further attempts cannot change the
+         * result.
+         */
         private boolean recorded;
 
-        /** @param idempotencyKey the item's own */
+        /** @param idempotencyKey the batch's key with the item's suffix */
         OfWrite(String idempotencyKey) {
             this.state = new WriteState<>(idempotencyKey, WriteResult.NotApplied::new, WriteResult.Unknown::new);
         }
@@ -54,7 +57,7 @@ sealed interface ItemState {
             state.onNotSent(detail);
         }
 
-        /** A write that was refused before may have been taken this time. */
+        /** A write that was rejected earlier may have been accepted by this attempt. */
         @Override
         public void onLost(String detail) {
             if (!recorded) {
@@ -97,13 +100,12 @@ sealed interface ItemState {
         }
     }
 
-    /** What is known of a read in a batch. */
     final class OfRead implements ItemState {
         private final LongSupplier clockMillis;
         private final ReadState<ReadResult> state = new ReadState<>(ReadResult.NotServed::new);
         private Optional<ReadResult> result = Optional.empty();
 
-        /** @param clockMillis the time of this machine, milliseconds since 1970 */
+        /** @param clockMillis the local time, in milliseconds since 1970 */
         OfRead(LongSupplier clockMillis) {
             this.clockMillis = clockMillis;
         }

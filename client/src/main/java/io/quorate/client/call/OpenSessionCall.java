@@ -14,14 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The opening of a session. Any attempt may be repeated, as each opens a session of its own. */
+/** Opens a session. Retries are safe, because each attempt opens a separate session. */
 final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
-    /** What asking for a session came to. */
     sealed interface Result {
-        /** A session, and how long it lasts without a write. */
+        /** @param idleMillis the time without a write after which the session expires */
         record Opened(String session, long idleMillis) implements Result {}
 
-        /** No session was opened. */
         record Rejected(Refusal why) implements Result {}
     }
 
@@ -44,12 +42,13 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
             return Optional.of(new Result.Rejected(Refusal.of(
-                    Problem.INTERNAL, "The answer with a session has more than " + tooLarge.limitBytes() + " bytes.")));
+                    Problem.INTERNAL,
+                    "The response to the session request exceeds " + tooLarge.limitBytes() + " bytes.")));
         }
         if (reply instanceof WireReply.NotSent notSent) {
             return retry(last == null ? Refusal.unreached(notSent.detail()) : last);
         }
-        // The deadline usually cuts the last attempt short, so the reason that a worker gave is kept.
+        // The deadline usually cuts the last attempt short, so an earlier error from a worker is retained.
         return last == null || last.type().equals(Refusal.UNREACHED)
                 ? retry(Refusal.unreached(((WireReply.Lost) reply).detail()))
                 : Optional.empty();
@@ -62,7 +61,7 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
         long idleMillis = body.number("idleMillis").orElse(Session.IDLE_MILLIS);
         return session.isPresent()
                 ? Optional.of(new Result.Opened(session.get(), idleMillis))
-                : retry(Refusal.unreached("The answer has no session."));
+                : retry(Refusal.unreached("The response contains no session."));
     }
 
     private Optional<Result> rejected(WireReply.Response response) {
@@ -78,7 +77,8 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
 
     @Override
     public Result finalResult() {
-        return rejected(last == null ? Refusal.unreached("There was no time left to ask a worker.") : last);
+        return rejected(
+                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
     }
 
     @Override

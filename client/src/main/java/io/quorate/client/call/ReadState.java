@@ -6,24 +6,24 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a read without an answer: as it changes nothing, it may always be asked again. */
+/** Tracks the errors of a read across attempts. A read has no side effects, so it can always be retried. */
 final class ReadState<T> {
     private final Function<Refusal, T> notServed;
     private @Nullable Refusal last;
 
-    /** @param notServed the result of a read that was not answered */
+    /** @param notServed creates the result of a read that failed */
     ReadState(Function<Refusal, T> notServed) {
         this.notServed = notServed;
     }
 
-    /** No worker was reached; the reason that an earlier one gave is kept. */
+    /** No worker was reached. An earlier error is retained. */
     void onNotSent(String detail) {
         last = last == null ? Refusal.unreached(detail) : last;
     }
 
     /**
-     * A worker may have been reached, but did not answer. The reason that an earlier one gave is kept, because the
-     * deadline usually cuts the last attempt short.
+     * The response was lost. An earlier error from a worker is retained, because the deadline usually cuts the last
+     * attempt short.
      */
     void onLost(String detail) {
         if (last == null || last.type().equals(Refusal.UNREACHED)) {
@@ -31,28 +31,26 @@ final class ReadState<T> {
         }
     }
 
-    /** The answer does not fit this read. */
     Optional<T> onMalformed() {
-        return onRejected(
-                new Refusal(Problem.INTERNAL.type(), true, "The answer to the read could not be understood."));
+        return onRejected(new Refusal(Problem.INTERNAL.type(), true, "The response to the read is malformed."));
     }
 
-    /** The answer is longer than the client takes. */
     Optional<T> onTooLarge(int limitBytes) {
         return onRejected(new Refusal(
                 Problem.VALUE_TOO_LARGE.type(),
                 false,
-                "The answer has more than the " + limitBytes + " bytes that this client takes."));
+                "The response exceeds this client's limit of " + limitBytes + " bytes."));
     }
 
-    /** The read was refused; that is its result unless the reason may pass. */
+    /** Records an error, and returns the result unless the error is retryable. */
     Optional<T> onRejected(Refusal why) {
         last = why;
         return why.retryable() ? Optional.empty() : Optional.of(finalResult());
     }
 
-    /** The result when there is no further attempt. */
+    /** Returns the result when there are no more attempts. */
     T finalResult() {
-        return notServed.apply(last == null ? Refusal.unreached("There was no time left to ask a worker.") : last);
+        return notServed.apply(
+                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
     }
 }

@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the request of a call until there is a result: to the best candidate first, to the next ones when one fails, with
- * pauses, until the deadline. What any replica may answer goes to all of them in turn. Blocks the calling thread;
- * thread-safe.
+ * Sends a call's request until the call has a result or the deadline expires. The first attempt goes to the best
+ * candidate, normally the leader, and retries go to the other candidates with backoff. Reads that any replica may serve
+ * are spread round-robin. Until some node has been reached, a call fails after one round instead of waiting for its
+ * deadline. Blocks the calling thread; thread-safe.
  */
 final class RetryLoop {
     private final Router router;
@@ -36,7 +37,7 @@ final class RetryLoop {
         this.settings = settings;
     }
 
-    /** The result; an interrupt ends the attempts and stays set. */
+    /** Returns the result. An interrupt stops the retries, and the interrupt status stays set. */
     <T> T run(Bytes key, Retryable<T> call, Deadline deadline) {
         try {
             return attempt(key, call, deadline);
@@ -92,7 +93,7 @@ final class RetryLoop {
             int maxBodyBytes = call.maxBodyBytes(settings.maxResponseBytes());
             reply = transport.send(worker.address(), call.request(), timeoutMillis, maxBodyBytes);
         } catch (InterruptedException e) {
-            call.onReply(new WireReply.Lost("the thread that waited for the answer was interrupted"));
+            call.onReply(new WireReply.Lost("the thread was interrupted while waiting for the response"));
             throw e;
         }
         everReached |= !(reply instanceof WireReply.NotSent);
@@ -102,7 +103,7 @@ final class RetryLoop {
         return reply;
     }
 
-    /** Whether the worker is gone, does not answer or does not lead, or another one answered in its place. */
+    /** Whether the worker is unreachable, failed, or is not the leader. */
     private static boolean indicatesStaleMap(KnownWorker worker, Retryable<?> call, WireReply reply) {
         if (reply instanceof WireReply.Response response) {
             return response.status() >= 500
@@ -119,7 +120,9 @@ final class RetryLoop {
                 .isPresent();
     }
 
-    /** Waits before the next attempt; false when the next one would come too late or the client is closed. */
+    /**
+     * Waits before the next attempt. Returns false if there is no time for another attempt, or the client is closed.
+     */
     private boolean pause(int attempt, WireReply reply, Deadline deadline) throws InterruptedException {
         long pauseMillis = Backoff.CALLS.pauseMillis(attempt, Backoff.retryAfterMillis(reply), timing.random());
         return pauseMillis + Backoff.MIN_ATTEMPT_MILLIS <= deadline.remainingMillis(timing.nanoTime())

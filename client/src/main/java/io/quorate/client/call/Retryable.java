@@ -7,18 +7,19 @@ import io.quorate.client.timing.Deadline;
 import java.util.Optional;
 
 /**
- * A call that is sent again until it has a result: what the attempts have shown so far, and when that is enough.
+ * The state machine of a call that is retried: it consumes the reply to each attempt, and decides when the call has a
+ * result.
  *
- * <p>It neither sends nor waits. Used by one thread.
+ * <p>It performs no I/O and never waits. Not thread-safe.
  */
 interface Retryable<T> extends ClientCall<T> {
-    /** The request that the next attempt sends. */
+    /** Returns the request for the next attempt. */
     WireRequest request();
 
-    /** Takes in what came of an attempt; answers the result if no other attempt is needed. */
+    /** Handles the reply to an attempt. Returns the result, or empty if another attempt is needed. */
     Optional<T> onReply(WireReply reply);
 
-    /** The result when there will be no other attempt. */
+    /** Returns the result when there are no more attempts. */
     T finalResult();
 
     @Override
@@ -27,20 +28,20 @@ interface Retryable<T> extends ClientCall<T> {
     }
 
     /**
-     * The longest body of an answer that is taken.
+     * Returns the size limit of the response body.
      *
-     * @param maxResponseBytes the longest of an answer to a read or a write of one key
+     * @param maxResponseBytes the limit for a single-key read or write
      */
     default int maxBodyBytes(int maxResponseBytes) {
         return maxResponseBytes;
     }
 
-    /** Whether one attempt may take all the time that is left for the call. */
+    /** Whether one attempt may use all of the remaining time. */
     default boolean isLongRunning() {
         return false;
     }
 
-    /** Whether any replica answers it as well as the leader does. */
+    /** Whether any replica can serve the call. */
     default boolean isForAnyReplica() {
         return false;
     }

@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A batch of independent items. It is sent again unchanged, each item under its number, until every item has a result.
+ * A batch of independent items. It is resent unchanged, with the same idempotency key, until every item has a result.
  */
 final class RetryableBatch implements Retryable<List<BatchItemResult>> {
     private final WireRequest request;
     private final List<ItemState> items = new ArrayList<>();
 
     /**
-     * @param idempotencyKey of the batch, to which the worker adds the number of each item
-     * @param clockMillis the time of this machine, milliseconds since 1970
+     * @param idempotencyKey the batch's key, to which the worker appends the index of each item
+     * @param clockMillis the local time, in milliseconds since 1970
      */
     RetryableBatch(WireRequest request, List<BatchItem> items, String idempotencyKey, LongSupplier clockMillis) {
         this.request = request;
@@ -49,8 +49,7 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
         } else if (reply instanceof WireReply.Lost lost) {
             items.forEach(item -> item.onLost(lost.detail()));
         } else if (reply instanceof WireReply.TooLarge tooLarge) {
-            items.forEach(
-                    item -> item.onLost("the answer to the batch has more than " + tooLarge.limitBytes() + " bytes"));
+            items.forEach(item -> item.onLost("the response to the batch exceeds " + tooLarge.limitBytes() + " bytes"));
         }
         List<BatchItemResult> results =
                 items.stream().flatMap(item -> item.result().stream()).toList();
@@ -66,7 +65,7 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
         List<Json> results =
                 JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items");
         if (results.size() != items.size()) {
-            items.forEach(item -> item.onLost("the answer to the batch is not understood"));
+            items.forEach(item -> item.onLost("the response to the batch is malformed"));
             return;
         }
         for (int number = 0; number < results.size(); number++) {

@@ -9,9 +9,12 @@ import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ReadReplies;
 import java.util.Optional;
 
-/** A page of a listing, asked for with fewer keys when the answer was too long. */
+/** A page of a listing. If the response is too large, the page is requested again with fewer keys. */
 final class RetryablePage implements Retryable<PageResult> {
-    /** How many times longer a page may be than an answer to a read: a worker's has 4 MiB of keys and values, as JSON. */
+    /**
+     * The size limit of a page, as a multiple of the limit for one read. A worker's page holds up to 4 MiB of keys and
+     * values, plus JSON overhead.
+     */
     static final int BODY_FACTOR = 8;
 
     /** The number of keys is divided by this for the next attempt. */

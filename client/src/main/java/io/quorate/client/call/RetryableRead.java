@@ -7,7 +7,7 @@ import io.quorate.client.protocol.ProblemBody;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A read, which changes nothing and can be sent again until it is answered. */
+/** A read, which has no side effects and can always be retried. */
 final class RetryableRead<T> implements Retryable<T> {
     private final WireRequest request;
     private final boolean forAnyReplica;
@@ -17,9 +17,9 @@ final class RetryableRead<T> implements Retryable<T> {
     private final ReadState<T> state;
 
     /**
-     * @param forAnyReplica whether any replica may answer
-     * @param reader reads the result from an answer; empty for a refusal and for what is not understood
-     * @param notServed the result of a read that was not answered
+     * @param forAnyReplica whether any replica may serve it
+     * @param reader parses a response; returns empty for an error or a malformed response
+     * @param notServed creates the result of a read that failed
      */
     RetryableRead(
             WireRequest request,
@@ -43,7 +43,9 @@ final class RetryableRead<T> implements Retryable<T> {
         this.state = new ReadState<>(notServed);
     }
 
-    /** A read that would take as long at the next worker, so that one attempt may use all the time that is left. */
+    /**
+     * Creates a read that would be just as slow on another worker, so one attempt may use all of the remaining time.
+     */
     static <T> RetryableRead<T> longRunning(
             WireRequest request, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
         return new RetryableRead<>(request, false, true, reader, notServed);

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** A write of one key, or of several together, that every attempt sends under the same name. */
+/** A single write or an atomic batch. Every attempt carries the same idempotency key or session header. */
 final class RetryableWrite<T> implements Retryable<T> {
-    private static final String EARLIER = "an earlier attempt may have been taken";
+    private static final String EARLIER = "an earlier attempt may have been accepted";
 
     private final WireRequest request;
     private final Function<WireReply.Response, WriteReply<T>> reader;
@@ -39,7 +39,7 @@ final class RetryableWrite<T> implements Retryable<T> {
         this.minBodyBytes = minBodyBytes;
     }
 
-    /** A write of one key under that name, an idempotency key or a {@link SessionHeader}. */
+    /** Creates a single write, identified by an idempotency key or a {@link SessionHeader}. */
     static RetryableWrite<WriteResult> of(WireRequest plain, String writeId) {
         WireRequest request =
                 plain.withHeader(SessionHeader.matches(writeId) ? Header.SESSION : Header.IDEMPOTENCY_KEY, writeId);
@@ -51,14 +51,14 @@ final class RetryableWrite<T> implements Retryable<T> {
                 0);
     }
 
-    /** A write that is asked for again: an attempt before this call may have been taken. */
+    /** Creates a write that an earlier call may already have applied. */
     static RetryableWrite<WriteResult> resent(WireRequest plain, String writeId) {
         RetryableWrite<WriteResult> write = of(plain, writeId);
         write.state.open(EARLIER);
         return write;
     }
 
-    /** An atomic batch that is asked for again: an attempt before this call may have been taken. */
+    /** Creates an atomic batch that an earlier call may already have applied. */
     static RetryableWrite<AtomicResult> atomicResent(
             WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
         RetryableWrite<AtomicResult> write = atomic(request, commands, idempotencyKey, clockMillis);
@@ -67,11 +67,9 @@ final class RetryableWrite<T> implements Retryable<T> {
     }
 
     /**
-     * An atomic batch.
+     * Creates an atomic batch.
      *
-     * @param commands what it has
-     * @param clockMillis the time of this machine, milliseconds since 1970
-     * @param idempotencyKey under which every attempt is sent
+     * @param clockMillis the local time, in milliseconds since 1970
      */
     static RetryableWrite<AtomicResult> atomic(
             WireRequest request, List<Command> commands, String idempotencyKey, LongSupplier clockMillis) {
@@ -98,7 +96,7 @@ final class RetryableWrite<T> implements Retryable<T> {
         } else if (reply instanceof WireReply.Lost lost) {
             state.open(lost.detail());
         } else if (reply instanceof WireReply.TooLarge tooLarge) {
-            state.open("the answer to the write has more than " + tooLarge.limitBytes() + " bytes");
+            state.open("the response to the write exceeds " + tooLarge.limitBytes() + " bytes");
         }
         return Optional.empty();
     }

@@ -5,9 +5,9 @@ import io.quorate.client.Refusal;
 import java.util.Optional;
 
 /**
- * A call, with where it goes.
+ * A call with its routing key.
  *
- * @param route the key whose workers are asked first
- * @param rejection why it need not be sent, if that is known before
+ * @param route the key whose replicas are tried first
+ * @param rejection the validation error, if the call must not be sent
  */
 public record RoutedCall<T>(Bytes route, ClientCall<T> call, Optional<Refusal> rejection) {}

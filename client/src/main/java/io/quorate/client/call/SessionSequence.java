@@ -7,13 +7,13 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session of one partition as this client uses it: which numbers were given to writes, and which of these have no
- * answer yet. Thread-safe.
+ * The client's side of a session on one partition: allocates sequence numbers, and tracks which writes are still
+ * pending. Thread-safe.
  */
 final class SessionSequence {
     /**
-     * The most numbers from the lowest unanswered one on. With each write the cluster stores all that it keeps of the session,
-     * so that another session is cheaper than a longer list.
+     * The maximum distance from the lowest pending sequence number. The cluster rewrites the session's state with every
+     * write, so another session is cheaper than a larger window.
      */
     static final int MAX_WINDOW = 64;
 
@@ -25,9 +25,9 @@ final class SessionSequence {
     private boolean retired;
 
     /**
-     * @param session as the cluster named it
-     * @param idleMillis after how long without a write it ends
-     * @param requestedNanos when it was asked for
+     * @param session the ID that the cluster assigned
+     * @param idleMillis the time without a write after which the session expires
+     * @param requestedNanos when the session was requested
      */
     SessionSequence(String session, long idleMillis, long requestedNanos) {
         this.session = session;
@@ -36,18 +36,20 @@ final class SessionSequence {
     }
 
     /**
-     * A number for one write.
+     * The sequence number of one write.
      *
-     * @param writeId what every attempt of the write is named
+     * @param writeId the session header that every attempt carries
      */
     record Slot(SessionSequence session, long sequence, long allocatedNanos, String writeId) {
-        /** Takes in what came of the write; one of unknown fate may be asked for again by its name. */
+        /**
+         * Records the result. After an unknown outcome the session is retired, so that the write can still be resolved.
+         */
         void complete(WriteResult result) {
             session.complete(this, result);
         }
     }
 
-    /** The next number; empty when another session is needed, as this one is full or may have ended. */
+    /** Allocates the next sequence number; empty if the window is full or the session may have expired. */
     synchronized Optional<Slot> next(long nowNanos) {
         if (!isUsable(nowNanos)) {
             return Optional.empty();
@@ -62,12 +64,11 @@ final class SessionSequence {
         return Optional.of(new Slot(this, sequence, nowNanos, SessionHeader.of(session, sequence, lowest)));
     }
 
-    /** Whether the session can still give numbers. */
     synchronized boolean isUsable(long nowNanos) {
         return !retired && nowNanos - usedNanos < maxIdleNanos;
     }
 
-    /** Gives no further numbers: the session has ended, or keeps a result that a caller may ask for. */
+    /** Stops allocating, because the session has expired or holds a result that a caller may still request. */
     synchronized void retire() {
         retired = true;
     }

@@ -21,20 +21,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Names the writes that the caller did not name: it numbers them in a session of their partition, so that the cluster can
- * forget what was answered. A session is opened before the first write that needs it.
+ * Makes writes idempotent when the caller gives no idempotency key. Each write gets a sequence number in a session on
+ * its partition, which lets the cluster discard outcomes that the client has received. Sessions are opened on demand.
  *
- * <p>Where there can be none, with fixed workers, a cluster of an older version, or a deadline that a session might not
- * outlive, a write is named by a random idempotency key. Blocks the calling thread; thread-safe.
+ * <p>It falls back to a random idempotency key with fixed workers, with a cluster that does not support sessions, and
+ * with a deadline that a session might not outlive. Blocks the calling thread; thread-safe.
  */
 final class SessionWrites {
-    /** A call that may take longer is not numbered: its session could end between two attempts. */
+    /** With a longer deadline, a session could expire between two attempts. */
     static final Duration MAX_DEADLINE = Duration.ofMillis(Session.IDLE_MILLIS / 2);
 
-    /** The most sessions of a partition; when another one is needed, the oldest is given up. */
+    /** The limit of sessions per partition. Beyond it, the oldest is abandoned. */
     private static final int MAX_SESSIONS = 16;
 
-    /** How often a write is numbered anew because its session had ended. */
+    /** The maximum number of sessions that one write tries, if they turn out to have expired. */
     private static final int MAX_SESSION_RETRIES = 4;
 
     private final RetryLoop retryLoop;
@@ -51,7 +51,7 @@ final class SessionWrites {
         this.enabled = settings.deadline().compareTo(MAX_DEADLINE) <= 0;
     }
 
-    /** The sessions of a partition, the oldest first, and the lock for opening another one. */
+    /** The sessions of a partition, oldest first, and the lock for opening another. */
     private static final class Partition {
         final ReentrantLock opening = new ReentrantLock();
         private final List<SessionSequence> sessions = new ArrayList<>();
@@ -71,7 +71,7 @@ final class SessionWrites {
         }
     }
 
-    /** How a write gets its name. */
+    /** How a write is identified for deduplication. */
     private sealed interface WriteId {
         record InSession(SessionSequence.Slot slot) implements WriteId {}
 
@@ -81,12 +81,12 @@ final class SessionWrites {
     }
 
     /**
-     * Writes once, however often it is sent.
+     * Applies the write at most once.
      *
-     * @param request without a name
+     * @param request has neither an idempotency key nor a session header
      */
     WriteResult write(Bytes key, WireRequest request, Deadline deadline) {
-        Refusal ended = Refusal.unreached("There was no session for the write.");
+        Refusal ended = Refusal.unreached("No session was available for the write.");
         for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
             WriteId id = allocateId(key, deadline);
             if (id instanceof WriteId.RandomKey) {

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a write that is sent again under one name: once an attempt may have been taken, "not applied" speaks of
- * the later attempts alone, and only an answer of the first one's fate ends the uncertainty.
+ * Tracks the outcome of an idempotent write across attempts. Once an attempt may have been accepted, a later rejection
+ * says nothing about it, so the outcome stays unknown until a worker returns the recorded result.
  */
 final class WriteState<T> {
     private final String idempotencyKey;
@@ -20,9 +20,9 @@ final class WriteState<T> {
     private @Nullable Refusal last;
 
     /**
-     * @param idempotencyKey under which every attempt is sent
-     * @param notApplied the result of a write that is in no log
-     * @param unknown the result, made of the name and a sentence, of one that may be
+     * @param idempotencyKey the key or session header that every attempt carries
+     * @param notApplied creates the result of a write that was definitely not applied
+     * @param unknown creates the result of a write in doubt from the key and a description
      */
     WriteState(String idempotencyKey, Function<Refusal, T> notApplied, BiFunction<String, String, T> unknown) {
         this.idempotencyKey = idempotencyKey;
@@ -30,23 +30,23 @@ final class WriteState<T> {
         this.unknown = unknown;
     }
 
-    /** No worker was reached; the reason that an earlier one gave is kept. */
+    /** No worker was reached. An earlier error is retained. */
     void onNotSent(String detail) {
         last = last == null ? Refusal.unreached(detail) : last;
     }
 
-    /** An attempt may have been taken. */
+    /** Records that an attempt may have been accepted. */
     void open(String detail) {
         open = detail;
     }
 
-    /** Takes in an answer; answers the result if no other attempt is needed. */
+    /** Handles a reply. Returns the result, or empty if another attempt is needed. */
     Optional<T> onReply(WriteReply<T> reply) {
         if (reply instanceof WriteReply.Final<T> decided) {
             return Optional.of(decided.result());
         }
         if (reply instanceof WriteReply.SessionExpired<T> forgotten) {
-            String sentence = "It will never be known whether the write was applied: " + forgotten.detail();
+            String sentence = "The outcome of the write can no longer be determined: " + forgotten.detail();
             return Optional.of(unknown.apply(idempotencyKey, sentence));
         }
         if (reply instanceof WriteReply.Rejected<T> refused) {
@@ -57,12 +57,13 @@ final class WriteState<T> {
         return Optional.empty();
     }
 
-    /** The result when there will be no other attempt. */
+    /** Returns the result when there are no more attempts. */
     T finalResult() {
         if (open != null) {
             return unknown.apply(idempotencyKey, unknown(open));
         }
-        return notApplied.apply(last == null ? Refusal.unreached("There was no time left to ask a worker.") : last);
+        return notApplied.apply(
+                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
     }
 
     private String unknown(String detail) {
@@ -74,7 +75,7 @@ final class WriteState<T> {
                 + " to find out.";
     }
 
-    /** Workers end their reasons with a full stop, and this client's own have none. */
+    /** Errors from workers end with a period, but the client's own do not. */
     private static String sentence(String detail) {
         return detail.endsWith(".") ? detail : detail + ".";
     }

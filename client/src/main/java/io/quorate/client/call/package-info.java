@@ -1,9 +1,9 @@
 /**
- * The way of a call to its result. {@link io.quorate.client.call.ClientCalls} checks what the caller wants and makes a call
- * of it; {@link io.quorate.client.call.CallRunner#call} gives it a place and a thread; {@link
- * io.quorate.client.call.RetryLoop#run} sends its request to one worker after the other until {@link
- * io.quorate.client.call.Retryable#onReply} has a result or the deadline passes. A write without a name of the caller's gets
- * one from {@link io.quorate.client.call.SessionWrites}, so that it is done once however often it is sent.
+ * Runs calls with retries. {@link io.quorate.client.call.ClientCalls} validates the arguments and builds a call, {@link
+ * io.quorate.client.call.CallRunner} gives it a permit and a thread, and {@link io.quorate.client.call.RetryLoop} sends
+ * its request to one worker after another until {@link io.quorate.client.call.Retryable#onReply} returns a result or
+ * the deadline expires. {@link io.quorate.client.call.SessionWrites} makes writes without an idempotency key safe to
+ * retry.
  */
 @NullMarked
 package io.quorate.client.call;

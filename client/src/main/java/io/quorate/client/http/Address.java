@@ -3,12 +3,12 @@ package io.quorate.client.http;
 import java.net.URI;
 import java.util.Optional;
 
-/** The address of a process: scheme, host and port, without a path. */
+/** The address of a node: scheme, host and port, without a path. */
 public record Address(URI uri) {
     private static final int MAX_CHARS = 1_024;
     private static final int MAX_PORT = 65_535;
 
-    /** Reads an http or https address; empty when the text is anything else. */
+    /** Parses an http or https address; empty if the text has any other form. */
     public static Optional<Address> parse(String text) {
         if (text.length() > MAX_CHARS) {
             return Optional.empty();
@@ -34,7 +34,6 @@ public record Address(URI uri) {
                 && uri.getRawUserInfo() == null;
     }
 
-    /** Whether it begins with {@code https}. */
     boolean isSecure() {
         return "https".equalsIgnoreCase(uri.getScheme());
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the body of an answer up to a length; empty for a longer one, which is cut off. */
+/** Collects a response body up to a size limit. A larger body is aborted, and yields empty. */
 final class BoundedBody implements BodySubscriber<Optional<Bytes>> {
     private final int maxBytes;
     private final CompletableFuture<Optional<Bytes>> body = new CompletableFuture<>();

@@ -8,36 +8,36 @@ import java.security.cert.CertificateException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Trust in the certificates of an authority that the JVM does not know. */
+/** Loads custom CA certificates, and explains TLS handshake failures. */
 public final class CaCertificates {
     private CaCertificates() {}
 
     /**
-     * TLS that trusts the certificates in that file, in PEM, and those that they signed.
+     * Returns a TLS context that trusts the CA certificates in this PEM file.
      *
-     * @throws IllegalArgumentException with one line, when the file is not there or holds none
+     * @throws IllegalArgumentException if the file cannot be read or contains no certificate
      */
     public static SSLContext trusted(Path file) {
         try {
             return UnderscoredHostTrustManager.context(PemFile.read(file).trustStore());
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
-                    "The authority's certificate " + file + " cannot be read: name a file that is there", unreadable);
+                    "The CA certificate " + file + " cannot be read; check the path", unreadable);
         } catch (CertificateException malformed) {
             throw new IllegalArgumentException(file + " " + malformed.getMessage(), malformed);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
-    /** Why TLS did not begin, in words for who has to change that. */
+    /** Returns the cause of a handshake failure, with advice where possible. */
     public static String reason(SSLHandshakeException failure) {
         String message = String.valueOf(failure.getMessage());
         if (message.contains("No subject alternative") || message.contains("No name matching")) {
-            return "its certificate is not for this host (" + message
+            return "its certificate is not valid for this host (" + message
                     + "). Add the host with 'quorate cert ... --name', or set the node's ADDRESS to a name in the"
                     + " certificate";
         }
-        return message.contains("PKIX") ? "its certificate is not from an authority that is trusted here" : message;
+        return message.contains("PKIX") ? "its certificate is not signed by a trusted CA" : message;
     }
 }

@@ -9,25 +9,24 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Whom a client trusts, and with what.
+ * The TLS and authentication settings of a client.
  *
- * @param ca whose certificates it trusts; empty for those that the JVM trusts
- * @param credentials what it shows of itself to everybody whom it asks
- * @param forceTls whether it asks everybody by TLS, whatever their address begins with
- * @param hosts the host names that its requests have resolved for its clients
+ * @param ca the trusted CAs; empty for the JVM's default
+ * @param credentials sent with every request
+ * @param forceTls whether to use TLS even for {@code http} addresses
+ * @param hosts the resolved host names that contain an underscore
  */
 public record ConnectionSecurity(
         Optional<SSLContext> ca, Optional<Credentials> credentials, boolean forceTls, UnderscoredHosts hosts) {
-    /** Goes by the addresses, and shows nothing. */
+    /** Uses each address's own scheme, and sends no credentials. */
     public static final ConnectionSecurity DEFAULT =
             new ConnectionSecurity(Optional.empty(), Optional.empty(), false, new UnderscoredHosts());
 
     /**
-     * As somebody asks for it. Credentials that are given with an {@code https} address never travel in plain, not even to
-     * an address that the cluster names.
+     * Creates the settings. A custom CA forces TLS. So do credentials together with an {@code https} address, so that
+     * they are never sent in plaintext, even to an address from the partition map.
      *
-     * @param ca if given, everybody is asked by TLS
-     * @param addresses whom the client is to ask first
+     * @param addresses the seed addresses
      */
     public static ConnectionSecurity of(
             Optional<SSLContext> ca, Optional<Credentials> credentials, Collection<Address> addresses) {
@@ -36,19 +35,22 @@ public record ConnectionSecurity(
         return new ConnectionSecurity(ca, credentials, ca.isPresent() || protectCredentials, new UnderscoredHosts());
     }
 
-    /** A client that trusts so. */
+    /** Returns an HTTP client builder with these TLS settings. */
     public HttpClient.Builder client() {
         return LazyTls.client(ca, hosts)
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER);
     }
 
-    /** An address in the form that {@link #request} needs: with the IP address in place of a name with an underscore. */
+    /**
+     * Prepares an address for {@link #request} by replacing a host name that contains an underscore with its IP
+     * address.
+     */
     public String resolve(String address) throws UnknownHostException {
         return hosts.resolve(address);
     }
 
-    /** A request to a process, which has TLS on the same port. */
+    /** Starts a request. A node serves TLS and plaintext on the same port. */
     public HttpRequest.Builder request(String address, String target) {
         String url = forceTls ? address.replaceFirst("^(?i)http:", "https:") : address;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + target));

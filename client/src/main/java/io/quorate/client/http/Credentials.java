@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
-/** Who somebody says they are, with the proof; that is in no text but the header that it is sent in. */
+/** The credentials of a client. The secret appears only in the {@code Authorization} header. */
 public final class Credentials {
     private static final Pattern VISIBLE = Pattern.compile("[!-~]+");
 
@@ -15,31 +15,31 @@ public final class Credentials {
     }
 
     /**
-     * A user's name and password.
+     * Creates credentials for Basic authentication.
      *
-     * @throws IllegalArgumentException when the name is empty or has a colon
+     * @throws IllegalArgumentException if the name is empty or contains a colon
      */
     public static Credentials of(String name, String password) {
         if (name.isEmpty() || name.contains(":")) {
-            throw new IllegalArgumentException("The name of a user is not empty and has no colon.");
+            throw new IllegalArgumentException("A user name must not be empty or contain a colon.");
         }
         byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
         return new Credentials("Basic " + Base64.getEncoder().encodeToString(pair));
     }
 
     /**
-     * A token of a user.
+     * Creates credentials for Bearer authentication.
      *
-     * @throws IllegalArgumentException when it is empty, or has other signs than the visible ones of ASCII
+     * @throws IllegalArgumentException unless the token consists of visible ASCII characters
      */
     public static Credentials token(String token) {
         if (!VISIBLE.matcher(token).matches()) {
-            throw new IllegalArgumentException("A token is not empty, and has neither spaces nor accents.");
+            throw new IllegalArgumentException("A token must consist of one or more visible ASCII characters.");
         }
         return new Credentials("Bearer " + token);
     }
 
-    /** The value of the header {@code Authorization}. */
+    /** Returns the value of the {@code Authorization} header. */
     String header() {
         return header;
     }

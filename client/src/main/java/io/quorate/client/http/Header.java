@@ -1,6 +1,6 @@
 package io.quorate.client.http;
 
-/** The names of the HTTP headers in requests and answers. */
+/** The names of HTTP headers. */
 public final class Header {
     public static final String ACCEPT = "Accept";
     public static final String CONTENT_TYPE = "Content-Type";
@@ -9,40 +9,40 @@ public final class Header {
     public static final String IF_NONE_MATCH = "If-None-Match";
     public static final String RETRY_AFTER = "Retry-After";
 
-    /** Names a write, so that it may be repeated. */
+    /** Makes a write safe to retry. */
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-    /** Names a write by its number in a session. */
+    /** Identifies a write by its sequence number in a session. */
     public static final String SESSION = "Quorate-Session";
 
-    /** The worker whose replica answered a read. */
+    /** The worker whose replica served a read. */
     public static final String SERVED_BY = "Quorate-Served-By";
 
     /** The role of that replica. */
     public static final String ROLE = "Quorate-Role";
 
-    /** The consistency that the answer to a read has. */
+    /** The consistency with which a read was served. */
     public static final String CONSISTENCY = "Quorate-Consistency";
 
-    /** The last entry applied to the replica that answered. */
+    /** The last entry that the serving replica had applied. */
     public static final String APPLIED = "Quorate-Applied";
 
-    /** How long before the read, at most, any write that it lacks was acknowledged. */
+    /** The upper limit on the staleness of a read. */
     public static final String STALENESS = "Quorate-Staleness";
 
-    /** The type of a value that is stored as bytes. */
+    /** The content type of a raw value. */
     public static final String STORED_TYPE = "Quorate-Content-Type";
 
-    /** What became of a write. */
+    /** The outcome of a write. */
     static final String OUTCOME = "Quorate-Outcome";
 
-    /** Whether a deleted key was there. */
+    /** Whether a deleted key existed. */
     public static final String EXISTED = "Quorate-Existed";
 
-    /** The revision of what was read or written. */
+    /** The revision that was read or written. */
     static final String REVISION = "Quorate-Revision";
 
-    /** How long a key still lives. */
+    /** The remaining TTL of a key. */
     public static final String TTL = "Quorate-TTL";
 
     private Header() {}

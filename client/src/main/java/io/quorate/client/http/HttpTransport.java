@@ -24,9 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** HTTP/1.1 over pooled connections, one for each request that is under way; redirects are not followed. */
+/** HTTP/1.1 over pooled connections, one per request in flight. Redirects are not followed. */
 public final class HttpTransport implements Transport, StreamTransport {
-    /** For a longer body the worker is asked first: if it refused while the body was being sent, its answer could be lost. */
+    /**
+     * Larger bodies use {@code Expect: 100-continue}, because a rejection that arrives during the upload can be lost.
+     */
     private static final int EXPECT_CONTINUE_BYTES = 64 << 10;
 
     private static final int OK = 200;
@@ -36,7 +38,7 @@ public final class HttpTransport implements Transport, StreamTransport {
     private final Set<Exchange<?>> inFlight = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** @param executor where the answers are read */
+    /** @param executor reads the responses */
     public HttpTransport(Duration connectTimeout, Executor executor, ConnectionSecurity security) {
         this.security = security;
         this.http = security.client()
@@ -45,7 +47,7 @@ public final class HttpTransport implements Transport, StreamTransport {
                 .build();
     }
 
-    /** A request under way, until its answer is taken or given up; closing the transport ends it. */
+    /** A request in flight. Closing the transport cancels it. */
     private final class Exchange<T> implements AutoCloseable {
         private final CompletableFuture<HttpResponse<T>> response;
 
@@ -61,7 +63,7 @@ public final class HttpTransport implements Transport, StreamTransport {
             return response.get(timeoutMillis, TimeUnit.MILLISECONDS);
         }
 
-        /** The answer, if it arrived while the exchange was being closed. */
+        /** Returns the response if it arrived while the exchange was being closed. */
         Optional<HttpResponse<T>> late() {
             return response.isCompletedExceptionally() ? Optional.empty() : Optional.of(response.join());
         }
@@ -85,7 +87,7 @@ public final class HttpTransport implements Transport, StreamTransport {
         }
     }
 
-    /** The body of an answer: one that goes on, or else a whole one. */
+    /** A response body: streamed for status 200, and complete otherwise. */
     private record Body(Optional<StreamedBody> streamed, Optional<Bytes> complete) {}
 
     @Override
@@ -123,7 +125,7 @@ public final class HttpTransport implements Transport, StreamTransport {
                         new BoundedBody(maxBodyBytes), complete -> new Body(Optional.empty(), complete));
     }
 
-    /** Frees the connection of an answer that arrived when nobody waited for it any more. */
+    /** Frees the connection of a response that arrived after the caller stopped waiting. */
     private static void discardLateResponse(Exchange<Body> exchange) {
         exchange.late().flatMap(response -> response.body().streamed()).ifPresent(StreamedBody::close);
     }
@@ -149,7 +151,7 @@ public final class HttpTransport implements Transport, StreamTransport {
 
     private WireReply failure(Address address, long timeoutMillis, Exception failed) {
         if (failed instanceof TimeoutException) {
-            return new WireReply.Lost(address + " did not answer within " + timeoutMillis + " ms");
+            return new WireReply.Lost(address + " did not respond within " + timeoutMillis + " ms");
         }
         if (failed instanceof UnknownHostException) {
             return new WireReply.NotSent(address + ": the host name cannot be resolved");
@@ -163,7 +165,7 @@ public final class HttpTransport implements Transport, StreamTransport {
         if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
             return new WireReply.NotSent(detail);
         }
-        return new WireReply.Lost(closed ? "the client was closed before " + address + " answered" : detail);
+        return new WireReply.Lost(closed ? "the client was closed before " + address + " responded" : detail);
     }
 
     @Override

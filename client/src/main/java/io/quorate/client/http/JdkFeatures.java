@@ -5,13 +5,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 
-/** Features of JDK 21 that the client uses when they are there, as it also runs on 17. */
+/** Uses JDK 21 features where they are available, since the client also runs on JDK 17. */
 public final class JdkFeatures {
     private static final String THREAD_NAME = "quorate-client-";
 
     private JdkFeatures() {}
 
-    /** Runs each task on a thread that may block: a virtual one, or a pooled one before JDK 21. */
+    /** Returns an executor for blocking tasks: virtual threads, or a cached pool before JDK 21. */
     public static Executor threads() {
         try {
             Object virtual = Thread.class.getMethod("ofVirtual").invoke(null);

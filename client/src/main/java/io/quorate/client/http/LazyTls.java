@@ -17,8 +17,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * The TLS of a client. The JVM's own is set up at the first {@code https} address: {@link HttpClient} would do that when it
- * is made, in a third of the time that a short program takes.
+ * Defers the initialization of the JVM's default TLS context until the first {@code https} request. {@link HttpClient}
+ * would initialize it eagerly, which takes a third of a short program's run time.
  */
 final class LazyTls extends SSLContextSpi {
     private final Optional<SSLContext> ca;
@@ -39,7 +39,7 @@ final class LazyTls extends SSLContextSpi {
         try {
             return ca.isPresent() ? ca.get() : SSLContext.getDefault();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
@@ -51,7 +51,7 @@ final class LazyTls extends SSLContextSpi {
                     name.equals(host) || ca.isPresent() ? context() : UnderscoredHostTrustManager.context(null);
             return context.createSSLEngine(name, port);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
@@ -83,6 +83,6 @@ final class LazyTls extends SSLContextSpi {
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)
             throws KeyManagementException {
-        throw new KeyManagementException("the JVM's own TLS is set up already");
+        throw new KeyManagementException("the default TLS context is already initialized");
     }
 }

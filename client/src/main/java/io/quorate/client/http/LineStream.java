@@ -2,28 +2,28 @@ package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
 
-/** An answer that arrives line by line; used by one thread, {@link #close} by any. */
+/** A response that is read line by line. One thread reads it; any thread may call {@link #close}. */
 public interface LineStream extends AutoCloseable {
-    /** What reading a line came to. */
+    /** The result of reading a line. */
     sealed interface Line {
-        /** A line without its end. */
+        /** A line without its terminator. */
         record Complete(Bytes bytes) implements Line {}
 
-        /** A line that has more bytes than are taken; nothing can be read after it. */
+        /** A line that exceeds the limit. Nothing can be read after it. */
         record TooLong(int limitBytes) implements Line {}
 
-        /** There is no further whole line. */
+        /** The stream ended before another complete line. */
         record Ended(String detail) implements Line {}
     }
 
     /**
-     * The next line.
+     * Blocks until the next line arrives.
      *
-     * @param silenceMillis without a byte for so long the stream has ended
+     * @param silenceMillis the idle timeout, after which the stream counts as ended
      */
     Line next(long silenceMillis) throws InterruptedException;
 
-    /** Closes the connection; a thread that waits for a line is told that there is none. */
+    /** Closes the connection. A blocked reader receives {@link Line.Ended}. */
     @Override
     void close();
 }

@@ -1,22 +1,20 @@
 package io.quorate.client.http;
 
-/** Asks one process for an answer that arrives line by line; thread-safe. */
+/** Opens streaming responses. Thread-safe. */
 public interface StreamTransport {
-    /** What opening a stream came to. */
     sealed interface OpenResult {
-        /** The answer arrives line by line until it is closed. */
+        /** The stream is open. */
         record Lines(LineStream lines) implements OpenResult {}
 
-        /** There is a whole answer instead, or none. */
+        /** The server sent an error response, or none. */
         record Failed(WireReply reply) implements OpenResult {}
     }
 
     /**
-     * Sends a request and waits for the head of the answer.
+     * Sends a request and waits for the response headers.
      *
-     * @param timeoutMillis how long that may take, at least 1
-     * @param maxBodyBytes the longest body of an answer with another status than 200
-     * @param maxLineBytes the longest line
+     * @param timeoutMillis at least 1
+     * @param maxBodyBytes the size limit of a response with a status other than 200
      */
     OpenResult open(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes, int maxLineBytes)
             throws InterruptedException;

@@ -12,21 +12,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the body of an answer over piece by piece, and reads no further while {@link #MAX_CHUNKS_AHEAD} are not taken. */
+/**
+ * Passes a response body to a reader in chunks. It stops reading from the connection while {@link #MAX_CHUNKS_AHEAD}
+ * chunks are queued.
+ */
 final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable {
-    /** Pieces that are read before they are wanted; each is what one read of the connection gave, some 16 KiB. */
+    /** The read-ahead limit. A chunk is the result of one socket read, about 16 KiB. */
     static final int MAX_CHUNKS_AHEAD = 8;
 
-    /** What reading the body gives next. */
     sealed interface Chunk {
-        /** Bytes, as one read of the connection gave them. */
         record Data(List<ByteBuffer> buffers) implements Chunk {}
 
-        /** The end of the body, after which nothing follows. */
+        /** The end of the body. */
         record End(String detail) implements Chunk {}
     }
 
-    /** As many pieces as were asked for, and at most two ends. */
+    /** Has room for the requested chunks and two end markers. */
     private final BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>(MAX_CHUNKS_AHEAD + 2);
 
     private @Nullable Subscription subscription;
@@ -59,14 +60,14 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
 
     @Override
     public void onComplete() {
-        ended("the answer ended");
+        ended("the response ended");
     }
 
     private void ended(String detail) {
         chunks.add(new Chunk.End(detail));
     }
 
-    /** The next piece, empty when none came in time; nothing follows an end. */
+    /** Returns the next chunk, or empty after the timeout. */
     Optional<Chunk> next(long timeoutMillis) throws InterruptedException {
         Chunk chunk = chunks.poll(timeoutMillis, TimeUnit.MILLISECONDS);
         if (chunk instanceof Chunk.Data) {
@@ -81,7 +82,7 @@ final class StreamedBody implements BodySubscriber<StreamedBody>, AutoCloseable 
         }
     }
 
-    /** Gives the connection up. */
+    /** Closes the connection. */
     @Override
     public synchronized void close() {
         if (!closed) {

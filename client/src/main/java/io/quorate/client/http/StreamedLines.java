@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Splits a body into lines as its bytes arrive; what follows the last line end is not a line. */
+/** Splits a body into lines as its bytes arrive. Bytes after the last newline are discarded. */
 final class StreamedLines implements LineStream {
     private final StreamedBody body;
     private final int maxLineBytes;
@@ -32,7 +32,7 @@ final class StreamedLines implements LineStream {
             }
             Optional<Chunk> chunk = body.next(silenceMillis);
             if (chunk.isEmpty()) {
-                return new Line.Ended("nothing came for " + silenceMillis + " ms");
+                return new Line.Ended("no data was received for " + silenceMillis + " ms");
             }
             if (chunk.get() instanceof Chunk.End end) {
                 return new Line.Ended(end.detail());
@@ -41,7 +41,7 @@ final class StreamedLines implements LineStream {
         }
     }
 
-    /** The line that ends in the buffer; empty when none does and all of it was taken. */
+    /** Returns the line that ends in this buffer, or consumes the whole buffer and returns empty. */
     private Optional<Line> readLine(ByteBuffer buffer) {
         int length = toLineEnd(buffer);
         boolean isComplete = length < buffer.remaining();

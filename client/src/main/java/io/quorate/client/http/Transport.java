@@ -1,19 +1,19 @@
 package io.quorate.client.http;
 
-/** Sends one request to one process and waits for what comes of it; thread-safe. */
+/** Sends one request to one node, and waits for the reply. Thread-safe. */
 public interface Transport extends AutoCloseable {
     /**
      * Sends a request.
      *
-     * @param timeoutMillis how long the whole exchange may take, at least 1
-     * @param maxBodyBytes the longest body of an answer that is taken
-     * @return {@link WireReply.NotSent} only when the request surely reached nobody
-     * @throws InterruptedException when the thread is interrupted; the request may have been received then
+     * @param timeoutMillis the timeout of the whole exchange, at least 1
+     * @param maxBodyBytes the size limit of the response body
+     * @return {@link WireReply.NotSent} only if the request definitely did not reach the server
+     * @throws InterruptedException if the thread is interrupted; the request may have been received
      */
     WireReply send(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes)
             throws InterruptedException;
 
-    /** Closes all connections; what is under way comes to {@link WireReply.Lost}. */
+    /** Closes all connections. Requests in flight return {@link WireReply.Lost}. */
     @Override
     void close();
 }

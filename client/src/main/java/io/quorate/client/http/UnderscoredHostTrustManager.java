@@ -28,7 +28,7 @@ final class UnderscoredHostTrustManager extends X509ExtendedTrustManager {
         this.standard = standard;
     }
 
-    /** TLS that trusts the CAs in the key store, or those of the JVM if there is none. */
+    /** Returns a TLS context that trusts the CAs in the key store, or the JVM's default CAs if it is null. */
     static SSLContext context(@Nullable KeyStore cas) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(cas);

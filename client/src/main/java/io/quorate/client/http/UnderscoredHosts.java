@@ -11,27 +11,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reaches hosts with an underscore in their name, as Compose and Swarm generate them. Thread-safe.
+ * Supports host names with an underscore, which Docker Compose and Swarm generate. Thread-safe.
  *
- * <p>The JDK's HTTP client refuses such a name, so it is given the IP address. This class remembers the name behind the
- * address, so that {@link LazyTls} has the certificate checked against the name, which {@link UnderscoredHostTrustManager} does.
+ * <p>The JDK's HTTP client rejects such names, so it is given the IP address instead. This class records the original
+ * name, so that {@link LazyTls} and {@link UnderscoredHostTrustManager} can verify the certificate against it.
  */
 public final class UnderscoredHosts {
     private static final Pattern URL = Pattern.compile("^(\\w+://)(?=[A-Za-z0-9.-]*_)([\\w.-]+)(?=[:/]|$)");
     private static final int MAX_NAMES = 4_096;
     private static final int TLS_PORT = 443;
 
-    /** By the address that it was last resolved to, least recently used first. */
+    /** Host names by resolved address, least recently used first. */
     private final Map<InetSocketAddress, String> names = new LinkedHashMap<>();
 
     UnderscoredHosts() {}
 
-    /** The URL with another host in place of one that has an underscore; any other URL as it is. */
+    /** Replaces the host of the URL if it contains an underscore. */
     static URI withHost(String url, String host) {
         return URI.create(URL.matcher(url).replaceFirst("$1" + host));
     }
 
-    /** The URL in a form that the JDK's client accepts. The JVM caches the lookup of the name. */
+    /** Returns the URL in a form that the JDK's client accepts. The JVM caches the DNS lookup. */
     String resolve(String url) throws UnknownHostException {
         Matcher underscored = URL.matcher(url);
         if (!underscored.find()) {
@@ -55,7 +55,7 @@ public final class UnderscoredHosts {
         }
     }
 
-    /** The name that was resolved to this host and port; the host itself if there is none. */
+    /** Returns the name that resolved to this host and port, or the host itself if there is none. */
     synchronized String nameOf(String host, int port) {
         return names.getOrDefault(InetSocketAddress.createUnresolved(host, port), host);
     }

@@ -4,16 +4,16 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import java.util.Optional;
 
-/** What came of one request to one process. */
+/** The result of one request to one node. */
 public sealed interface WireReply {
-    /** A whole answer arrived. */
+    /** A complete response, with any status. */
     record Response(int status, Headers headers, Bytes body) implements WireReply {
         /** Whether the status is 2xx. */
         public boolean isSuccess() {
             return status >= 200 && status < 300;
         }
 
-        /** The revision that the answer carries: that of its own header, else that of its tag. */
+        /** Returns the revision from the {@code Quorate-Revision} header, or else from the ETag. */
         public Optional<Revision> revision() {
             return headers.first(Header.REVISION)
                     .flatMap(Revision::parse)
@@ -26,18 +26,17 @@ public sealed interface WireReply {
         }
     }
 
-    /** The headers of an answer. */
     interface Headers {
-        /** The first value of the header, whatever the case of its name. */
+        /** Returns the first value of a header. The name is case-insensitive. */
         Optional<String> first(String name);
     }
 
-    /** The request was surely not sent, because nobody was reached. */
+    /** No connection was established, so the request was definitely not sent. */
     record NotSent(String detail) implements WireReply {}
 
-    /** The request may have arrived, but no answer came. */
+    /** The request may have been received, but no response arrived. */
     record Lost(String detail) implements WireReply {}
 
-    /** The answer is longer than the client takes. */
+    /** The response exceeds the client's limit. */
     record TooLarge(int limitBytes) implements WireReply {}
 }

@@ -1,8 +1,8 @@
 /**
- * One request to one process, and what came of it. {@link io.quorate.client.http.Transport#send} waits for a whole answer,
- * {@link io.quorate.client.http.StreamTransport#open} for the head of one that goes on line by line; {@link
- * io.quorate.client.http.HttpTransport} does both with the HTTP client of the JDK. Nothing is tried again here: a {@link
- * io.quorate.client.http.WireReply} tells whether the request was answered, was surely not sent, or may have arrived.
+ * The HTTP transport. {@link io.quorate.client.http.Transport} waits for a complete response, and {@link
+ * io.quorate.client.http.StreamTransport} opens a streaming one; {@link io.quorate.client.http.HttpTransport}
+ * implements both with the JDK's HTTP client. Nothing is retried here: a {@link io.quorate.client.http.WireReply}
+ * states whether the request got a response, was definitely not sent, or may have been received.
  */
 @NullMarked
 package io.quorate.client.http;

@@ -10,13 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads one JSON text as RFC 8259 has it: nothing before or after but white space, no name twice in an object, no lone
- * surrogate, at most {@link #MAX_DEPTH} objects and arrays within each other.
+ * A strict RFC 8259 parser. It rejects trailing content, duplicate member names, lone surrogates, and nesting deeper
+ * than {@link #MAX_DEPTH}.
  *
- * <p>Whoever hands the bytes over has bounded their number; what is read is a small multiple of that.
+ * <p>The caller limits the input size; the parsed value needs a small multiple of that.
  */
 public final class JsonReader {
-    /** How deep objects and arrays may be nested. */
     static final int MAX_DEPTH = 32;
 
     private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d*+)(?:\\.\\d++)?(?:[eE][+-]?\\d++)?");
@@ -29,7 +28,7 @@ public final class JsonReader {
         this.text = text;
     }
 
-    /** The value, or empty when the bytes are no JSON text. */
+    /** Returns the value, or empty if the bytes are not valid JSON. */
     public static Optional<Json> read(Bytes bytes) {
         return bytes.asUtf8().flatMap(text -> {
             try {
@@ -40,12 +39,12 @@ public final class JsonReader {
         });
     }
 
-    /** Says that the text is not JSON; never leaves this class. */
+    /** Signals a syntax error within this class. */
     private static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         MalformedException() {
-            super("no JSON", null, false, false);
+            super("invalid JSON", null, false, false);
         }
     }
 

@@ -7,9 +7,9 @@ import io.quorate.api.ValueForm;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The members of an object from a worker, read on the understanding that they are there. */
+/** Reads the members of an object that must be present. */
 public record RequiredMembers(Json json) {
-    /** Says that the object lacks a member that it has to have; each reader catches it. */
+    /** A required member is missing or malformed. */
     public static final class MissingException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ public record RequiredMembers(Json json) {
         return Revision.parse(text("revision")).orElseThrow(MissingException::new);
     }
 
-    /** The value, if there is one; one that was stored as bytes has a type. */
+    /** Returns the value, if present. A raw value has a content type. */
     public Optional<Value> value() throws MissingException {
         return bytes("value")
                 .map(bytes -> json.text("contentType")
@@ -42,7 +42,7 @@ public record RequiredMembers(Json json) {
                         .orElseGet(() -> new Value(bytes, "", ValueForm.JSON)));
     }
 
-    /** The bytes of the member, which is text or, under another name, Base64. */
+    /** Returns the bytes of {@code name}, or the decoded bytes of {@code <name>Base64}. */
     private Optional<Bytes> bytes(String name) throws MissingException {
         Optional<String> text = json.text(name);
         if (text.isPresent()) {

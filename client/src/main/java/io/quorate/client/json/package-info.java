@@ -1,8 +1,7 @@
 /**
- * JSON as it comes from a worker and goes to one, without a library: the client brings none along. {@link
- * io.quorate.client.json.JsonReader#read} makes a {@link io.quorate.client.json.Json} of bytes, whose methods answer empty
- * for a member that is missing or of another type; {@link io.quorate.client.json.RequiredMembers} throws instead, for
- * objects that are worth nothing without it.
+ * A minimal JSON parser, so that the client has no dependencies. {@link io.quorate.client.json.JsonReader} produces a
+ * {@link io.quorate.client.json.Json}, whose accessors return empty for a missing member; {@link
+ * io.quorate.client.json.RequiredMembers} throws instead.
  */
 @NullMarked
 package io.quorate.client.json;

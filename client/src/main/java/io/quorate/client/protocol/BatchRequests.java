@@ -15,20 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Writes batches as HTTP requests; throws for arguments that have no form in HTTP. */
+/** Encodes batches as HTTP requests. Throws for arguments that the HTTP API cannot express. */
 public final class BatchRequests {
-    /** The longest body that is sent: a worker takes at most 6 MiB and 1 KiB. */
+    /** The size limit of a request body. A worker accepts at most 6 MiB plus 1 KiB. */
     public static final int MAX_BODY_BYTES = 8 << 20;
 
-    /** The longest answer that is taken: a worker's has 4 MiB of values, as JSON, and 128 keys. */
+    /** The size limit of a response. A worker returns up to 4 MiB of values and 128 keys, plus JSON overhead. */
     public static final int MAX_RESPONSE_BYTES = 32 << 20;
 
-    /** A tag that no key has, for a condition that lists no revisions and so never holds. */
+    /** An entity tag that matches no key, for a condition with an empty list of revisions. */
     private static final String NO_TAG = "\"\"";
 
     private BatchRequests() {}
 
-    /** Whether the keys and values alone are longer than a body may be. */
+    /** Whether the keys and values alone exceed the size limit of a request body. */
     public static boolean exceedsBodyLimit(List<BatchItem> items) {
         return items.stream().mapToLong(BatchRequests::bytes).sum() > MAX_BODY_BYTES;
     }
@@ -41,11 +41,9 @@ public final class BatchRequests {
     }
 
     /**
-     * The request of a batch.
+     * Encodes a batch.
      *
-     * @param atomic whether it is done as a whole or not at all
-     * @param idempotencyKey the name of the batch
-     * @throws IllegalArgumentException for what cannot be asked over HTTP
+     * @throws IllegalArgumentException for an item that the HTTP API cannot express
      */
     public static WireRequest batch(List<BatchItem> items, boolean atomic, String idempotencyKey) {
         String body = items.stream()
@@ -94,7 +92,7 @@ public final class BatchRequests {
         }
     }
 
-    /** Adds the bytes as text or, if they are none, as Base64 under another name. */
+    /** Appends the bytes as a string, or as {@code <name>Base64} if they are not UTF-8. */
     private static void append(StringBuilder json, String name, Bytes bytes) {
         bytes.asUtf8()
                 .ifPresentOrElse(

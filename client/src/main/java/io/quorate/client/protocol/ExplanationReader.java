@@ -6,13 +6,13 @@ import io.quorate.api.Revision;
 import io.quorate.client.json.Json;
 import java.util.Optional;
 
-/** Reads from an answer how the write went. */
+/** Parses the timeline of a write from a response. */
 final class ExplanationReader {
     private static final String MEMBER = "explanation";
 
     private ExplanationReader() {}
 
-    /** The explanation in the answer; empty when there is none that can be read. */
+    /** Returns the explanation, or empty if it is missing or malformed. */
     static Optional<Explanation> read(Json response) {
         return response.member(MEMBER)
                 .filter(json ->

@@ -24,17 +24,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Writes calls as HTTP requests; throws for arguments that have no form in HTTP. */
+/** Encodes calls as HTTP requests. Throws for arguments that the HTTP API cannot express. */
 public final class KeyRequests {
-    /** The media type of bodies that are JSON. */
     static final String JSON = "application/json";
 
     private static final String KV = "/kv/";
 
-    /** The media type of a stream of JSON objects, one on each line. */
     private static final String LINES = "application/x-ndjson";
 
-    /** A weak tag, which never matches, for a condition that lists no revisions and so never holds. */
+    /** A weak entity tag, which never matches, for a condition with an empty list of revisions. */
     private static final String NO_TAG = "W/\"0-0\"";
 
     private KeyRequests() {}
@@ -54,11 +52,7 @@ public final class KeyRequests {
                 Optional.empty());
     }
 
-    /**
-     * The request of a page of a listing.
-     *
-     * @param keys how many there may be on it
-     */
+    /** Encodes the request for a page of at most {@code keys} keys. */
     public static WireRequest page(ListOptions options, int keys) {
         String begin = options.from()
                 .map(cursor -> "&cursor=" + UriEncoding.encode(Bytes.utf8(cursor)))
@@ -67,12 +61,11 @@ public final class KeyRequests {
                 + options.values() + begin);
     }
 
-    /** The request that counts keys. */
     public static WireRequest count(Bytes prefix) {
         return WireRequest.get("/kv?prefix=" + UriEncoding.encode(prefix) + "&count=true");
     }
 
-    /** The request that begins a watch, or goes on with it from a position. */
+    /** Encodes the request that starts a watch, or resumes it from a position. */
     public static WireRequest watch(Bytes prefix, Optional<String> from, boolean values) {
         String begin = from.map(position -> "&from=" + UriEncoding.encode(Bytes.utf8(position)))
                 .orElse("");
@@ -84,9 +77,9 @@ public final class KeyRequests {
     }
 
     /**
-     * The request of a write, without a name.
+     * Encodes a write, without an idempotency key.
      *
-     * @throws IllegalArgumentException for what cannot be asked over HTTP
+     * @throws IllegalArgumentException for a command that the HTTP API cannot express
      */
     public static WireRequest write(Command command) {
         String path = KV + UriEncoding.encode(command.key());
@@ -108,12 +101,12 @@ public final class KeyRequests {
         if (command instanceof Command.Retime retime) {
             return new WireRequest("PATCH", path + "?ttl=" + ttl(retime.lifetime()), headers, Optional.empty());
         }
-        // A Get: op() refuses every other command, with its reason.
+        // This is a Get, since op() throws for every other command.
         throw new IllegalArgumentException(
-                "a " + new BatchItem.Write(command).op() + " is a command of atomic batches");
+                "a " + new BatchItem.Write(command).op() + " command is allowed only in an atomic batch");
     }
 
-    /** The request of a write with the given options, except for its name. */
+    /** Encodes a write with all of its options except the idempotency key. */
     public static WireRequest write(Command command, WriteOptions options) {
         WireRequest request = write(command);
         request = request.withAcks(options.acks());
@@ -132,24 +125,23 @@ public final class KeyRequests {
         return new WireRequest("PUT", path + query, headers, Optional.of(value.bytes()));
     }
 
-    /** The text of a value of form JSON. */
     static String text(Value value) {
         return value.bytes()
                 .asUtf8()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "a value of form JSON has to be UTF-8; give other bytes with Value.raw"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("a JSON value must be UTF-8; use Value.raw for other bytes"));
     }
 
-    /** The content type in the form that the cluster keeps. */
+    /** Normalizes a content type in the same way as the cluster. */
     static String storable(String contentType) {
         if (!Value.isStorableType(contentType)) {
-            throw new IllegalArgumentException(
-                    "a content type has at most " + Limits.MAX_CONTENT_TYPE_BYTES + " characters of printable ASCII");
+            throw new IllegalArgumentException("a content type must have at most " + Limits.MAX_CONTENT_TYPE_BYTES
+                    + " printable ASCII characters");
         }
         return contentType.isBlank() ? Value.OCTET_STREAM : contentType.strip();
     }
 
-    /** The lifetime as a parameter or a member says it. */
+    /** Formats the value of a {@code ttl} parameter or member. */
     static String ttl(Lifetime lifetime) {
         if (lifetime instanceof Lifetime.For limited) {
             return limited.millis() + "ms";
@@ -159,14 +151,14 @@ public final class KeyRequests {
         }
         throw new IllegalArgumentException(
                 lifetime instanceof Lifetime.Keep
-                        ? "HTTP has no way to keep a lifetime: give a new one"
-                        : "over HTTP a lifetime is a duration, not a moment");
+                        ? "the HTTP API cannot retain the current TTL; specify a new one"
+                        : "this call requires a TTL, not an absolute expiry time");
     }
 
     /**
-     * Hands over the tags that the key has to have, or must not have; none for a condition that always holds.
+     * Passes the entity tags of a condition to the matching consumer. An unconditional write calls neither.
      *
-     * @param noTag a tag that no key has, for a condition that lists no revisions
+     * @param noTag a tag that matches no key, for a condition with an empty list of revisions
      */
     static void addCondition(
             Condition condition, String noTag, Consumer<String> ifMatch, Consumer<String> ifNoneMatch) {
@@ -182,7 +174,6 @@ public final class KeyRequests {
         }
     }
 
-    /** The revisions as a list of entity tags. */
     private static String tags(List<Revision> revisions) {
         return revisions.stream()
                 .map(revision -> '"' + revision.toString() + '"')

@@ -8,10 +8,9 @@ import io.quorate.client.json.JsonReader;
 import java.util.Optional;
 
 /**
- * The problem that the body of a refusing answer describes.
+ * The problem details in the body of an error response.
  *
- * @param refusal why
- * @param outcome what became of the request: {@code applied}, {@code not_applied} or {@code unknown}
+ * @param outcome {@code applied}, {@code not_applied} or {@code unknown}
  */
 public record ProblemBody(Refusal refusal, String outcome) {
     public static final String NOT_APPLIED = "not_applied";
@@ -19,19 +18,19 @@ public record ProblemBody(Refusal refusal, String outcome) {
     private static final String TYPE_PREFIX = "urn:quorate:problem:";
 
     /**
-     * Reads the answer's problem. An answer without one does not come from Quorate: a status below 500 says that
-     * the request was refused, any other leaves its fate open.
+     * Parses an error response. A response without problem details comes from something other than Quorate, such as a
+     * proxy: a status below 500 counts as a rejection, and any other as an unknown outcome.
      */
     public static ProblemBody of(WireReply.Response response) {
         return JsonReader.read(response.body()).flatMap(ProblemBody::of).orElseGet(() -> {
-            String detail = "The answer has status " + response.status() + " and does not come from Quorate.";
+            String detail = "The response has HTTP status " + response.status() + " and does not come from Quorate.";
             return response.status() < 500
                     ? new ProblemBody(Refusal.of(Problem.BAD_REQUEST, detail), NOT_APPLIED)
                     : new ProblemBody(new Refusal(Problem.INTERNAL.type(), true, detail), UNKNOWN);
         });
     }
 
-    /** The problem that the object is, if it is one of Quorate's. */
+    /** Returns the problem, or empty if the object is not a Quorate problem. */
     public static Optional<ProblemBody> of(Json json) {
         return json.text("type")
                 .filter(type -> type.startsWith(TYPE_PREFIX))

@@ -28,17 +28,18 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the answers to reads, listings and counts; empty for a refusal and for what is not understood. */
+/**
+ * Parses the responses to reads, listings and counts. The methods return empty for an error or a malformed response.
+ */
 public final class ReadReplies {
     private static final int OK = 200;
     private static final Pattern MILLIS = Pattern.compile("(\\d{1,18})ms");
 
-    /** The answer to a batch does not say who read an item; each read is linearizable. */
+    /** A batch response does not identify the serving replica. Its reads are always linearizable. */
     private static final Served BY_BATCH = new Served("", "", Consistency.LINEARIZABLE, Revision.NONE);
 
     private ReadReplies() {}
 
-    /** Reads the answer to a read of a key. */
     public static Optional<ReadResult> single(WireReply.Response response) {
         if (response.status() == OK) {
             return response.revision().map(revision -> found(response, revision));
@@ -95,9 +96,9 @@ public final class ReadReplies {
     }
 
     /**
-     * Reads the item of a read from the answer to a batch.
+     * Parses the result of a read in a batch.
      *
-     * @param nowMillis the time of this machine, milliseconds since 1970
+     * @param nowMillis the local time, in milliseconds since 1970
      */
     public static Optional<ReadResult> item(Json item, long nowMillis) {
         Optional<ProblemBody> problem = ProblemBody.of(item);
@@ -109,7 +110,7 @@ public final class ReadReplies {
         return found(item, nowMillis).map(found -> found);
     }
 
-    /** Reads an item that has a value. */
+    /** Parses an item that has a value. */
     static Optional<ReadResult.Found> found(Json item, long nowMillis) {
         try {
             RequiredMembers members = new RequiredMembers(item);
@@ -128,9 +129,10 @@ public final class ReadReplies {
     }
 
     /**
-     * Reads a page of a listing.
+     * Parses a page of a listing.
      *
-     * @param begin the cursor of the request; an empty page that repeats it is rejected, as it would be fetched for ever
+     * @param begin the cursor of the request; an empty page that repeats it is rejected, because it would cause an
+     *     endless loop
      */
     public static Optional<PageResult> page(WireReply.Response response, Optional<String> begin) {
         return body(response)
@@ -158,7 +160,6 @@ public final class ReadReplies {
         }
     }
 
-    /** Reads how many keys there are. */
     public static Optional<CountResult> count(WireReply.Response response) {
         return body(response).flatMap(body -> {
             OptionalLong count = body.number("count");

@@ -3,17 +3,15 @@ package io.quorate.client.protocol;
 import io.quorate.client.Refusal;
 import io.quorate.client.WatchEvent;
 
-/** What one line of a watch says. */
+/** One parsed line of a watch. */
 public sealed interface WatchLine {
-    /** An event for the caller. */
     record Event(WatchEvent event) implements WatchLine {}
 
-    /** The worker ends the watch, and says why. */
+    /** The worker is ending the watch. */
     record Problem(Refusal why) implements WatchLine {}
 
-    /** A line that only a later version knows. */
+    /** An event type from a later release. */
     record Other() implements WatchLine {}
 
-    /** A line that no worker writes. */
     record Malformed() implements WatchLine {}
 }

@@ -9,7 +9,7 @@ import io.quorate.client.json.JsonReader;
 import io.quorate.client.json.RequiredMembers;
 import io.quorate.client.json.RequiredMembers.MissingException;
 
-/** Reads the lines that a worker writes for a watch. */
+/** Parses the lines of a watch. */
 public final class WatchLineReader {
     private final Json json;
     private final RequiredMembers members;
@@ -44,7 +44,7 @@ public final class WatchLineReader {
             case "problem" ->
                 new WatchLine.Problem(ProblemBody.of(json)
                         .map(ProblemBody::refusal)
-                        .orElseGet(() -> new Refusal(Problem.INTERNAL.type(), true, "The worker did not say why.")));
+                        .orElseGet(() -> new Refusal(Problem.INTERNAL.type(), true, "The worker gave no reason.")));
             default -> new WatchLine.Other();
         };
     }

@@ -24,16 +24,14 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Reads what answers say of writes. */
+/** Parses the responses to writes. */
 public final class WriteReplies {
-    private static final WriteReply<AtomicResult> MALFORMED =
-            new InDoubt<>("the answer to the batch is not understood");
-    private static final String NO_REVISION = "the answer has no revision";
+    private static final WriteReply<AtomicResult> MALFORMED = new InDoubt<>("the response to the batch is malformed");
+    private static final String NO_REVISION = "the response contains no revision";
     private static final String APPLIED = "applied";
 
     private WriteReplies() {}
 
-    /** Reads the answer to a write of one key. */
     public static WriteReply<WriteResult> single(WireRequest request, WireReply.Response response) {
         if (response.isSuccess()) {
             return response.revision()
@@ -51,7 +49,7 @@ public final class WriteReplies {
                 WriteResult.NotApplied::new);
     }
 
-    /** Whether the write was applied, but on fewer replicas than it asked for. */
+    /** Whether the write was applied, but on fewer replicas than requested. */
     private static boolean isApplied(ProblemBody problem) {
         return problem.refusal().is(Problem.TOO_FEW_ACKS) && problem.outcome().equals(APPLIED);
     }
@@ -79,7 +77,7 @@ public final class WriteReplies {
         return new WriteResult.Applied(revision, existed, sum(body), copies(body), ExplanationReader.read(body));
     }
 
-    /** Reads the item of a write from the answer to a batch. */
+    /** Parses the result of a write in a batch. */
     public static WriteReply<WriteResult> item(Json item) {
         Optional<Revision> revision = item.text("revision").flatMap(Revision::parse);
         Optional<ProblemBody> problem = ProblemBody.of(item);
@@ -99,10 +97,9 @@ public final class WriteReplies {
     }
 
     /**
-     * Reads the answer to an atomic batch.
+     * Parses the response to an atomic batch.
      *
-     * @param commands those of the batch
-     * @param nowMillis the time of this machine, milliseconds since 1970
+     * @param nowMillis the local time, in milliseconds since 1970
      */
     public static WriteReply<AtomicResult> atomic(List<Command> commands, long nowMillis, WireReply.Response response) {
         Json body = JsonReader.read(response.body()).orElseGet(Json.Null::new);
@@ -138,8 +135,8 @@ public final class WriteReplies {
     }
 
     /**
-     * Reads a refusal. The cluster remembers that a condition failed, and that there was no key to give a lifetime to; any
-     * other refusal is about this attempt alone.
+     * Interprets an error. A failed condition and a TTL change on a missing key are final, because the cluster records
+     * them. Any other error applies only to this attempt.
      */
     private static <T> WriteReply<T> fromProblem(
             ProblemBody problem, Supplier<T> conditionFailed, Function<Refusal, T> notApplied) {

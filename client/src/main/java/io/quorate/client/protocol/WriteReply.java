@@ -2,17 +2,17 @@ package io.quorate.client.protocol;
 
 import io.quorate.client.Refusal;
 
-/** What one answer says of a write. */
+/** The meaning of one response to a write. */
 public sealed interface WriteReply<T> {
-    /** It says what became of the write, earlier attempts included; the cluster remembers that under the write's name. */
+    /** The final outcome, which covers earlier attempts too, because the cluster has an idempotency record for it. */
     record Final<T>(T result) implements WriteReply<T> {}
 
-    /** It leaves the fate of the write open. */
+    /** The outcome is unknown. */
     record InDoubt<T>(String detail) implements WriteReply<T> {}
 
-    /** It leaves the fate of the write open, and no other answer will ever tell more. */
+    /** The outcome is unknown, and no retry can resolve it. */
     record SessionExpired<T>(String detail) implements WriteReply<T> {}
 
-    /** This attempt is surely in no log; that says nothing about earlier or later ones. */
+    /** This attempt was definitely not applied. That says nothing about other attempts. */
     record Rejected<T>(Refusal why) implements WriteReply<T> {}
 }

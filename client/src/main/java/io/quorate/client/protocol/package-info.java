@@ -1,9 +1,8 @@
 /**
- * The HTTP interface of a worker as the client speaks it. {@link io.quorate.client.protocol.KeyRequests} and {@link
- * io.quorate.client.protocol.BatchRequests} turn what a caller wants into requests; {@link
- * io.quorate.client.protocol.ReadReplies}, {@link io.quorate.client.protocol.WriteReplies} and {@link
- * io.quorate.client.protocol.WatchLineReader} turn what comes back into results, and {@link
- * io.quorate.client.protocol.ProblemBody} into the reason of a refusal. Nothing here has a state.
+ * Stateless encoders and parsers for the worker's HTTP API. {@link io.quorate.client.protocol.KeyRequests} and {@link
+ * io.quorate.client.protocol.BatchRequests} build requests. {@link io.quorate.client.protocol.ReadReplies}, {@link
+ * io.quorate.client.protocol.WriteReplies} and {@link io.quorate.client.protocol.WatchLineReader} parse results, and
+ * {@link io.quorate.client.protocol.ProblemBody} parses errors.
  */
 @NullMarked
 package io.quorate.client.protocol;

@@ -5,7 +5,7 @@ import io.quorate.client.timing.Deadline;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The workers that the caller named, whatever the key is. */
+/** Routes every key to the same configured workers. */
 record FixedRouter(List<KnownWorker> workers) implements Router {
     FixedRouter {
         workers = List.copyOf(workers);

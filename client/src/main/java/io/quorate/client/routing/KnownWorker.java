@@ -4,10 +4,10 @@ import io.quorate.client.http.Address;
 import java.util.Optional;
 
 /**
- * A process that can be asked for keys.
+ * A worker that requests can be sent to.
  *
- * @param id empty when only the address is known
- * @param address of its HTTP interface, without a path
+ * @param id empty if only the address is known
+ * @param address its HTTP address
  * @param region empty for none
  */
 public record KnownWorker(Optional<String> id, Address address, String region) {

@@ -13,11 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the workers from the map of the cluster. The map is fetched before it is first needed and again, in the background,
- * when it is old or in doubt; until then requests go to any other worker, as all of them take any key.
+ * Routes by the cluster's partition map. The map is fetched on first use, and refreshed in the background when it is
+ * old or invalidated. A stale route costs only an extra hop, because every worker accepts every key.
  */
 final class MapRouter implements Router {
-    /** A map is fetched again when it is used after this time: the answer to a write does not tell who served it. */
+    /** An older map is refreshed on its next use, because write responses do not reveal a leader change. */
     static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(5);
@@ -60,11 +60,11 @@ final class MapRouter implements Router {
         return table == null ? OptionalInt.empty() : table.partition(key);
     }
 
-    /** A thread that waited while another one failed to fetch the map does not try it again. */
+    /** Fetches the first map. A thread that waited while another thread's fetch failed does not repeat it. */
     private Candidates first(Bytes key, Deadline deadline) throws InterruptedException {
         Failure before = lastFailure;
         if (!first.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
-            return new Candidates.None("The map of the cluster did not arrive in time.", true);
+            return new Candidates.None("The partition map did not arrive in time.", true);
         }
         try {
             if (known == null && before.count() == lastFailure.count()) {
@@ -100,7 +100,7 @@ final class MapRouter implements Router {
         }
     }
 
-    /** Keeps what was fetched; answers whether it is newer than what was known. */
+    /** Installs the fetched map, and returns whether it is newer than the current one. */
     private synchronized boolean install(Fetched fetched) {
         if (fetched instanceof Fetched.Failed failure) {
             lastFailure = new Failure(lastFailure.count() + 1, failure.detail(), failure.mayRecover());

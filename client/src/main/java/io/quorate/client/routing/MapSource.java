@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Fetches the whole map from whoever answers first; thread-safe. */
+/** Fetches the partition map from the first node that responds. Thread-safe. */
 final class MapSource {
-    /** How long one process may take to answer its map, in milliseconds. */
+    /** The timeout for each node. */
     static final long TIMEOUT_MILLIS = 1_000;
 
-    /** A failure that takes so long is worth avoiding. */
+    /** A failure that takes this long penalizes the address. */
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS / 2);
 
-    /** How long an address that failed slowly is asked last: machines that are gone would use up all the time. */
+    /** How long a penalized address is tried last. Otherwise, unreachable hosts would use up the deadline. */
     static final long PENALTY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final WireRequest WHOLE_MAP = WireRequest.get("/map");
@@ -35,7 +35,7 @@ final class MapSource {
     private final int maxMapBytes;
     private final Map<Address, Long> failedNanos = new ConcurrentHashMap<>();
 
-    /** @param seeds controllers or workers, asked in this order */
+    /** @param seeds controllers or workers, tried in this order */
     MapSource(Transport transport, CallTiming timing, List<Address> seeds, int maxMapBytes) {
         this.transport = transport;
         this.timing = timing;
@@ -43,20 +43,19 @@ final class MapSource {
         this.maxMapBytes = maxMapBytes;
     }
 
-    /** What asking for the map came to. */
     sealed interface Fetched {
         /** A map with at least one worker. */
         record Table(RouteTable table) implements Fetched {}
 
         /**
-         * Nobody answered with a map.
+         * No node returned a map.
          *
-         * @param mayRecover whether that may change soon, as a process is there that has no map yet or is slow
+         * @param mayRecover whether a node is running, but is slow or has no map yet
          */
         record Failed(String detail, boolean mayRecover) implements Fetched {}
     }
 
-    /** Asks the addresses given at the start, then the workers, then those of both that were silent of late. */
+    /** Tries the seeds, then the known workers, and penalized addresses last. */
     Fetched fetch(Iterable<KnownWorker> workers, Deadline deadline) throws InterruptedException {
         Set<Address> addresses = new LinkedHashSet<>(seeds);
         workers.forEach(worker -> addresses.add(worker.address()));
@@ -70,7 +69,7 @@ final class MapSource {
         for (Address address : addresses) {
             long remainingMillis = deadline.remainingMillis(timing.nanoTime());
             if (remainingMillis == 0 || timing.isClosed()) {
-                failures.add("no time was left to ask " + address);
+                failures.add("the deadline expired before " + address + " was tried");
                 break;
             }
             long startNanos = timing.nanoTime();
@@ -95,7 +94,7 @@ final class MapSource {
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
             return new Fetched.Failed(
-                    "the map of " + address + " has more than " + tooLarge.limitBytes() + " bytes", false);
+                    "the partition map of " + address + " exceeds " + tooLarge.limitBytes() + " bytes", false);
         }
         return reply instanceof WireReply.Lost lost
                 ? new Fetched.Failed(lost.detail(), true)
@@ -106,7 +105,7 @@ final class MapSource {
         return JsonReader.read(response.body())
                 .flatMap(RouteTableReader::read)
                 .map(table -> usable(address, table))
-                .orElseGet(() -> new Fetched.Failed(address + " answered with something that is not a map", false));
+                .orElseGet(() -> new Fetched.Failed(address + " did not return a valid partition map", false));
     }
 
     private static Fetched rejected(Address address, WireReply.Response response) {

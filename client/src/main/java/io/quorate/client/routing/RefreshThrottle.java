@@ -1,10 +1,8 @@
 package io.quorate.client.routing;
 
 /**
- * When the map is fetched again: one fetch at a time, the next one not before a pause that doubles from {@link
- * #FIRST_PAUSE_NANOS} to {@link #MAX_PAUSE_NANOS} while fetches bring nothing new.
- *
- * <p>Thread-safe.
+ * Throttles refreshes of the partition map: one at a time, with a pause that doubles from {@link #FIRST_PAUSE_NANOS} to
+ * {@link #MAX_PAUSE_NANOS} while the map is unchanged. Thread-safe.
  */
 final class RefreshThrottle {
     static final long FIRST_PAUSE_NANOS = 50_000_000;
@@ -15,7 +13,7 @@ final class RefreshThrottle {
     private long notBeforeNanos;
     private long pauseNanos = FIRST_PAUSE_NANOS;
 
-    /** Whether the caller is the one to fetch now; it calls {@link #finished} afterwards, whatever came of it. */
+    /** Returns whether the caller may refresh now. If so, it must call {@link #finished} afterwards. */
     synchronized boolean tryStart(long nowNanos) {
         if (inFlight || (hasRun && nowNanos - notBeforeNanos < 0)) {
             return false;
@@ -24,7 +22,6 @@ final class RefreshThrottle {
         return true;
     }
 
-    /** Records that a fetch is over. */
     synchronized void finished(long nowNanos, boolean changed) {
         inFlight = false;
         hasRun = true;

@@ -5,11 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which of the candidates one request asks next: the best that it has not asked in this round. */
+/** Picks the worker for each attempt of one call: the best candidate not yet tried in the current round. */
 public final class Rotation {
     private final Set<Address> tried = new HashSet<>();
 
-    /** The next one; a further round begins when all were asked. */
+    /** Returns the next worker, starting a new round once all have been tried. */
     public KnownWorker next(List<KnownWorker> candidates) {
         if (isRoundComplete(candidates)) {
             tried.clear();
@@ -22,7 +22,6 @@ public final class Rotation {
         return next;
     }
 
-    /** Whether all of them were asked in this round. */
     public boolean isRoundComplete(List<KnownWorker> candidates) {
         return candidates.stream().allMatch(worker -> tried.contains(worker.address()));
     }

@@ -11,34 +11,34 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * One version of the cluster's map: who leads each partition, and who keeps it.
+ * One version of the partition map.
  *
- * @param cluster its UUID as text, empty before it was created
- * @param version grows with every change
- * @param partitions their number, 0 when the cluster has none yet
- * @param routes by partition; one without a first configuration is absent
- * @param workers addresses by the worker's id, in the order in which they are asked
+ * @param cluster the cluster's UUID; empty before it is initialized
+ * @param version increases with every change
+ * @param partitions the number of partitions; 0 before the cluster is initialized
+ * @param routes by partition; a partition without a configuration is absent
+ * @param workers by ID, in the order in which they are tried
  */
 record RouteTable(
         String cluster, long version, int partitions, Map<Integer, Route> routes, Map<String, KnownWorker> workers) {
     /**
-     * The ids of the workers that lead and keep a partition.
+     * The worker IDs of a partition's leader and members.
      *
-     * @param members the leader among them
+     * @param members includes the leader
      */
     record Route(Optional<String> leader, List<String> members) {}
 
-    /** Whether it replaces the other map: it is of another cluster, or a later one of the same. */
+    /** Whether this map is newer than the other, or belongs to a different cluster. */
     boolean replaces(RouteTable other) {
         return !cluster.equals(other.cluster) || version > other.version;
     }
 
-    /** The partition of a key; empty when the cluster has none yet. */
+    /** Returns the partition of a key, or empty if the cluster has no partitions yet. */
     OptionalInt partition(Bytes key) {
         return partitions > 0 ? OptionalInt.of(new Partitioning(partitions).of(key)) : OptionalInt.empty();
     }
 
-    /** The workers to ask for a key, best first: its leader, its other replicas, all others. */
+    /** Returns the workers for a key, best first: its leader, its other replicas, and then all others. */
     Candidates.Known candidates(Bytes key) {
         Set<KnownWorker> best = new LinkedHashSet<>();
         partition(key)

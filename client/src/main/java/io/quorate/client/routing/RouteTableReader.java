@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the whole map, as {@code GET /map} answers it; members that it does not know are left alone. */
+/** Parses the response to {@code GET /map}. Unknown members are ignored. */
 final class RouteTableReader {
     private RouteTableReader() {}
 
-    /** Reads the map; empty when the number of partitions or an address is missing or impossible. */
+    /** Returns the map, or empty if the number of partitions or an address is missing or invalid. */
     static Optional<RouteTable> read(Json map) {
         long partitions = map.number("partitions").orElse(-1);
         long version = map.number("version").orElse(-1);

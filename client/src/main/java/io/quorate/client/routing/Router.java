@@ -13,25 +13,27 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 
-/** Knows whom to ask for a key; thread-safe. */
+/** Selects the workers to which a request for a key is sent. Thread-safe. */
 public interface Router {
-    /** How the detail of a refusal begins when no map could be fetched, so that no worker was asked. */
-    String NO_MAP = "No controller or worker answered with a map of the cluster";
+    /** The start of the error message when no partition map could be fetched. */
+    String NO_MAP = "No controller or worker returned a partition map";
 
-    /** The workers that may be asked for a key. */
+    /** The workers that can serve a key. */
     sealed interface Candidates {
         /**
-         * At least one worker, the best one first.
+         * At least one worker, best first.
          *
-         * @param replicas how many of them, from the first one on, are known to keep the key
+         * @param replicas how many of the leading workers are known to store the key
          */
         record Known(List<KnownWorker> workers, int replicas) implements Candidates {
-            /** Workers of which nobody knows what they keep. */
+            /** Creates candidates whose replicas are unknown. */
             public Known(List<KnownWorker> workers) {
                 this(workers, 0);
             }
 
-            /** These workers, beginning with another replica each turn: one in the region, if any is. */
+            /**
+             * Returns the workers with the replicas rotated by {@code offset}, and those in the client's region first.
+             */
             public List<KnownWorker> rotated(int offset, String region) {
                 List<KnownWorker> rotated = new ArrayList<>(workers);
                 Collections.rotate(rotated.subList(0, replicas), -Math.floorMod(offset, Math.max(1, replicas)));
@@ -52,7 +54,7 @@ public interface Router {
         record None(String detail, boolean mayRecover) implements Candidates {}
     }
 
-    /** The given workers and no others, whatever the key is. */
+    /** Returns a router that always selects these workers. */
     static Router ofWorkers(List<Address> workers) {
         return new FixedRouter(workers.stream()
                 .map(address -> new KnownWorker(Optional.empty(), address))
@@ -60,25 +62,22 @@ public interface Router {
     }
 
     /**
-     * The workers that the map of the cluster names.
+     * Returns a router that uses the cluster's partition map.
      *
-     * @param seeds controllers or workers that are asked for the map, in this order
-     * @param maxMapBytes the longest map that is taken
-     * @param background fetches the map again
+     * @param seeds the controllers or workers from which the map is fetched, in order
+     * @param background runs refreshes of the map
      */
     static Router ofMap(
             List<Address> seeds, Transport transport, CallTiming timing, int maxMapBytes, Executor background) {
         return new MapRouter(new MapSource(transport, timing, seeds, maxMapBytes), timing, background);
     }
 
-    /** The workers to ask for the key; waits for the first map until the deadline at most. */
+    /** Returns the workers for a key. Blocks until the first map arrives or the deadline expires. */
     Candidates candidates(Bytes key, Deadline deadline) throws InterruptedException;
 
-    /**
-     * The partition of the key; empty when there is no map to tell it. Waits for the first map until the deadline at most.
-     */
+    /** Returns the partition of a key, or empty without a map. Blocks like {@link #candidates}. */
     OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException;
 
-    /** Says that the answer of {@link #candidates} may be out of date; does not wait. */
+    /** Reports that the routes may be stale. Does not block. */
     void invalidate();
 }

@@ -1,8 +1,7 @@
 /**
- * Whom to ask for a key. {@link io.quorate.client.routing.Router#candidates} names the workers, the leader of the key's
- * partition first; {@link io.quorate.client.routing.Rotation#next} goes through them. {@link
- * io.quorate.client.routing.MapRouter} takes them from the map of the cluster, which it fetches before it first needs it
- * and again, in the background, when {@link io.quorate.client.routing.Router#invalidate} says that an answer did not fit.
+ * Request routing. A {@link io.quorate.client.routing.Router} lists the workers for a key, leader first, and a {@link
+ * io.quorate.client.routing.Rotation} steps through them. {@link io.quorate.client.routing.MapRouter} caches the
+ * partition map, and refreshes it in the background when a response shows that it is stale.
  */
 @NullMarked
 package io.quorate.client.routing;

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 
-/** Begins watches, and ends them with their client; thread-safe. */
+/** Tracks the open watches of a client, so that they are closed with it. Thread-safe. */
 public final class ClientWatches implements AutoCloseable {
-    /** The most watches of one client at once, each of which has a connection of its own. */
+    /** The limit of open watches per client. Each has its own connection. */
     public static final int MAX_WATCHES = 256;
 
     private final ResumingWatch.Context context;
@@ -33,17 +33,17 @@ public final class ClientWatches implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** A publisher that begins a watch for each subscriber. */
+    /** Returns a publisher that starts a watch for each subscriber. */
     public Flow.Publisher<WatchEvent> publisher(WatchOptions options) {
         return subscriber -> WatchSubscription.start(this, options, subscriber, threads);
     }
 
     /**
-     * Begins a watch.
+     * Starts a watch.
      *
-     * @param onClose is run once it is closed, whoever did that, perhaps more than once
-     * @throws WatchEndedException when there are as many as may be
-     * @throws IllegalStateException when the client is closed
+     * @param onClose runs when the watch is closed, possibly more than once
+     * @throws WatchEndedException if the limit of watches is reached
+     * @throws IllegalStateException if the client is closed
      */
     public synchronized ResumingWatch start(WatchOptions options, Runnable onClose) {
         if (closed) {
@@ -51,9 +51,7 @@ public final class ClientWatches implements AutoCloseable {
         }
         if (open.size() >= MAX_WATCHES) {
             throw new WatchEndedException(
-                    Refusal.of(
-                            Problem.OVERLOADED,
-                            "This client already has " + MAX_WATCHES + " watches, the most that it may have."),
+                    Refusal.of(Problem.OVERLOADED, "This client has reached its limit of " + MAX_WATCHES + " watches."),
                     options.from());
         }
         ResumingWatch watch = new ResumingWatch(
@@ -69,7 +67,6 @@ public final class ClientWatches implements AutoCloseable {
         open.remove(watch);
     }
 
-    /** Ends all watches. */
     @Override
     public void close() {
         List<ResumingWatch> ending;

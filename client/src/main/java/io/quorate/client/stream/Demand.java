@@ -1,18 +1,18 @@
 package io.quorate.client.stream;
 
-/** How many events a subscriber still wants; thread-safe. */
+/** The outstanding demand of a subscriber. Thread-safe. */
 final class Demand {
     private long outstanding;
     private boolean closed;
 
-    /** Adds to what is wanted; more than can be counted is without end. */
+    /** Adds demand, saturating at {@link Long#MAX_VALUE}, which means unbounded. */
     synchronized void add(long more) {
         long sum = outstanding + more;
         outstanding = sum < 0 ? Long.MAX_VALUE : sum;
         notifyAll();
     }
 
-    /** Waits until one is wanted, and counts it; false once it is closed. */
+    /** Blocks until there is demand, and consumes one unit. Returns false once closed. */
     synchronized boolean take() throws InterruptedException {
         while (outstanding == 0 && !closed) {
             wait();
@@ -23,7 +23,7 @@ final class Demand {
         return !closed;
     }
 
-    /** Ends the demand and every wait for it. */
+    /** Wakes any waiting thread. */
     synchronized void close() {
         closed = true;
         notifyAll();

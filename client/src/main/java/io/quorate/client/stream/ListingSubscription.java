@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 
 /**
- * Tells a subscriber the keys of a listing, as many as it asks for, on a thread that ends when no more are wanted: a slow
- * subscriber holds a page and no thread.
+ * Emits the keys of a listing to a subscriber on demand. The emitting thread exits when the demand is exhausted, so a
+ * slow subscriber holds one page and no thread.
  */
 public final class ListingSubscription implements Flow.Subscription {
     private final PagedListing keys;
@@ -14,9 +14,9 @@ public final class ListingSubscription implements Flow.Subscription {
     private final Executor threads;
     private long demand;
     private boolean invalidRequest;
-    /** Whether a thread is telling the subscriber; only one may at a time. */
+    /** Whether a thread is calling the subscriber. Only one may do so at a time. */
     private boolean emitting = true;
-    /** Whether nothing more will be told. */
+    /** Whether the subscription has completed, failed or been cancelled. */
     private boolean terminated;
 
     private ListingSubscription(PagedListing keys, Flow.Subscriber<? super ListedKey> subscriber, Executor threads) {
@@ -25,7 +25,6 @@ public final class ListingSubscription implements Flow.Subscription {
         this.threads = threads;
     }
 
-    /** Begins to tell the subscriber the keys. */
     public static void start(PagedListing keys, Flow.Subscriber<? super ListedKey> subscriber, Executor threads) {
         ListingSubscription subscription = new ListingSubscription(keys, subscriber, threads);
         threads.execute(() -> {
@@ -66,11 +65,11 @@ public final class ListingSubscription implements Flow.Subscription {
 
     private synchronized void requireValidDemand() {
         if (invalidRequest) {
-            throw new IllegalArgumentException("a subscriber has to ask for at least one key");
+            throw new IllegalArgumentException("a subscriber must request at least one key");
         }
     }
 
-    /** Counts the next key; answers whether it may still be told. */
+    /** Consumes one unit of demand, and returns whether the subscription is still active. */
     private synchronized boolean consumeDemand() {
         if (demand < Long.MAX_VALUE) {
             demand--;
@@ -78,7 +77,7 @@ public final class ListingSubscription implements Flow.Subscription {
         return !terminated;
     }
 
-    /** Ends the subscription; answers whether it was not over before. */
+    /** Returns whether this call terminated the subscription. */
     private synchronized boolean terminate() {
         boolean first = !terminated;
         terminated = true;

@@ -9,20 +9,20 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 
-/** Goes through a listing once and keeps one page at a time. Used by one thread at a time. */
+/** Iterates over a listing, holding one page at a time. Not thread-safe. */
 public final class PagedListing implements Iterator<ListedKey> {
     private final Function<ListOptions, PageResult> pages;
     private ListOptions next;
     private Iterator<ListedKey> page = Collections.emptyIterator();
     private boolean last;
 
-    /** @param pages fetches a page, and blocks for it */
+    /** @param pages fetches one page, blocking */
     public PagedListing(ListOptions options, Function<ListOptions, PageResult> pages) {
         this.next = options;
         this.pages = pages;
     }
 
-    /** @throws ListingEndedException when the next page is not served */
+    /** @throws ListingEndedException if the next page cannot be fetched */
     @Override
     public boolean hasNext() {
         while (!page.hasNext() && !last) {
@@ -47,12 +47,12 @@ public final class PagedListing implements Iterator<ListedKey> {
     @Override
     public ListedKey next() {
         if (!hasNext()) {
-            throw new NoSuchElementException("there are no further keys");
+            throw new NoSuchElementException("the listing has no more keys");
         }
         return page.next();
     }
 
-    /** Whether it is known without another request that no key follows. */
+    /** Whether the listing is known to be complete, without another request. */
     boolean isExhausted() {
         return last && !page.hasNext();
     }

@@ -30,20 +30,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that outlives its connections: it reads line after line, and when a connection ends it goes on at the next worker
- * from the position of the last event.
+ * A watch that survives connection failures by resuming on the next worker from the position of the last event.
  *
- * <p>Until the first line it tries for as long as a call may, afterwards until it is closed or told that it cannot go
- * on. It reads when it is asked for an event and at no other time. Used by one thread; {@link #close} by any.
+ * <p>Until the first event, it retries within the client's deadline; after that, until it is closed or receives an
+ * error that is not retryable. It reads only when an event is requested. One thread reads it; any thread may call
+ * {@link #close}.
  */
 public final class ResumingWatch implements AutoCloseable {
-    /** A connection that is silent for this long is given up, as a worker writes something every five seconds. */
+    /** The idle timeout of a connection. A worker sends a heartbeat every five seconds. */
     static final long SILENCE_MILLIS = 15_000;
 
-    /** How many times longer a line may be than an answer to a read: JSON takes up to six bytes for one. */
+    /** The size limit of a line, as a multiple of the limit for one read. JSON escaping can expand a byte to six. */
     static final int LINE_FACTOR = 8;
 
-    /** What a watch needs to find workers and to speak to them. */
     record Context(Router router, StreamTransport transport, ClientSettings settings) {}
 
     private final Context context;
@@ -58,13 +57,13 @@ public final class ResumingWatch implements AutoCloseable {
     private boolean reached;
     private int failures;
     private int linesOfConnection;
-    private Refusal last = Refusal.unreached("There was no time left to ask a worker.");
+    private Refusal last = Refusal.unreached("The deadline expired before a worker could be contacted.");
     private volatile @Nullable LineStream lines;
 
     /**
-     * @param timing of this watch alone, which ends with it
-     * @param route the key whose workers are asked first
-     * @param onClose is given this one once it is closed, perhaps more than once
+     * @param timing owned by this watch, and closed with it
+     * @param route the key whose replicas are tried first
+     * @param onClose receives this watch when it is closed, possibly more than once
      */
     ResumingWatch(
             Context context, CallTiming timing, WatchOptions options, Bytes route, Consumer<ResumingWatch> onClose) {
@@ -77,9 +76,9 @@ public final class ResumingWatch implements AutoCloseable {
     }
 
     /**
-     * Waits for the next event; empty once it is closed.
+     * Blocks until the next event; returns empty once the watch is closed.
      *
-     * @throws WatchEndedException when it cannot go on; it is closed then
+     * @throws WatchEndedException if the watch cannot continue, which also closes it
      */
     public Optional<WatchEvent> next() throws InterruptedException {
         Optional<WatchEvent> event = Optional.empty();
@@ -122,7 +121,7 @@ public final class ResumingWatch implements AutoCloseable {
         }
     }
 
-    /** How long it may still try to begin; once it has begun, for ever. */
+    /** Returns the time left for starting the watch; unlimited once it has started. */
     private long remainingMillis() {
         if (started) {
             return Long.MAX_VALUE;
@@ -144,7 +143,9 @@ public final class ResumingWatch implements AutoCloseable {
                         (int) Math.min(Integer.MAX_VALUE, (long) maxBytes * LINE_FACTOR));
     }
 
-    /** A watch that is closed at the same time closes the lines, or sees here that it is. */
+    /**
+     * With a concurrent {@link #close}, either that call sees the stream, or this one sees that the watch is closed.
+     */
     private void attach(LineStream opened) {
         reached = true;
         linesOfConnection = 0;
@@ -161,8 +162,8 @@ public final class ResumingWatch implements AutoCloseable {
         if (line instanceof Line.TooLong tooLong) {
             throw ended(Refusal.of(
                     Problem.VALUE_TOO_LARGE,
-                    "A change has more than the " + tooLong.limitBytes() + " bytes that this client takes: raise"
-                            + " maxResponseBytes, or watch without values."));
+                    "An event exceeds this client's limit of " + tooLong.limitBytes()
+                            + " bytes. Raise maxResponseBytes, or watch without values."));
         }
         if (line instanceof Line.Ended end) {
             failed(new WireReply.Lost(end.detail()), true);
@@ -178,13 +179,12 @@ public final class ResumingWatch implements AutoCloseable {
         if (line instanceof WatchLine.Problem problem) {
             failed(problem.why(), 0, true);
         } else if (line instanceof WatchLine.Malformed) {
-            throw ended(new Refusal(
-                    Problem.INTERNAL.type(), false, "The answer to the watch has a line that is not an event."));
+            throw ended(new Refusal(Problem.INTERNAL.type(), false, "The watch received a line that is not an event."));
         }
         return Optional.empty();
     }
 
-    /** A connection that gives but one line is as good as none. */
+    /** The backoff is reset only by a connection's second line, since every connection starts with a heartbeat. */
     private void advancePosition(WatchEvent event) {
         position = Optional.of(event.position());
         started = true;
@@ -203,20 +203,20 @@ public final class ResumingWatch implements AutoCloseable {
             return ProblemBody.of(response).refusal();
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
-            return Refusal.unreached("The answer has more than " + tooLarge.limitBytes() + " bytes.");
+            return Refusal.unreached("The response exceeds " + tooLarge.limitBytes() + " bytes.");
         }
         return Refusal.unreached(
                 reply instanceof WireReply.Lost lost ? lost.detail() : ((WireReply.NotSent) reply).detail());
     }
 
-    /** Waits before the next attempt, unless there need be none. */
+    /** Backs off before the next attempt, or ends the watch if there is none. */
     private void failed(Refusal why, long retryAfterMillis, boolean mayRecover) throws InterruptedException {
         disconnect();
         if (timing.isClosed()) {
             return;
         }
         context.router().invalidate();
-        // Among failures in a row, the reason that a worker gave says more than that another was not reached.
+        // Among consecutive failures, an error from a worker is more informative than a connection failure.
         if (failures == 0
                 || !why.type().equals(Refusal.UNREACHED)
                 || last.type().equals(Refusal.UNREACHED)) {

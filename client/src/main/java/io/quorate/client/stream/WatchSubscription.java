@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 
-/** Goes through a watch for a subscriber on a thread of its own, one event for each that is wanted. */
+/** Emits the events of a watch to a subscriber on demand, from a dedicated thread. */
 final class WatchSubscription implements Flow.Subscription {
     private final Flow.Subscriber<? super WatchEvent> subscriber;
     private final Demand demand = new Demand();
@@ -21,7 +21,7 @@ final class WatchSubscription implements Flow.Subscription {
         this.watch = watches.start(options, demand::close);
     }
 
-    /** Begins a watch for the subscriber, who is told what prevents it. */
+    /** Starts a watch for the subscriber, or calls {@code onError} if that is not possible. */
     static void start(
             ClientWatches watches,
             WatchOptions options,
@@ -38,7 +38,7 @@ final class WatchSubscription implements Flow.Subscription {
         threads.execute(subscription::emit);
     }
 
-    /** The subscription of a subscriber whose watch could not begin. */
+    /** The subscription for a watch that could not start. */
     private record EmptySubscription() implements Flow.Subscription {
         @Override
         public void request(long more) {}
@@ -51,12 +51,12 @@ final class WatchSubscription implements Flow.Subscription {
         try (watch) {
             subscriber.onSubscribe(this);
             while (emitNext()) {
-                // Each call tells one event.
+                // Each call emits one event.
             }
         }
     }
 
-    /** Tells the next event; answers whether another one may follow. */
+    /** Emits the next event, and returns whether more may follow. */
     private boolean emitNext() {
         Optional<WatchEvent> next;
         try {
@@ -69,7 +69,7 @@ final class WatchSubscription implements Flow.Subscription {
             next = Optional.empty();
         }
         if (invalidRequest) {
-            fail(new IllegalArgumentException("a subscriber has to ask for at least one event"));
+            fail(new IllegalArgumentException("a subscriber must request at least one event"));
         } else if (!cancelled) {
             next.ifPresentOrElse(subscriber::onNext, subscriber::onComplete);
         }

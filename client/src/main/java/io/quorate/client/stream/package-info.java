@@ -1,8 +1,7 @@
 /**
- * Listings and watches, which have many results instead of one. A {@link io.quorate.client.stream.PagedListing} fetches the
- * next page when the one before is used up; a {@link io.quorate.client.stream.ResumingWatch} reads line after line and goes
- * on at another worker when a connection ends. Each has a loop in {@code io.quorate.client} and a subscription here, which
- * tells a subscriber no more than it asked for.
+ * Listings and watches. A {@link io.quorate.client.stream.PagedListing} fetches pages lazily, and a {@link
+ * io.quorate.client.stream.ResumingWatch} reconnects to another worker when its connection ends. Each has a blocking
+ * iterator in {@code io.quorate.client}, and a {@link java.util.concurrent.Flow.Subscription} with backpressure here.
  */
 @NullMarked
 package io.quorate.client.stream;

@@ -4,29 +4,31 @@ import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 
 /**
- * How long to wait between two attempts. The wait doubles each time, up to a cap, and is cut at random by up to a half, so
- * that clients that failed together do not come back together. It is added to the time that an answer demands.
+ * Exponential backoff with jitter. The pause doubles up to a cap, and is shortened at random by up to half, so that
+ * clients that failed together do not retry together. It is added to any {@code ResendBackoff-After} delay.
  *
- * @param firstMillis the longest wait after the first attempt
- * @param capMillis the longest wait after any attempt
+ * @param firstMillis the maximum pause after the first attempt
+ * @param capMillis the maximum pause after any attempt
  */
 public record Backoff(long firstMillis, long capMillis) {
-    /** The rule for calls. */
     public static final Backoff CALLS = new Backoff(20, 500);
 
-    /** The rule for watches, which have no deadline. */
+    /** Watches have no deadline, so they back off further. */
     public static final Backoff WATCHES = new Backoff(20, 2_000);
 
-    /** No attempt begins with less time left than this: cut short, it could only turn a known fate into an unknown one. */
+    /**
+     * No attempt starts with less time left: if it were cut short, it could only turn a known outcome into an unknown
+     * one.
+     */
     public static final long MIN_ATTEMPT_MILLIS = 50;
 
     private static final int MAX_DOUBLINGS = 20;
 
     /**
-     * The time to wait in milliseconds.
+     * Returns the pause before the next attempt.
      *
      * @param attemptsMade at least 1
-     * @param retryAfterMillis what the answer demands, 0 for nothing
+     * @param retryAfterMillis the delay that the server requested, or 0
      * @param random from 0 (inclusive) to 1 (exclusive)
      */
     public long pauseMillis(int attemptsMade, long retryAfterMillis, double random) {
@@ -34,7 +36,9 @@ public record Backoff(long firstMillis, long capMillis) {
         return retryAfterMillis + longest / 2 + (long) (random * (longest - longest / 2));
     }
 
-    /** The wait that the answer demands, in milliseconds, 0 for none; dates are ignored, as no part of Quorate sends one. */
+    /**
+     * Returns the {@code ResendBackoff-After} delay, or 0. HTTP dates are ignored, because Quorate never sends them.
+     */
     public static long retryAfterMillis(WireReply reply) {
         return reply instanceof WireReply.Response response
                 ? response.headers()

@@ -1,6 +1,6 @@
 package io.quorate.client.timing;
 
-/** The clock and the randomness that attempts use, so that tests can replace them. */
+/** The clock and the source of jitter for retries, which tests replace. */
 public interface CallTiming extends AutoCloseable {
     /** Monotonic time in nanoseconds. */
     long nanoTime();
@@ -8,13 +8,13 @@ public interface CallTiming extends AutoCloseable {
     /** A random number from 0 (inclusive) to 1 (exclusive). */
     double random();
 
-    /** Waits that long; answers false, at once, when it is closed. */
+    /** Sleeps. Returns false as soon as the client is closed. */
     boolean pause(long millis) throws InterruptedException;
 
-    /** Whether it is closed: nothing more is to be sent. */
+    /** Whether the client is closed. */
     boolean isClosed();
 
-    /** Ends every wait, present and future. */
+    /** Aborts all current and future pauses. */
     @Override
     void close();
 }

@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** The clock and the randomness of this machine; {@link #close} wakes whoever waits. */
+/** The system clock and random number generator. */
 public final class SystemTiming implements CallTiming {
     private final CountDownLatch closed = new CountDownLatch(1);
 

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How a request goes from attempt to attempt, under virtual time. */
+/** Retries under virtual time. */
 class RetryLoopTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Duration DEADLINE = Duration.ofSeconds(5);

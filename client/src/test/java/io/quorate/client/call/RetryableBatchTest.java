@@ -33,9 +33,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the results of a batch are after one or more attempts. */
+/** The results of a batch after one or more attempts. */
 class RetryableBatchTest {
-    /** What became of {@link #atomic}, as a part of the answer. */
+    /** The items in the response to {@link #atomic}. */
     private static final String ATOMIC_ITEMS =
             "\"items\":[{\"key\":\"k\",\"existed\":true,\"value\":\"42\"},{\"key\":\"k\",\"existed\":false}]}";
 

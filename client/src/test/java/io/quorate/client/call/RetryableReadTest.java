@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the result of a read is after one or more attempts. */
+/** The result of a read after one or more attempts. */
 class RetryableReadTest {
     private static final Map<String, String> SERVED = Map.of(
             "Quorate-Served-By", "w3",

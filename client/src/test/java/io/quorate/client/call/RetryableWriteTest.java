@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the result of a write is after one or more attempts. */
+/** The result of a write after one or more attempts. */
 class RetryableWriteTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Revision REVISION = new Revision(7, 41);

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
 
-/** Which numbers a session gives, and what it says is answered. */
+/** The allocation of sequence numbers in a session. */
 class SessionSequenceTest {
     private static final WriteResult APPLIED =
             new WriteResult.Applied(new Revision(7, 41), true, OptionalLong.empty(), Optional.empty());

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** How a client names its writes by sessions. */
+/** Idempotent writes through sessions. */
 class SessionWritesTest {
     private static final Bytes KEY = Bytes.utf8("a/b");
     private static final WireReply LOST = new WireReply.Lost("cut");

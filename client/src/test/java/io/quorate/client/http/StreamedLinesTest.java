@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Lines out of a body that arrives in pieces. */
+/** Splitting a chunked body into lines. */
 class StreamedLinesTest {
     private static final long NO_WAIT = 0;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Builds answers as workers give them. */
+/** Builds worker responses for tests. */
 public final class WorkerReplies {
     private WorkerReplies() {}
 

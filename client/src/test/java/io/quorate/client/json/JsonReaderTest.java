@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which texts are JSON, and what they say. */
 class JsonReaderTest {
     private static Json read(String text) {
         return JsonReader.read(Bytes.utf8(text)).orElseThrow();

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How batches are put into HTTP. */
+/** The HTTP encoding of batches. */
 @Timeout(60)
 class BatchRequestsTest {
     private static final Bytes KEY = Bytes.utf8("k\"");

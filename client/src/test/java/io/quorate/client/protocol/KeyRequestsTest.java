@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How calls are put into HTTP. */
+/** The HTTP encoding of calls. */
 class KeyRequestsTest {
     private static final Bytes KEY = Bytes.utf8("a/b ä.+%");
     private static final String PATH = "/kv/a%2Fb%20%C3%A4%2E%2B%25";

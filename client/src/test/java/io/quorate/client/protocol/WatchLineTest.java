@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The lines of a watch as workers write them. */
+/** Parsing the lines of a watch. */
 class WatchLineTest {
     private static final String REST =
             "\"revision\":\"7-41\",\"timeMillis\":1700000000123,\"partition\":3,\"position\":\"p\"}";

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** When the map is fetched again. */
 class RefreshThrottleTest {
     private final RefreshThrottle rule = new RefreshThrottle();
 

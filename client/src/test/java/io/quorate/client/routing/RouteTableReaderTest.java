@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the map of the cluster is read. */
+/** Parsing the partition map, and routing by it. */
 class RouteTableReaderTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final String MAP = """

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How a listing is told to a subscriber. */
+/** Emitting a listing to a subscriber. */
 @Timeout(60)
 class ListingSubscriptionTest {
     private static final int KEYS_OF_PAGE = 2;
@@ -33,7 +33,7 @@ class ListingSubscriptionTest {
     private final List<Optional<String>> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger tellers = new AtomicInteger();
 
-    /** Pages of two keys, as many as the test wants. */
+    /** A configurable number of pages with two keys each. */
     private final class Pages {
         private final int count;
         private final Optional<Refusal> failure;

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what it is told as a subscriber. */
+/** A subscriber that records its signals. */
 public class RecordingSubscriber<T> implements Flow.Subscriber<T> {
     public final List<String> items = new CopyOnWriteArrayList<>();
     public final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     public final CompletableFuture<@Nullable Throwable> end = new CompletableFuture<>();
     private final Function<T, String> shown;
 
-    /** @param shown what it keeps of an item */
+    /** @param shown converts an item to the recorded text */
     public RecordingSubscriber(Function<T, String> shown) {
         this.shown = shown;
     }

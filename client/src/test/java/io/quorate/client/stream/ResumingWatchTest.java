@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How a watch goes from worker to worker, under virtual time. */
+/** Watch reconnection under virtual time. */
 class ResumingWatchTest {
     private static final Bytes PREFIX = Bytes.utf8("p/");
     private static final StreamTransport.OpenResult NOT_SENT = not(new WireReply.NotSent("refused"));
@@ -56,7 +56,7 @@ class ResumingWatchTest {
                 Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow());
     }
 
-    /** Answers as the script says; its last answer is repeated. */
+    /** Returns the next scripted result, repeating the last one. */
     private StreamTransport.OpenResult open(Address address, WireRequest request) {
         assertThat(request.headers()).containsEntry("Accept", "application/x-ndjson");
         requests.add(new Request(

@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Lines that a test made up, and what the reader of them did. */
+/** A scripted {@link LineStream}. */
 final class ScriptedLines implements LineStream {
     private final Deque<Line> lines;
     private final LongConsumer silences;
     private final Runnable onClose;
 
-    /** @param silences is told how long the reader would wait for each line */
+    /** @param silences receives the idle timeout of each read */
     ScriptedLines(List<Line> lines, LongConsumer silences, Runnable onClose) {
         this.lines = new ArrayDeque<>(lines);
         this.silences = silences;

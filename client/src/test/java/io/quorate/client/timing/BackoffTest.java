@@ -7,7 +7,6 @@ import io.quorate.client.http.WireReply;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How long clients wait between attempts. */
 class BackoffTest {
     private static final Backoff RULE = new Backoff(20, 500);
     private static final double MOST = Math.nextDown(1.0);

@@ -2,7 +2,7 @@ package io.quorate.client.timing;
 
 import java.util.concurrent.TimeUnit;
 
-/** Time that passes only when somebody waits, and random numbers that are always 0. */
+/** A clock that advances only during pauses, with a random number that is always 0. */
 public final class VirtualTiming implements CallTiming {
     private long nowNanos = 5_000_000_000L;
     private boolean closed;
@@ -28,7 +28,7 @@ public final class VirtualTiming implements CallTiming {
         return closed;
     }
 
-    /** Lets time pass. */
+    /** Advances the clock. */
     public void pass(long millis) {
         nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
     }

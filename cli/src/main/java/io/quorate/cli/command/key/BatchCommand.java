@@ -17,38 +17,36 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate batch}: several writes and reads at once. */
+/** {@code quorate batch}: runs the writes and reads in a file. */
 @picocli.CommandLine.Command(
         name = "batch",
         description = {
-            "Carries out the writes and reads in a file, and prints the outcome of each.",
-            "The file holds items, one JSON object after another, or the body of a POST /batch. Items are"
-                    + " sent up to 128 at a time, and each is done on its own; with \"atomic\":true in a body, either"
-                    + " all are done or none.",
-            "The exit code is that of the first item that was not done."
+            "Runs the writes and reads in a file, and prints the outcome of each.",
+            "The file contains a sequence of JSON items, or the body of a POST /batch. Up to 128 items"
+                    + " are sent per request, and each succeeds or fails independently. A body with"
+                    + " \"atomic\":true is applied all or nothing.",
+            "The exit code is that of the first item that failed."
         })
 public final class BatchCommand extends KeyClientCommand {
-    /** After these there is no use in sending more. */
+    /** After one of these failures, the remaining items are not sent. */
     private static final Set<Integer> FATAL_EXIT_CODES =
             Set.of(ExitCode.UNREACHABLE, ExitCode.UNKNOWN, Problem.DISK_FULL.exitCode());
 
-    private static final String CHANGED = "The file changed while it was sent; only the items above were sent.";
+    private static final String CHANGED = "The file changed while it was being sent; only the items above were sent.";
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "Lines such as {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}; - for the standard input. Default:"
-                            + " -.")
+            description = "Lines such as {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}; - for standard input."
+                    + " Default: -.")
     private String file = "-";
 
     @Option(
             names = "--idempotency-key",
             paramLabel = "TEXT",
-            description =
-                    "Names the batch: sending it again with the same text and items returns the first outcomes and"
-                            + " changes nothing. Default: a new name.")
+            description = "Makes the batch idempotent: repeating it with the same key and items returns the"
+                    + " original outcomes and changes nothing. Default: a random key.")
     private @Nullable String idempotencyKey;
 
     @Override
@@ -56,8 +54,8 @@ public final class BatchCommand extends KeyClientCommand {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
         long requests = BatchInput.validate(content);
         if (idempotencyKey != null && requests > 1) {
-            throw CommandFailedException.usage(
-                    "--idempotency-key names one batch, and " + file + " holds " + requests + ". Nothing was sent.");
+            throw CommandFailedException.usage("--idempotency-key applies to a single batch, but " + file + " contains "
+                    + requests + ". Nothing was sent.");
         }
         Optional<RequestFailedException> firstFailure = Optional.empty();
         try (BatchInput input = new BatchInput(content, CHANGED)) {
@@ -68,7 +66,7 @@ public final class BatchCommand extends KeyClientCommand {
                 if (failure.filter(why -> FATAL_EXIT_CODES.contains(why.exitCode()))
                                 .isPresent()
                         && left > 1) {
-                    out.note("The items after these were not sent.");
+                    out.note("The remaining items were not sent.");
                     break;
                 }
             }
@@ -78,7 +76,7 @@ public final class BatchCommand extends KeyClientCommand {
         }
     }
 
-    /** Sends a part of the input and answers its first failure. */
+    /** Sends one request and returns its first failure. */
     private Optional<RequestFailedException> send(KeyClient client, BatchInput.Request request, Output out)
             throws RequestFailedException {
         return switch (request) {

@@ -21,25 +21,28 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads what is to be sent in batches: JSON objects one after the other, each of them an item or a whole batch. One
- * batch at a time is in memory.
+ * Reads the input of {@code quorate batch}: a sequence of JSON objects, each either an item or a complete batch. Only
+ * one batch is in memory at a time.
  */
 final class BatchInput implements AutoCloseable {
-    /** Items after each other make batches with so many bytes of keys and values, or one item. */
+    /**
+     * Consecutive items are combined into batches of up to this many bytes of keys and values. A larger item is sent
+     * alone.
+     */
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
-    /** While an object is parsed, each of its characters takes several bytes. */
+    /** Parsing an object needs several bytes of heap for each character. */
     private static final int MAX_OBJECT_CHARS =
             (int) Math.min(ValueFile.MAX_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
 
-    /** What is sent in one request. */
+    /** The content of one request. */
     sealed interface Request {
-        /** Items that are each done for themselves. */
+        /** Items that succeed or fail independently. */
         record Independent(List<BatchItem> items) implements Request {}
 
-        /** Writes and reads of which all are done or none. */
+        /** Commands that are applied all or nothing. */
         record Atomic(List<Command> commands) implements Request {}
     }
 
@@ -50,7 +53,7 @@ final class BatchInput implements AutoCloseable {
     private long pendingBytes;
     private long items;
 
-    /** @param consequence the sentence that ends an error message */
+    /** @param consequence the sentence appended to error messages */
     BatchInput(ValueFile.Repeatable content, String consequence) throws CommandFailedException {
         this.consequence = consequence;
         try {
@@ -61,7 +64,7 @@ final class BatchInput implements AutoCloseable {
         }
     }
 
-    /** Checks all of the content, so that nothing is sent when some of it is wrong, and returns the number of parts. */
+    /** Validates the entire input, so that nothing is sent if any of it is invalid. Returns the number of requests. */
     static long validate(ValueFile.Repeatable content) throws CommandFailedException {
         long count = 0;
         try (BatchInput input = new BatchInput(content, "Nothing was sent.")) {
@@ -70,12 +73,12 @@ final class BatchInput implements AutoCloseable {
             }
         }
         if (count == 0) {
-            throw CommandFailedException.usage("There are no items.");
+            throw CommandFailedException.usage("The input contains no items.");
         }
         return count;
     }
 
-    /** The next part; empty after the last. */
+    /** Returns the next request, or empty at the end of the input. */
     Optional<Request> next() throws CommandFailedException {
         try {
             while (requests.isEmpty()) {
@@ -88,7 +91,7 @@ final class BatchInput implements AutoCloseable {
             }
             return Optional.ofNullable(requests.poll());
         } catch (MalformedJsonException malformed) {
-            throw invalidItem("is not JSON: " + malformed.getMessage());
+            throw invalidItem("is not valid JSON: " + malformed.getMessage());
         } catch (IOException unreadable) {
             throw unreadable(unreadable);
         }
@@ -125,10 +128,10 @@ final class BatchInput implements AutoCloseable {
         }
     }
 
-    /** An item that is to be done by itself. */
+    /** Rejects an item that is valid only in an atomic batch. */
     private BatchItem requireIndependent(BatchItem item) throws CommandFailedException {
         if (item instanceof BatchItem.Write(Command.Get _)) {
-            throw CommandFailedException.usage("A get has a condition only in a batch that is atomic. " + consequence);
+            throw CommandFailedException.usage("A get can have a condition only in an atomic batch. " + consequence);
         }
         return item;
     }
@@ -139,11 +142,11 @@ final class BatchInput implements AutoCloseable {
                 && (!batch.has("atomic") || batch.path("atomic").isBoolean());
         if (!valid) {
             throw CommandFailedException.usage(
-                    "A batch is {\"items\":[…]}, with \"atomic\":true if all is to be done or nothing.");
+                    "A batch must have the form {\"items\":[…]}, optionally with \"atomic\":true.");
         }
         if (size < 1 || size > WriteRequest.MAX_COMMANDS) {
             throw CommandFailedException.usage(
-                    "A batch has 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + size + ".");
+                    "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + size + ".");
         }
     }
 
@@ -169,8 +172,8 @@ final class BatchInput implements AutoCloseable {
     }
 
     private CommandFailedException invalidItem(String reason) {
-        return CommandFailedException.usage("Item " + items + " (they begin with 0) " + Printable.of(reason)
-                + ". An item is such as" + " {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
+        return CommandFailedException.usage("Item " + items + " (counted from 0) " + Printable.of(reason)
+                + ". Example of an item: {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
     }
 
     private void addPending(BatchItem item) {

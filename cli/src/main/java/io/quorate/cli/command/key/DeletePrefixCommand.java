@@ -15,19 +15,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code quorate del-prefix}: removes the keys of the whole cluster that begin with something. */
+/** {@code quorate del-prefix}: deletes all keys with a prefix. */
 @Command(
         name = "del-prefix",
         description = {
-            "Deletes every key that begins with a prefix, one by one, and shows its progress.",
-            "This is not atomic: keys deleted before a failure stay deleted, and the command can be run"
-                    + " again. With -o json the outcome is then partly_applied, or unknown if some deletions may or may"
-                    + " not have been applied."
+            "Deletes all keys with a prefix, and shows its progress.",
+            "The deletion is not atomic: keys deleted before a failure stay deleted, and the command can"
+                    + " be run again. With -o json, the outcome is then partly_applied, or unknown if some"
+                    + " deletions are in doubt."
         })
 public final class DeletePrefixCommand extends ClientCommand {
     private static final int PAGE = 1_000;
 
-    @Parameters(index = "0", paramLabel = "PREFIX", description = "\"\" for all keys.")
+    @Parameters(index = "0", paramLabel = "PREFIX", description = "The key prefix; \"\" for all keys.")
     private String prefix = "";
 
     @Option(names = "--yes", description = "Confirms the deletion.")
@@ -36,8 +36,8 @@ public final class DeletePrefixCommand extends ClientCommand {
     @Override
     protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
         if (!yes) {
-            throw CommandFailedException.usage("This deletes every key that begins with '" + prefix
-                    + "': add --yes to confirm." + " 'quorate scan --count' tells how many there are.");
+            throw CommandFailedException.usage("This deletes every key that starts with '" + prefix
+                    + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
         String begin = "/kv?confirm=yes&limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix);
         long deleted = 0;

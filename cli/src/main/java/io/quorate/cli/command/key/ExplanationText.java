@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** How a write went, drawn for a terminal: a line for each replica, to scale. */
+/** Renders the output of {@code --explain}: a timeline of a write, with one row per replica. */
 final class ExplanationText {
     private static final int TRACK_CHARS = 40;
     private static final double MICROS_PER_MILLI = 1_000;
@@ -30,12 +30,11 @@ final class ExplanationText {
                         .reduce(explanation.answeredMicros(), Math::max));
     }
 
-    /** The lines, without an end of line. */
     static List<String> lines(Explanation explanation) {
         return new ExplanationText(explanation).lines();
     }
 
-    /** The explanation for programs. Times are in microseconds; those that are not known are left out. */
+    /** Returns the explanation for {@code -o json}. Times are in microseconds; unknown times are omitted. */
     static Map<String, Object> json(Explanation explanation) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("takenBy", explanation.takenBy());
@@ -77,7 +76,7 @@ final class ExplanationText {
         lines.add(route());
         lines.add(ROW.formatted("", scale(), "received", "on disk", "acked", "applied", "quorum without it"));
         explanation.replicas().forEach(replica -> lines.add(row(replica)));
-        lines.add("= to disk   - acknowledgement under way   * applied   | quorum of %d after %s; applied after %s"
+        lines.add("= writing to disk   - ack in flight   * applied   | quorum of %d after %s; applied after %s"
                 .formatted(
                         explanation.quorum(),
                         millis(explanation.committedMicros()),
@@ -87,8 +86,8 @@ final class ExplanationText {
 
     private String route() {
         String receiver = explanation.takenBy().equals(explanation.leader())
-                ? explanation.leader() + " took the write and leads"
-                : "%s took the write, and %s got it after %s: it leads"
+                ? explanation.leader() + " received the write and is the leader of"
+                : "%s received the write and forwarded it in %3$s to %2$s, the leader of"
                         .formatted(explanation.takenBy(), explanation.leader(), millis(explanation.arrivedMicros()));
         return "%s partition %d in term %d; entry %d"
                 .formatted(
@@ -106,9 +105,8 @@ final class ExplanationText {
     private String row(ReplicaTimes replica) {
         boolean isLeader = replica.worker().equals(explanation.leader());
         OptionalLong without = explanation.committedWithout(replica.worker());
-        String otherwise = isLeader
-                ? "another would lead first"
-                : without.isPresent() ? millis(without.getAsLong()) : "not reached";
+        String otherwise =
+                isLeader ? "needs a failover" : without.isPresent() ? millis(without.getAsLong()) : "not reached";
         return ROW.formatted(
                 replica.worker() + (isLeader ? " leader" : ""),
                 track(replica),

@@ -24,24 +24,27 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** {@code quorate export}: the keys of a cluster into a file or a folder. */
+/** {@code quorate export}: writes the keys of a cluster to a file or directory. */
 @Command(
         name = "export",
         description = {
-            "Writes the keys of the cluster with their values, content types and expiries to a file with one"
-                    + " JSON object per line, or to a folder with one JSON file per key.",
-            "This is not a snapshot of one moment: a key that exists throughout is exported exactly once; one"
-                    + " that is created or deleted meanwhile may or may not be.",
-            "The export gets its name when it is complete; until then it is in FILE.part or DIR.part."
+            "Exports keys with their values, content types and expiry times to a JSON Lines file, or to"
+                    + " a directory with one JSON file per key.",
+            "The export is not a point-in-time snapshot: a key that exists throughout is exported"
+                    + " exactly once; a key that is created or deleted meanwhile may be missing.",
+            "The output is written to FILE.part or DIR.part, and renamed when it is complete."
         })
 public final class ExportCommand extends ClientCommand {
     @Mixin
     private TransferLocation location = new TransferLocation();
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix. Default: all keys.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Exports only keys with this prefix. Default: all keys.")
     private String prefix = "";
 
-    @Option(names = "--resume", description = "Continues an interrupted export, or starts one if there is none.")
+    @Option(names = "--resume", description = "Resumes an interrupted export, or starts a new one if there is none.")
     private boolean resume;
 
     @Override
@@ -97,10 +100,10 @@ public final class ExportCommand extends ClientCommand {
     }
 
     private static String stopped(long keys) {
-        return keys + " keys are exported, then: ";
+        return keys + " keys were exported before this error: ";
     }
 
     private String resumeHint() {
-        return location.isStandardStream() ? "" : " Go on with --resume.";
+        return location.isStandardStream() ? "" : " Continue with --resume.";
     }
 }

@@ -26,41 +26,43 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate import}: the keys of a file or a folder into a cluster. */
+/** {@code quorate import}: writes the records of a file, a directory or a Redis server to a cluster. */
 @Command(
         name = "import",
         description = {
-            "Reads an export, or the data folder of the Python prototype or of STORAGE=json, into the"
-                    + " cluster: values, content types and the time left until they expire.",
-            "FILE may also be redis://HOST:PORT/DATABASE, a table in CSV, or what 'etcdctl get -w json' or"
-                    + " 'consul kv export' wrote.",
-            "This is not atomic: what was written before it stopped stays written. It can be run again, which"
-                    + " writes the same values."
+            "Imports an export, or a data directory of the Python prototype or of STORAGE=json: values,"
+                    + " content types and remaining TTLs.",
+            "FILE may also be redis://HOST:PORT/DATABASE, a CSV file, or the output of 'etcdctl get -w"
+                    + " json' or 'consul kv export'.",
+            "The import is not atomic: records written before a failure stay written. Running it again"
+                    + " is safe and writes the same values."
         })
 public final class ImportCommand extends ClientCommand {
     @Mixin
     private TransferLocation location = new TransferLocation();
 
-    @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Adds this in front of every key.")
+    @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Prepends this text to every key.")
     private String keyPrefix = "";
 
     @Option(names = "--if-absent", description = "Writes only keys that do not exist yet.")
     private boolean onlyAbsent;
 
-    @Option(names = "--dry-run", description = "Reads everything, shows the first keys, and writes nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Validates the input and shows the first keys, without writing anything.")
     private boolean dryRun;
 
-    @Option(names = "--resume", description = "Continues an interrupted import, or starts one if there is none.")
+    @Option(names = "--resume", description = "Resumes an interrupted import, or starts a new one if there is none.")
     private boolean resume;
 
     @Option(
             names = "--skip-bad",
-            description = "Skips what is not a record. Default: stops before the batch that contains it.")
+            description = "Skips malformed records. Default: stops before the batch that contains one.")
     private boolean skipMalformed;
 
     @Option(
             names = "--as-json",
-            description = "Stores hashes, lists, sets and sorted sets of a Redis as JSON. Default: refuses them.")
+            description = "Stores Redis hashes, lists, sets and sorted sets as JSON. Default: rejects them.")
     private boolean asJson;
 
     @Option(
@@ -74,7 +76,7 @@ public final class ImportCommand extends ClientCommand {
     @Option(
             names = "--redis-ca",
             paramLabel = "FILE",
-            description = "For rediss://, the CA certificates to trust, in PEM. Default: those of the system.")
+            description = "For rediss://, the CA certificates to trust, in PEM. Default: the system's CAs.")
     private @Nullable Path redisCa;
 
     @Option(names = "--redis-cert", paramLabel = "FILE", description = "For rediss://, a client certificate in PEM.")
@@ -90,14 +92,16 @@ public final class ImportCommand extends ClientCommand {
     protected void run(ClusterClient client, Output out) throws CommandFailedException {
         location.validate();
         if (dryRun && resume) {
-            throw CommandFailedException.usage("--dry-run reads all of it: leave --resume out.");
+            throw CommandFailedException.usage(
+                    "--dry-run always reads the entire input, and cannot be combined with --resume.");
         }
         if (location.redis().isPresent() ? resume : asJson) {
-            throw CommandFailedException.usage("--as-json is for a Redis, --resume for files and folders.");
+            throw CommandFailedException.usage(
+                    "--as-json applies only to Redis, and --resume only to files and directories.");
         }
         ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed);
         ImportInput input = input();
-        String resumeHint = input.path().isEmpty() || dryRun ? "" : " Go on with --resume.";
+        String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
         Importer run = new Importer(
                 options, new LeadersDoor(client), Patience.USUAL, System::currentTimeMillis, out::note, meter);
@@ -119,7 +123,7 @@ public final class ImportCommand extends ClientCommand {
         }
         Map<String, Object> json = result.counts().json();
         result.stopped().ifPresent(why -> json.put("stopped", why));
-        out.print((dryRun ? "Nothing is written; it would be: " : "") + result.counts(), json);
+        out.print((dryRun ? "Dry run, nothing was written: " : "") + result.counts(), json);
         if (result.exitCode() != ExitCode.OK) {
             throw new CommandFailedException(result.exitCode(), failureMessage(result.stopped(), resumeHint));
         }
@@ -128,12 +132,11 @@ public final class ImportCommand extends ClientCommand {
     private ImportInput input() throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
         if (redisKey != null && redisCertificate == null) {
-            throw CommandFailedException.usage("--redis-key needs --redis-cert.");
+            throw CommandFailedException.usage("--redis-key requires --redis-cert.");
         }
         if ((redisCa != null || redisCertificate != null)
                 && redis.filter(RedisAddress::tls).isEmpty()) {
-            throw CommandFailedException.usage(
-                    "--redis-ca and --redis-cert need an address that begins with rediss://.");
+            throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
         if (redis.isPresent()) {
             return new ImportInput.Redis(sockets(redis.get()), asJson);
@@ -161,6 +164,6 @@ public final class ImportCommand extends ClientCommand {
     private static String failureMessage(Optional<String> stopped, String resumeHint) {
         return stopped.isPresent()
                 ? "The import stopped at " + Sentence.terminated(stopped.get()) + resumeHint
-                : "Some records are not fit for the cluster; they are named above.";
+                : "Some records could not be imported; they are listed above.";
     }
 }

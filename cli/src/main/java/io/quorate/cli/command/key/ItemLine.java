@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What became of an item of a batch, as a line.
+ * The output line for one item of a batch.
  *
- * @param text for people: what was to be done, the key, what became of it, a number, value or reason, the revision
- * @param json for programs
- * @param failure why it was not done
+ * @param text the tab-separated operation, key, outcome, detail (a sum, a value or an error) and revision
+ * @param json the same for {@code -o json}
+ * @param failure the error, if the item failed
  */
 record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedException> failure) {
     static ItemLine of(BatchItem item, BatchItemResult result) {
@@ -33,7 +33,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
         }
     }
 
-    /** The line of an item of an atomic batch. */
+    /** Returns the line for an item of an atomic batch. */
     static ItemLine of(Command command, AtomicResult.Applied applied, int number) {
         AtomicResult.Done done = applied.items().get(number);
         if (command instanceof Command.Get) {
@@ -65,7 +65,7 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
         return new ItemLine(columns(item, "found", value, found.revision().toString()), json, Optional.empty());
     }
 
-    /** The line of a key that does not exist, which is no failure of an atomic batch. */
+    /** In an atomic batch, reading a missing key is not a failure. */
     private static ItemLine missing(BatchItem item) {
         Map<String, Object> json = json(item.key());
         json.put("existed", false);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Takes the object apart that an item of a batch is; its members are those of {@code POST /batch}. */
+/** Parses one item of a batch. The members are the same as in {@code POST /batch}. */
 final class ItemReader {
     private static final Set<String> COMMON = Set.of("op", "key", "keyBase64");
     private static final Set<String> CONDITIONS = Set.of("ifMatch", "ifNoneMatch");
@@ -31,7 +31,7 @@ final class ItemReader {
         this.object = object;
     }
 
-    /** What keeps an object from being an item, as the rest of a sentence about it. */
+    /** An invalid item. The message completes a sentence that starts with "Item 3". */
     static final class InvalidItemException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -64,7 +64,7 @@ final class ItemReader {
             }
             case "expire" -> {
                 requireMembers(CONDITIONS, "ttl");
-                Lifetime ttl = ttl().orElseThrow(() -> new InvalidItemException("needs a ttl"));
+                Lifetime ttl = ttl().orElseThrow(() -> new InvalidItemException("requires a ttl"));
                 yield write(new Command.Retime(key(), ttl, condition()));
             }
             case "get" -> {
@@ -73,7 +73,7 @@ final class ItemReader {
                         ? new BatchItem.Read(key())
                         : write(new Command.Get(key(), condition()));
             }
-            default -> throw new InvalidItemException("has an op that is none of put, get, delete, add, expire");
+            default -> throw new InvalidItemException("has an unknown op; use put, get, delete, add or expire");
         };
     }
 
@@ -88,23 +88,23 @@ final class ItemReader {
                 .filter(name -> !COMMON.contains(name) && !some.contains(name) && !more.contains(name))
                 .findFirst();
         if (unknown.isPresent()) {
-            throw new InvalidItemException("has a member '" + unknown.get() + "', which there is not in its op");
+            throw new InvalidItemException("has a member '" + unknown.get() + "' that its op does not accept");
         }
     }
 
     private Bytes key() throws InvalidItemException {
         if (object.has("key") && !object.path("key").isString()) {
-            throw new InvalidItemException("has a key that is not text");
+            throw new InvalidItemException("has a key that is not a string");
         }
         Bytes key = bytes("key");
         if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
             throw new InvalidItemException(
-                    "has a key of " + key.length() + " bytes; a key has 1 to " + Limits.MAX_KEY_BYTES);
+                    "has a key of " + key.length() + " bytes; a key must have 1 to " + Limits.MAX_KEY_BYTES);
         }
         return key;
     }
 
-    /** Any JSON value stands for its text, as in a {@code PUT}. */
+    /** A value that is not a string is stored as its JSON text, as in a {@code PUT}. */
     private Value value() throws InvalidItemException {
         Bytes bytes = bytes("value");
         JsonNode type = object.path("contentType");
@@ -112,8 +112,8 @@ final class ItemReader {
             return object.has("value") ? Value.json(bytes.asUtf8().orElse("")) : Value.raw(bytes, Value.OCTET_STREAM);
         }
         if (!type.isString() || !Value.isStorableType(type.stringValue())) {
-            throw new InvalidItemException("has a contentType that is not a text of at most "
-                    + Limits.MAX_CONTENT_TYPE_BYTES + " characters of printable ASCII");
+            throw new InvalidItemException("has a contentType that is not a string of at most "
+                    + Limits.MAX_CONTENT_TYPE_BYTES + " printable ASCII characters");
         }
         return Value.raw(bytes, type.stringValue());
     }
@@ -122,12 +122,12 @@ final class ItemReader {
         return switch (BytesMember.of(object, name)) {
             case BytesMember.Present(Bytes bytes) -> bytes;
             case BytesMember.BothOrNeither _ ->
-                throw new InvalidItemException("needs exactly one of " + name + " and " + name + "Base64");
+                throw new InvalidItemException("requires exactly one of " + name + " and " + name + "Base64");
             case BytesMember.NotBase64 _ ->
-                throw new InvalidItemException("has a " + name + "Base64 that is not Base64");
+                throw new InvalidItemException("has a " + name + "Base64 that is not valid Base64");
             case BytesMember.UnpairedSurrogate _ ->
                 throw new InvalidItemException(
-                        "has half of a surrogate pair in its " + name + ", which no UTF-8 text can have");
+                        "has an unpaired surrogate in its " + name + ", which UTF-8 cannot encode");
         };
     }
 
@@ -138,7 +138,8 @@ final class ItemReader {
         }
         Optional<Lifetime> lifetime = LifetimeText.parse(ttl.isString() ? ttl.stringValue() : ttl.toString());
         if (lifetime.isEmpty()) {
-            throw new InvalidItemException("has a ttl that is not a time such as 30s, from 1ms to 36525d, or none");
+            throw new InvalidItemException(
+                    "has an invalid ttl; use a duration from 1ms to 36525d, such as 30s, or none");
         }
         return lifetime;
     }
@@ -146,7 +147,7 @@ final class ItemReader {
     private long amount() throws InvalidItemException {
         JsonNode amount = object.path("add");
         if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
-            throw new InvalidItemException("has no add that is a whole number of 64 bits");
+            throw new InvalidItemException("requires a 64-bit integer in add");
         }
         return amount.longValue();
     }
@@ -180,7 +181,10 @@ final class ItemReader {
                 : Optional.of(tags.stringValue().strip());
     }
 
-    /** With commas between them, each as it is or in double quotes as in an {@code ETag}; a condition loses none of them. */
+    /**
+     * Parses a comma-separated list of revisions, each optionally quoted like an {@code ETag}. An invalid one is an
+     * error.
+     */
     private static List<Revision> revisions(String name, String tags) throws InvalidItemException {
         List<Revision> revisions = new ArrayList<>();
         for (String tag : tags.split(",", -1)) {
@@ -188,13 +192,13 @@ final class ItemReader {
             revisions.add(Revision.parse(text).orElseThrow(() -> invalidRevision(name)));
         }
         if (revisions.size() > Condition.MAX_REVISIONS) {
-            throw new InvalidItemException("names more than " + Condition.MAX_REVISIONS + " revisions");
+            throw new InvalidItemException("lists more than " + Condition.MAX_REVISIONS + " revisions");
         }
         return revisions;
     }
 
     private static InvalidItemException invalidRevision(String name) {
-        return new InvalidItemException("has an " + name
-                + " that is neither a revision such as 7-41, or several with commas" + " between them, nor *");
+        return new InvalidItemException(
+                "has an invalid " + name + "; use a revision such as 7-41, a comma-separated list of revisions, or *");
     }
 }

@@ -12,12 +12,12 @@ import io.quorate.server.config.InvalidSettingsException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
-/** A verb that goes through the Java client. */
+/** A command that uses the Java client and accepts {@code --worker}. */
 abstract class KeyClientCommand extends RemoteCommand {
     @Mixin
     private WorkerOption worker = new WorkerOption();
 
-    /** Asks through the client and prints the answer. */
+    /** Sends the requests and prints the result. */
     abstract void run(KeyClient client, Output out) throws RequestFailedException, CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */

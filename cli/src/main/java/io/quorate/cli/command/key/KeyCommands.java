@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code get} and {@code keys}. */
+/** The {@code get} and {@code keys} commands. */
 public final class KeyCommands {
     private KeyCommands() {}
 
@@ -33,7 +33,7 @@ public final class KeyCommands {
         @Option(
                 names = "--file",
                 paramLabel = "PATH",
-                description = "Writes the value byte for byte to this file; - for the standard output.")
+                description = "Writes the raw value to this file; - for standard output.")
         private @Nullable String file;
 
         @Override
@@ -44,7 +44,7 @@ public final class KeyCommands {
                 out.print(bytes.asUtf8().orElse(""), json(found));
                 return;
             }
-            // Bytes that are no text would not be the same as text.
+            // Decoding would corrupt a value that is not UTF-8.
             ValueFile target = new ValueFile(file == null ? ValueFile.STANDARD_STREAM : file);
             target.write(bytes);
             if (!target.isStandardStream()) {
@@ -79,16 +79,15 @@ public final class KeyCommands {
     /** {@code quorate keys}. */
     @Command(
             name = "keys",
-            description =
-                    "Lists the keys of the cluster, or those that one worker holds. Without --worker, it fails if a"
-                            + " partition is unavailable.")
+            description = "Lists the keys of the cluster, or the keys stored on one worker. Without --worker,"
+                    + " it fails if a partition is unavailable.")
     public static final class Keys extends ClientCommand {
         private static final int PAGE = 1_000;
 
-        @Option(names = "--worker", paramLabel = "ID", description = "Only the keys that this worker holds.")
+        @Option(names = "--worker", paramLabel = "ID", description = "Lists only the keys stored on this worker.")
         private @Nullable String worker;
 
-        @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
+        @Option(names = "--prefix", paramLabel = "TEXT", description = "The same as PREFIX.")
         private String prefix = "";
 
         @Override
@@ -104,7 +103,10 @@ public final class KeyCommands {
             } while (cursor.isPresent() && !out.isClosed());
         }
 
-        /** The cluster's keys come from the leaders: a union of replicas can lack partitions and recent writes. */
+        /**
+         * The cluster's keys are read from the leaders, because a union of replicas can miss partitions and recent
+         * writes.
+         */
         private JsonNode page(ClusterClient client, Optional<String> cursor) throws RequestFailedException {
             String query = "limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
                     + cursor.map(from -> "&cursor=" + ClusterClient.encoded(from))
@@ -116,14 +118,13 @@ public final class KeyCommands {
                 return client.controller("/ui/api/kv?" + query);
             } catch (RequestFailedException refused) {
                 throw refused.exitCode() == ExitCode.UNREACHABLE && !refused.isUnreachable()
-                        ? refused.withAdvice(
-                                "The list is incomplete. 'quorate keys --worker ID' lists the keys that one"
-                                        + " running worker holds.")
+                        ? refused.withAdvice("The list is incomplete. 'quorate keys --worker ID' lists the keys"
+                                + " stored on one running worker.")
                         : refused;
             }
         }
 
-        /** The key of an element of either list: a string, or an object with only {@code keyBase64}. */
+        /** Returns the key of an element of either list: a string, or an object with only {@code keyBase64}. */
         private static JsonNode key(JsonNode listed) {
             return listed instanceof ObjectNode item && !item.has("key")
                     ? item.retain("keyBase64")

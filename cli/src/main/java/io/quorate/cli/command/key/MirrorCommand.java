@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate mirror}: a copy in another cluster. What it opens lasts until the process ends, which is safe at any time. */
+/**
+ * {@code quorate mirror}: replicates keys to another cluster. Resources stay open until the process exits, which is
+ * safe at any time.
+ */
 @Command(
         name = "mirror",
         description = {
-            "Keeps a copy of this cluster's keys in another cluster, until Ctrl-C.",
-            "After a break of any length it finds every difference, deletions included."
+            "Continuously replicates this cluster's keys to another cluster, until Ctrl-C.",
+            "After an outage of any length, it finds and repairs every difference, including deletions."
         },
         footer = "%nExample:%n  quorate mirror --controller http://eu.example.com:8000 --to http://us.example.com:8000")
 public final class MirrorCommand extends RemoteCommand {
@@ -47,33 +50,44 @@ public final class MirrorCommand extends RemoteCommand {
         quorate_mirror_copied_total %s
         """;
 
-    @Option(names = "--to", required = true, paramLabel = "URL[,URL]", description = "The other cluster's controllers.")
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "URL[,URL]",
+            description = "The target cluster's controllers.")
     private String to = "";
 
-    @Option(names = "--to-ca", paramLabel = "FILE", description = "Like --ca, for the other cluster.")
+    @Option(names = "--to-ca", paramLabel = "FILE", description = "Like --ca, for the target cluster.")
     private @Nullable Path toCa;
 
-    @Option(names = "--to-credentials", paramLabel = "FILE", description = "Like --credentials, for the other cluster.")
+    @Option(
+            names = "--to-credentials",
+            paramLabel = "FILE",
+            description = "Like --credentials, for the target cluster.")
     private @Nullable Path toCredentials;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Mirrors only keys with this prefix.")
     private String prefix = "";
 
     @Option(
             names = "--both-ways",
-            description = "Copies changes back, too. If both change a key, the later write wins.")
+            description = "Replicates in both directions. If both clusters change a key, the last write wins.")
     private boolean bothWays;
 
     @Option(
             names = "--state",
             paramLabel = "DIR",
-            description = "Where it notes what was copied; keep it. Default: ./quorate-mirror.")
+            description = "The directory that records what has been replicated. Keep it between runs. Default:"
+                    + " ./quorate-mirror.")
     private Path state = Path.of("quorate-mirror");
 
-    @Option(names = "--once", description = "Ends as soon as nothing is left to copy.")
+    @Option(names = "--once", description = "Exits as soon as the clusters are in sync.")
     private boolean once;
 
-    @Option(names = "--metrics", paramLabel = "HOST:PORT", description = "Serves /metrics for Prometheus there.")
+    @Option(
+            names = "--metrics",
+            paramLabel = "HOST:PORT",
+            description = "Serves Prometheus metrics at /metrics on this address.")
     private @Nullable String metrics;
 
     @Override
@@ -82,7 +96,7 @@ public final class MirrorCommand extends RemoteCommand {
         ClusterSite source = site(cluster);
         ClusterSite target = targetSite();
         if (source.id().equals(target.id())) {
-            throw CommandFailedException.usage("--to names this same cluster.");
+            throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
         Mirror mirror = new Mirror(
                 source,
@@ -106,7 +120,7 @@ public final class MirrorCommand extends RemoteCommand {
         }
     }
 
-    /** What is wrong with it is told in terms of its own options. */
+    /** Connects to the target cluster. Errors are reworded to mention the {@code --to} options. */
     private ClusterSite targetSite() throws CommandFailedException {
         try {
             ClusterSite site = site(ControllerOption.of(to, toCa, toCredentials));
@@ -149,7 +163,7 @@ public final class MirrorCommand extends RemoteCommand {
 
     private static void serve(String address, Mirror mirror) throws CommandFailedException {
         HostPort at = HostPort.parse(address)
-                .orElseThrow(() -> CommandFailedException.usage("--metrics is a host and a port, as in 0.0.0.0:8090."));
+                .orElseThrow(() -> CommandFailedException.usage("--metrics must be HOST:PORT, such as 0.0.0.0:8090."));
         try {
             HttpServer.create(new InetSocketAddress(at.host(), at.port()), 0, "/metrics", exchange -> {
                         try (exchange) {

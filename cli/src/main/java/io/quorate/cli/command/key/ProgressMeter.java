@@ -6,8 +6,8 @@ import io.quorate.cli.command.Terminal;
 import java.util.function.LongConsumer;
 
 /**
- * Shows how many keys a transfer has done, and how many it does in a second: all the time on a terminal, now and then on a
- * line of its own elsewhere. If the transfer is interrupted, tells how to go on.
+ * Shows the number of keys transferred and the rate: updated in place on a terminal, otherwise on a new line every 10
+ * seconds. If the process is interrupted, it prints how to resume.
  */
 public final class ProgressMeter implements LongConsumer {
     private static final long TERMINAL_INTERVAL_NANOS = 250_000_000;
@@ -22,9 +22,7 @@ public final class ProgressMeter implements LongConsumer {
     private long first = -1;
     private volatile boolean shown;
 
-    /**
-     * @param resumeHint how to go on
-     */
+    /** @param resumeHint the sentence that is printed after an interrupt */
     public ProgressMeter(Output out, String resumeHint) {
         this.out = out;
         this.interrupted = ShutdownHook.beforeExit(() -> {
@@ -50,7 +48,6 @@ public final class ProgressMeter implements LongConsumer {
         }
     }
 
-    /** Ends the display. */
     public void finish() {
         interrupted.cancel();
         endLine();
@@ -63,7 +60,7 @@ public final class ProgressMeter implements LongConsumer {
         }
     }
 
-    /** Spaces take away what a longer line left. */
+    /** The trailing spaces erase the rest of a longer previous line. */
     static String line(long keysThisRun, long keys, long nanos) {
         return keys + " keys, " + Math.round(keysThisRun * SECOND_NANOS / Math.max(1, nanos)) + " keys/s    ";
     }

@@ -12,27 +12,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags of a read: how fresh its answer has to be. */
+/** The consistency options of a read. */
 final class ReadFlags {
     @Option(
             names = "--consistency",
             paramLabel = "linearizable|bounded|local",
-            description = "linearizable: the last value written; bounded: the value of any replica that is at most"
+            description = "linearizable: the latest value; bounded: the value of any replica that is at most"
                     + " --max-staleness behind; local: the value of any replica. Default: linearizable.")
     private String consistency = "linearizable";
 
     @Option(
             names = "--max-staleness",
             paramLabel = "TIME",
-            description = "How far behind a bounded read may be: 1ms to 1h. Default: 500ms.")
+            description = "The maximum staleness of a bounded read: 1ms to 1h. Default: 500ms.")
     private @Nullable String maxStaleness;
 
     @Option(
             names = "--min-revision",
             paramLabel = "REVISION",
-            description =
-                    "The read sees at least this revision, which 'put' or 'get -o json' printed for a key of the same"
-                            + " partition.")
+            description = "Reads at this revision or later. Use a revision that 'put' or 'get -o json' printed"
+                    + " for a key of the same partition.")
     private @Nullable String minRevision;
 
     ReadOptions options() throws RequestFailedException {
@@ -48,8 +47,7 @@ final class ReadFlags {
             case "linearizable" -> Consistency.LINEARIZABLE;
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
-            default ->
-                throw invalid("There is no consistency '" + consistency + "': choose linearizable, bounded or local.");
+            default -> throw invalid("Unknown consistency '" + consistency + "'. Use linearizable, bounded or local.");
         };
     }
 
@@ -60,8 +58,8 @@ final class ReadFlags {
         if (LifetimeText.parse(maxStaleness).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
             return Optional.of(Duration.ofMillis(millis));
         }
-        throw invalid(
-                "--max-staleness is a whole number with ms, s, m or h, from 1ms to 1h, not '" + maxStaleness + "'.");
+        throw invalid("--max-staleness must be an integer with the unit ms, s, m or h, from 1ms to 1h, not '"
+                + maxStaleness + "'.");
     }
 
     private Optional<Revision> minimum() throws RequestFailedException {
@@ -70,7 +68,7 @@ final class ReadFlags {
         }
         Optional<Revision> revision = Revision.parse(minRevision.replace("\"", ""));
         if (revision.isEmpty()) {
-            throw invalid("--min-revision is a revision such as 7-41, not '" + minRevision + "'.");
+            throw invalid("--min-revision must be a revision such as 7-41, not '" + minRevision + "'.");
         }
         return revision;
     }

@@ -7,26 +7,25 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** The command line that goes on with a watch or a scan from a position. */
+/** Builds the command line that resumes a watch or a scan from a position. */
 final class ResumeCommandLine {
     private static final String FROM = "--from";
     private static final String LIMIT = "--limit";
 
-    /** What comes after it is no option. */
+    /** Arguments after this marker are not options. */
     private static final String END_OF_OPTIONS = "--";
 
     private ResumeCommandLine() {}
 
-    /** The words of the command before, the verb first, with another position and quoted for a shell. */
+    /**
+     * Returns the original arguments, which start with the command name, with a new {@code --from} and quoted for a
+     * shell.
+     */
     static String of(List<String> args, String position) {
         return of(args, position, OptionalLong.empty());
     }
 
-    /**
-     * The words of the command before with another position and another limit.
-     *
-     * @param remaining how many there are still to be, if that was limited
-     */
+    /** Like {@link #of(List, String)}, but also replaces {@code --limit} if {@code remaining} is present. */
     static String of(List<String> args, String position, OptionalLong remaining) {
         List<String> options = new ArrayList<>(List.of(FROM, position));
         remaining.ifPresent(limit -> options.addAll(List.of(LIMIT, Long.toString(limit))));

@@ -29,42 +29,41 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate scan}: the keys of the whole cluster that begin with something. */
+/** {@code quorate scan}: lists or counts the keys with a prefix. */
 @Command(
         name = "scan",
         description = {
-            "Lists the keys that begin with a prefix, in order, or counts them.",
-            "Control characters, such as line ends, are shown as dots, and bytes that are not UTF-8 in"
-                    + " Base64; -o json prints keys and values exactly, and 'quorate get KEY --file' writes one value"
-                    + " to a file."
+            "Lists the keys with a prefix in ascending order, or counts them.",
+            "Control characters, such as newlines, are shown as dots, and data that is not UTF-8 as"
+                    + " Base64. -o json prints keys and values exactly, and 'quorate get KEY --file' writes one"
+                    + " value to a file."
         })
 public final class ScanCommand extends KeyClientCommand {
-    /** A count goes through all keys in one request, which takes longer the more there are. */
+    /** A count scans all keys in one request, so its duration grows with their number. */
     private static final Duration COUNT_TIMEOUT = QuorateClientBuilder.MAX_DEADLINE;
 
-    /** The pause before each report on a count that has not finished. */
+    /** The interval between progress reports during a count. */
     private static final long REPORT_MILLIS = 4_000;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Default: all keys.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "The key prefix. Default: all keys.")
     private String prefix = "";
 
-    @Option(names = "--values", description = "Prints the values, too.")
+    @Option(names = "--values", description = "Also prints the values.")
     private boolean values;
 
     @Option(
             names = "--count",
-            description =
-                    "Prints only the number of keys; this may take up to five minutes. Not with --values, --limit,"
-                            + " --from.")
+            description = "Prints only the number of keys; this may take up to five minutes. Cannot be"
+                    + " combined with --values, --limit or --from.")
     private boolean count;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The most keys to list. Default: all.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of keys to list. Default: all.")
     private @Nullable Long limit;
 
     @Option(
             names = "--from",
             paramLabel = "CURSOR",
-            description = "Continues a scan of the same prefix that was cut short. Default: the first key.")
+            description = "Resumes an interrupted scan of the same prefix. Default: starts at the first key.")
     private @Nullable String from;
 
     @Spec
@@ -74,11 +73,10 @@ public final class ScanCommand extends KeyClientCommand {
     void run(ControllerOption controller, Output out)
             throws RequestFailedException, CommandFailedException, InvalidSettingsException {
         if (limit != null && limit < 1) {
-            throw CommandFailedException.usage("--limit is a number from 1.");
+            throw CommandFailedException.usage("--limit must be at least 1.");
         }
         if (count && (values || limit != null || from != null)) {
-            throw CommandFailedException.usage(
-                    "--count counts all keys that begin with the prefix: leave --values, --limit and --from out.");
+            throw CommandFailedException.usage("--count cannot be combined with --values, --limit or --from.");
         }
         if (!count) {
             super.run(controller, out);
@@ -97,8 +95,8 @@ public final class ScanCommand extends KeyClientCommand {
     }
 
     /**
-     * Reports until it is interrupted. A count is one call that retries internally; a page of one key needs the same
-     * partitions, and so distinguishes a long count from a blocked one.
+     * Reports progress until the thread is interrupted. A count is one call that retries internally. A page of one key
+     * needs the same partitions, so requesting one distinguishes a slow count from a blocked one.
      */
     private void report(QuorateClient probe, Output out) {
         ListOptions oneKey = new ListOptions(Bytes.utf8(prefix), 1, Optional.empty(), false);
@@ -137,7 +135,7 @@ public final class ScanCommand extends KeyClientCommand {
 
     private void printResumeCommand(String cursor, OptionalLong remaining, Output out) {
         List<String> args = spec.root().commandLine().getParseResult().originalArgs();
-        out.note("Go on with: " + ResumeCommandLine.of(args, cursor, remaining));
+        out.note("Continue with: " + ResumeCommandLine.of(args, cursor, remaining));
     }
 
     private static String line(ListedKey each) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The file or the folder of an export or import. */
+/** The file or directory argument of an export or import. */
 final class TransferLocation {
     private static final String STANDARD = "-";
 
@@ -18,21 +18,21 @@ final class TransferLocation {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "A file with one JSON object per line; - for the standard output or input.")
+            description = "A file with one JSON object per line; - for standard output or input.")
     private @Nullable String file;
 
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "Instead of FILE: a folder with one JSON file per key, like the data folder of the Python"
-                    + " prototype and of STORAGE=json.")
+            description = "Instead of FILE: a directory with one JSON file per key, like the data directory of the"
+                    + " Python prototype and of STORAGE=json.")
     private @Nullable String directory;
 
-    /** Refuses a command line that names neither or both. */
+    /** Requires exactly one of FILE and {@code --folder}. */
     void validate() throws CommandFailedException {
         if ((file == null) == (directory == null)) {
             throw CommandFailedException.usage(
-                    "Name either a FILE, - for the standard output or input, or a --folder.");
+                    "Specify either a FILE (- for standard output or input) or --folder DIR.");
         }
     }
 
@@ -40,7 +40,7 @@ final class TransferLocation {
         return STANDARD.equals(file);
     }
 
-    /** The address of a Redis, if FILE is meant as one. */
+    /** Returns the Redis address, if FILE is a URL. */
     Optional<RedisAddress> redis() throws CommandFailedException {
         return file != null && RedisAddress.isUrl(file)
                 ? Optional.of(RedisAddress.parse(file, Optional.ofNullable(System.getenv("REDISCLI_AUTH"))))
@@ -51,9 +51,9 @@ final class TransferLocation {
         return directory != null;
     }
 
-    /** The place as it was given, without a password. */
+    /** Returns the location as it was given, without credentials. */
     String displayName() {
-        return isStandardStream() ? "the standard output or input" : given().replaceFirst("://.*@", "://");
+        return isStandardStream() ? "standard output or input" : given().replaceFirst("://.*@", "://");
     }
 
     private String given() {
@@ -64,7 +64,7 @@ final class TransferLocation {
         try {
             return Path.of(given());
         } catch (InvalidPathException e) {
-            throw CommandFailedException.usage(displayName() + " is not a path: " + FileFailure.reason(e) + ".");
+            throw CommandFailedException.usage(displayName() + " is not a valid path: " + FileFailure.reason(e) + ".");
         }
     }
 }

@@ -20,16 +20,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** A file that holds a value, {@code -} for what the shell connects the process to. */
+/** A file that holds a value. The path {@code -} means standard input or output. */
 record ValueFile(String path) {
-    /** The longest value that a verb takes or prints, whatever the cluster's limit is. */
+    /** The largest value that a command reads or prints, regardless of the cluster's limit. */
     static final int MAX_BYTES = 64 << 20;
 
     private static final int CHUNK_BYTES = 1 << 16;
 
     static final String STANDARD_STREAM = "-";
 
-    /** Reads the whole file. */
     Bytes read() throws CommandFailedException {
         try (InputStream in = open()) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
@@ -47,7 +46,7 @@ record ValueFile(String path) {
         InputStream open() throws IOException;
     }
 
-    /** A regular file is opened again each time, whatever its size. A pipe is held in memory. */
+    /** A regular file of any size is reopened for each pass. A pipe is buffered in memory. */
     Repeatable repeatable() throws CommandFailedException {
         try {
             if (!isStandardStream() && Files.isRegularFile(Path.of(path))) {
@@ -70,7 +69,9 @@ record ValueFile(String path) {
                 bytes += chunk.length;
                 if (bytes > maxBytes) {
                     throw tooLong(
-                            maxBytes, " Nothing was sent. Save it to a file and name that, which may have any size.");
+                            maxBytes,
+                            " Nothing was sent. Save the input to a file and pass its name; a file may"
+                                    + " have any size.");
                 }
                 chunks.add(chunk);
             }
@@ -85,15 +86,14 @@ record ValueFile(String path) {
     private CommandFailedException tooLong(long maxBytes, String advice) {
         return new CommandFailedException(
                 Problem.VALUE_TOO_LARGE.exitCode(),
-                displayName("standard input") + " is longer than the " + maxBytes + " bytes that this verb takes."
-                        + advice);
+                displayName("standard input") + " exceeds this command's limit of " + maxBytes + " bytes." + advice);
     }
 
     private CommandFailedException unreadable(Exception e) {
         return CommandFailedException.usage(displayName("standard input") + " cannot be read: " + reason(e));
     }
 
-    /** Writes the bytes and nothing else; what a file held before is gone. */
+    /** Replaces the content of the file with exactly these bytes. */
     void write(Bytes bytes) throws CommandFailedException {
         try {
             if (isStandardStream()) {

@@ -28,36 +28,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate watch}: the changes of keys as they happen. */
+/** {@code quorate watch}: streams changes to keys. */
 @Command(
         name = "watch",
         description = {
-            "Shows changes of keys that begin with a prefix as they happen, until Ctrl-C.",
-            "Prints at the end the position to continue from, so that nothing is missed or shown twice."
+            "Streams changes to the keys with a prefix, until Ctrl-C.",
+            "On exit, it prints the position to resume from, so that no change is missed or repeated."
         })
 public final class WatchCommand extends RemoteCommand {
-    /** How long the end waits for a line that is being printed and that nobody takes. */
+    /** How long shutdown waits for a line that is blocked on a full pipe. */
     private static final long PRINT_SECONDS = 1;
 
     @Mixin
     private WorkerOption worker = new WorkerOption();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Default: all keys.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "The key prefix. Default: all keys.")
     private String prefix = "";
 
     @Option(
             names = "--from",
             paramLabel = "POSITION",
-            description = "Continues an earlier watch of the same prefix. Default: starts now.")
+            description = "Resumes an earlier watch of the same prefix. Default: starts now.")
     private @Nullable String from;
 
-    @Option(names = "--no-values", description = "Leaves the values out.")
+    @Option(names = "--no-values", description = "Omits the values.")
     private boolean withoutValues;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Held while a line is printed, so that the end tells of each line whether it was. */
+    /** Held while a line is printed, so that the position reported at shutdown matches the output. */
     private final ReentrantLock printing = new ReentrantLock();
 
     /** The position of the last event that was printed. */
@@ -104,13 +104,13 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    /** Keeps the lock, so that no event is printed after the position was told. */
+    /** Never releases the lock, so that no event is printed after the position. */
     private void stopOnSignal(Output out) {
         try {
             boolean betweenLines = printing.tryLock(PRINT_SECONDS, TimeUnit.SECONDS);
             printPosition(out);
             if (!betweenLines) {
-                out.note("The line that was being printed comes again.");
+                out.note("The line that was being printed will be repeated.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -122,7 +122,7 @@ public final class WatchCommand extends RemoteCommand {
         if (reached != null) {
             List<String> args = spec.root().commandLine().getParseResult().originalArgs();
             out.note("Position: " + reached);
-            out.note("Go on with: " + ResumeCommandLine.of(args, reached));
+            out.note("Continue with: " + ResumeCommandLine.of(args, reached));
         }
     }
 

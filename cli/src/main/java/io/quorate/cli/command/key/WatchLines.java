@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events of a watch as lines. */
+/** Formats watch events for output. */
 final class WatchLines {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT);
 
     private WatchLines() {}
 
-    /** For people: time, what happened, the key, the value if there is one, the revision; empty when nothing happened. */
+    /** Returns the tab-separated time, event type, key, value and revision, or empty for a progress event. */
     static Optional<String> text(WatchEvent event, ZoneId zone) {
         return switch (event) {
             case WatchEvent.Put put ->
@@ -40,7 +40,7 @@ final class WatchLines {
                 change.revision().toString());
     }
 
-    /** The event for programs, with the members that a worker writes. */
+    /** Returns the event for {@code -o json}, with the same members as in the HTTP API. */
     static Map<String, Object> json(WatchEvent event) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("event", name(event));

@@ -12,24 +12,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which worker a verb asks that goes through the Java client. */
+/** The {@code --worker} option, which pins the Java client to one worker. */
 final class WorkerOption {
     @Option(
             names = "--worker",
             paramLabel = "URL",
-            description = "The worker to ask. Default: the best one that the controllers name.")
+            description = "The worker to send requests to. Default: chosen from the partition map.")
     private @Nullable String worker;
 
-    /** A client that asks it, or the workers that the controllers name. */
     QuorateClient client(ControllerOption controller)
             throws RequestFailedException, InvalidSettingsException, CommandFailedException {
         return client(controller, _ -> {});
     }
 
     /**
-     * A client that asks the worker of this option, or the workers that the controllers name.
+     * Returns a client for the given worker or, without {@code --worker}, for the whole cluster.
      *
-     * @param settings sets what is otherwise for a verb
+     * @param settings overrides the client's defaults
      */
     QuorateClient client(ControllerOption controller, Consumer<QuorateClientBuilder> settings)
             throws RequestFailedException, InvalidSettingsException, CommandFailedException {
@@ -48,19 +47,20 @@ final class WorkerOption {
         return builder.build();
     }
 
-    /** Adds what to do if the refusal means that nobody was reached. */
+    /** Adds advice if the failure means that no node was reachable. */
     RequestFailedException withAdvice(RequestFailedException failure) {
         if (!failure.isUnreachable()) {
             return failure;
         }
         if (worker != null) {
             return failure.withAdvice(
-                    "Start that worker, name another one, or leave --worker out to ask those that a controller names.");
+                    "Start that worker, specify another one, or omit --worker to use the partition map.");
         }
         return failure.withAdvice(
                 String.valueOf(failure.getMessage()).contains(Router.NO_MAP)
-                        ? "If no controller runs there, start one or name another with --controller or CONTROLLER."
-                                + " Running workers serve without a controller: name one with --worker."
+                        ? "If no controller is running there, start one or specify another with"
+                                + " --controller or CONTROLLER. Running workers keep serving without a controller:"
+                                + " specify one with --worker."
                         : "If that worker is down, 'quorate status' shows what to do.");
     }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code put}, {@code add}, {@code expire} and {@code del}. */
+/** The {@code put}, {@code add}, {@code expire} and {@code del} commands. */
 public final class WriteCommands {
     private static final Copies NOT_REPORTED = new Copies(0, 0, 0);
 
@@ -29,7 +29,7 @@ public final class WriteCommands {
                 + " replicas (quorum " + copies.quorum() + ")";
     }
 
-    /** The result, and how it went if that was asked for. */
+    /** Prints the result, followed by the timeline if {@code --explain} was given. */
     private static void print(Output out, String text, Map<String, Object> json, Applied applied) {
         applied.explanation().ifPresent(explanation -> json.put("explanation", ExplanationText.json(explanation)));
         out.print(text, json);
@@ -60,7 +60,7 @@ public final class WriteCommands {
         @Option(
                 names = "--file",
                 paramLabel = "PATH",
-                description = "Takes the value from this file, byte for byte; - for the standard input.")
+                description = "Reads the raw value from this file; - for standard input.")
         private @Nullable String file;
 
         @Option(
@@ -72,7 +72,7 @@ public final class WriteCommands {
         @Option(
                 names = "--ttl",
                 paramLabel = "TIME",
-                description = "How long the key lives: 500ms, 30s, 10m, 2h or 7d. Default: until it is deleted.")
+                description = "The key's time to live, such as 500ms, 30s, 10m, 2h or 7d. Default: no expiry.")
         private @Nullable String ttl;
 
         @Mixin
@@ -88,7 +88,7 @@ public final class WriteCommands {
         private Value value() throws CommandFailedException {
             if ((value == null) == (file == null)) {
                 throw CommandFailedException.usage(
-                        "Give the value either as VALUE or with --file: quorate put KEY VALUE.");
+                        "Specify the value either as an argument (quorate put KEY VALUE) or with --file.");
             }
             if (value != null) {
                 return Value.json(value);
@@ -101,13 +101,14 @@ public final class WriteCommands {
     /** {@code quorate add}. */
     @Command(
             name = "add",
-            description = "Adds to the whole number under a key, which is 0 when there is none, and prints the sum.")
+            description =
+                    "Atomically adds to the integer stored at a key, and prints the sum. A missing key counts as 0.")
     public static final class Add extends SingleKeyCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "N",
                 defaultValue = "1",
-                description = "What to add; a negative number goes after '--'. Default: ${DEFAULT-VALUE}.")
+                description = "The increment; put '--' before a negative number. Default: ${DEFAULT-VALUE}.")
         private long amount;
 
         @Mixin
@@ -122,9 +123,12 @@ public final class WriteCommands {
     }
 
     /** {@code quorate expire}. */
-    @Command(name = "expire", description = "Changes how long a key lives; its value stays.")
+    @Command(name = "expire", description = "Sets or removes a key's TTL without changing its value.")
     public static final class Expire extends SingleKeyCommand {
-        @Parameters(index = "1", paramLabel = "TIME", description = "500ms, 30s, 10m, 2h, 7d, or none.")
+        @Parameters(
+                index = "1",
+                paramLabel = "TIME",
+                description = "The new TTL, such as 500ms, 30s, 10m, 2h or 7d; none removes it.")
         private String ttl = "";
 
         @Mixin
@@ -150,7 +154,7 @@ public final class WriteCommands {
             json.put("key", key);
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());
-            print(out, applied.existed() ? "deleted" : "there was no such key", json, applied);
+            print(out, applied.existed() ? "deleted" : "the key did not exist", json, applied);
         }
     }
 }

@@ -13,45 +13,46 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** The flags that every write has. */
+/** The options that all write commands share. */
 final class WriteFlags {
     @Option(
             names = "--idempotency-key",
             paramLabel = "TEXT",
-            description = "Names the write: sending it again with the same text returns the first outcome and changes"
-                    + " nothing. Default: a new name, so that the write can be sent to another worker if one is lost.")
+            description = "Makes the write idempotent: repeating it with the same key returns the original outcome and"
+                    + " changes nothing. Default: a random key, so that the write can be retried safely on another"
+                    + " worker.")
     private @Nullable String idempotencyKey;
 
     @Option(
             names = {"-w", "--acks"},
             paramLabel = "N|all",
-            description = "How many replicas must have the write on disk before the command ends; this can only be more"
-                    + " than the cluster's WRITE_QUORUM. Default: WRITE_QUORUM.")
+            description = "The number of replicas that must have the write on disk before the command returns; it can"
+                    + " only raise the cluster's WRITE_QUORUM. Default: WRITE_QUORUM.")
     private @Nullable String acks;
 
     @Option(
             names = "--explain",
-            description = "Shows how the write went: which worker led, and what each replica did when.")
+            description = "Shows a timeline of the write: the leader, and the latency of each step on each replica.")
     private boolean explain;
 
     @ArgGroup
     private @Nullable ConditionFlags conditionFlags;
 
-    /** The condition of the write; at most one of these flags is given. */
+    /** The mutually exclusive conditions of a write. */
     static final class ConditionFlags {
         @Option(
                 names = "--if-match",
                 paramLabel = "REVISION",
-                description = "Only if the key has this revision, as 'put' and 'get -o json' print it.")
+                description = "Writes only if the key has this revision, as printed by 'put' and 'get -o json'.")
         private @Nullable String revision;
 
-        @Option(names = "--if-exists", description = "Only if the key exists.")
+        @Option(names = "--if-exists", description = "Writes only if the key exists.")
         private boolean exists;
 
-        @Option(names = "--if-absent", description = "Only if the key does not exist.")
+        @Option(names = "--if-absent", description = "Writes only if the key does not exist.")
         private boolean absent;
 
-        /** What is no revision is one that no key has. */
+        /** A malformed revision matches no key. */
         private Condition condition() {
             if (revision != null) {
                 return new Condition.AnyOf(
@@ -79,19 +80,20 @@ final class WriteFlags {
         }
         if (!acks.matches("[1-9]\\d?")) {
             throw RequestFailedException.notApplied(
-                    Problem.BAD_REQUEST, "--acks is a number of replicas from 1 to 99, or all; not '" + acks + "'.");
+                    Problem.BAD_REQUEST,
+                    "--acks must be a number of replicas from 1 to 99, or all, not '" + acks + "'.");
         }
         return Integer.parseInt(acks);
     }
 
-    /** Reads a lifetime such as {@code 30s}. */
+    /** Parses a TTL such as {@code 30s}. */
     static Lifetime parseTtl(String text) throws RequestFailedException {
         Optional<Lifetime> lifetime = LifetimeText.parse(text);
         if (lifetime.isEmpty()) {
             throw RequestFailedException.notApplied(
                     Problem.BAD_REQUEST,
-                    "A time to live is a whole number with ms, s, m, h or d, from 1ms to 36525d, or none; not '" + text
-                            + "'. A bare number is in seconds.");
+                    "A TTL must be an integer with the unit ms, s, m, h or d, from 1ms to 36525d, or" + " none, not '"
+                            + text + "'. A number without a unit is in seconds.");
         }
         return lifetime.get();
     }

@@ -1,9 +1,8 @@
 /**
- * The verbs that read and write keys, one by one, in batches, and all of them.
+ * The commands that read and write keys: single keys, batches, scans, watches, import, export and mirror.
  *
- * <p>Most extend {@link io.quorate.cli.command.key.KeyClientCommand} and go through the Java client, so that they find the right
- * worker and repeat what may be repeated. {@link io.quorate.cli.command.key.KeyText} prints keys and values, which are bytes,
- * in a form that a terminal can show.
+ * <p>They use the Java client for routing and retries. {@link io.quorate.cli.command.key.KeyText} formats keys and
+ * values, which are arbitrary bytes, for a terminal.
  */
 @NullMarked
 package io.quorate.cli.command.key;

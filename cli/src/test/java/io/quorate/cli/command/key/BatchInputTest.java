@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent of a file of items. */
+/** Parsing the input of {@code quorate batch}. */
 class BatchInputTest {
 
     @ParameterizedTest

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** The command that goes on with a watch. */
+/** The command line that resumes a watch or a scan. */
 class ResumeCommandLineTest {
     @Test
     void onlyThePositionIsReplaced() {
