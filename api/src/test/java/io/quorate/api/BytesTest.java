@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class BytesTest {
     @Test
-    void equalBytesHaveOneHashForEachSeed() {
+    void equalBytesHaveEqualHashesForEachSeed() {
         Bytes some = Bytes.utf8("a key of some length");
         Bytes same = Bytes.utf8("a key of some length");
 
@@ -16,7 +16,7 @@ class BytesTest {
     }
 
     @Test
-    void similarBytesHaveHashesThatDifferInTheirUpperBitsToo() {
+    void similarBytesHaveHashesThatDifferInTheUpperBitsToo() {
         Set<Long> upper = new HashSet<>();
         Set<Long> whole = new HashSet<>();
         int keys = 20_000;
@@ -31,7 +31,7 @@ class BytesTest {
     }
 
     @Test
-    void zerosAtTheEndCount() {
+    void trailingZerosChangeTheHash() {
         Set<Long> hashes = new HashSet<>();
         for (int length = 0; length < 40; length++) {
             hashes.add(Bytes.wrap(new byte[length]).hash(0));
@@ -41,7 +41,7 @@ class BytesTest {
     }
 
     @Test
-    void itIsComparedWithAPartOfAnArray() {
+    void bytesCanBeComparedWithAnArrayRange() {
         byte[] text = {'x', 'a', 'b', 'c'};
 
         assertThat(Bytes.utf8("ab").equalTo(text, 1, 2)).isTrue();

@@ -17,7 +17,7 @@ class ConditionTest {
     private static final Optional<Record> MISSING = Optional.empty();
 
     @Test
-    void alwaysHoldsWhateverIsThere() {
+    void alwaysHoldsForPresentAndMissingKeys() {
         assertThat(Condition.ALWAYS.holds(PRESENT)).isTrue();
         assertThat(Condition.ALWAYS.holds(MISSING)).isTrue();
         assertThat(Condition.ALWAYS).isEqualTo(new Condition.Always());
@@ -32,7 +32,7 @@ class ConditionTest {
     }
 
     @Test
-    void anyOfHoldsForARecordOfOneOfTheRevisionsOnly() {
+    void anyOfHoldsOnlyForAListedRevision() {
         assertThat(new Condition.AnyOf(List.of(OTHER, CURRENT)).holds(PRESENT)).isTrue();
         assertThat(new Condition.AnyOf(List.of(OTHER)).holds(PRESENT)).isFalse();
         assertThat(new Condition.AnyOf(List.of(CURRENT)).holds(MISSING)).isFalse();
@@ -50,7 +50,7 @@ class ConditionTest {
     }
 
     @Test
-    void aConditionNamesALimitedNumberOfRevisions() {
+    void theNumberOfRevisionsIsLimited() {
         List<Revision> max = Collections.nCopies(Condition.MAX_REVISIONS, CURRENT);
         List<Revision> tooMany = Collections.nCopies(Condition.MAX_REVISIONS + 1, CURRENT);
         assertThat(new Condition.AnyOf(max).holds(PRESENT)).isTrue();
@@ -60,7 +60,7 @@ class ConditionTest {
     }
 
     @Test
-    void aConditionDoesNotChangeWithTheListThatItWasMadeOf() {
+    void aConditionCopiesItsRevisionList() {
         List<Revision> revisions = new ArrayList<>(List.of(CURRENT));
         Condition condition = new Condition.AnyOf(revisions);
         revisions.clear();

@@ -23,14 +23,14 @@ class ExplanationTest {
     }
 
     @Test
-    void withoutAFollowerTheNextOneCounts() {
+    void withoutAFollowerTheNextAcknowledgementCommits() {
         Explanation how = of(2, acknowledged("w1", at(300)), acknowledged("w2", at(500)), acknowledged("w3", at(700)));
         assertThat(how.committedWithout("w2")).hasValue(700);
         assertThat(how.committedWithout("w3")).hasValue(500);
     }
 
     @Test
-    void theLeadersOwnDiskIsAlwaysAmongThem() {
+    void theLeaderIsAlwaysPartOfTheQuorum() {
         Explanation how = of(2, acknowledged("w1", at(900)), acknowledged("w2", at(500)), acknowledged("w3", at(700)));
         assertThat(how.committedWithout("w2")).hasValue(900);
         assertThat(how.committedWithout("w1")).isEmpty();
@@ -39,7 +39,7 @@ class ExplanationTest {
     }
 
     @Test
-    void itWouldNotHaveBeenCommittedWithTooFew() {
+    void thereIsNoCommitTimeWithoutAQuorum() {
         Explanation two = of(2, acknowledged("w1", at(300)), acknowledged("w2", at(500)));
         assertThat(two.committedWithout("w2")).isEmpty();
         Explanation slow = of(2, acknowledged("w1", at(300)), acknowledged("w2", at(500)), acknowledged("w3", NEVER));
@@ -48,7 +48,7 @@ class ExplanationTest {
     }
 
     @Test
-    void anotherWorkersClockShiftsEveryTime() {
+    void forwardingShiftsEveryTime() {
         Explanation seen =
                 of(2, acknowledged("w1", at(300)), acknowledged("w2", NEVER)).takenBy("w4", 100);
         assertThat(seen.takenBy()).isEqualTo("w4");

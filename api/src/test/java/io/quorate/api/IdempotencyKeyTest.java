@@ -13,26 +13,26 @@ class IdempotencyKeyTest {
     private static final Bytes CONTENT = Bytes.utf8("content");
 
     @Test
-    void theSameWriteHasTheSameName() {
+    void theSameWriteHasTheSameIdempotencyKey() {
         assertThat(IdempotencyKey.of(KEY, "text", CONTENT))
                 .isEqualTo(IdempotencyKey.of(Bytes.utf8("k"), "text", Bytes.utf8("content")));
     }
 
     @Test
-    void theSameTextOnAnotherKeyIsAnotherId() {
+    void theSameTextOnAnotherKeyHasAnotherId() {
         IdempotencyKey one = IdempotencyKey.of(KEY, "text", CONTENT);
         assertThat(IdempotencyKey.of(Bytes.utf8("l"), "text", CONTENT).id()).isNotEqualTo(one.id());
         assertThat(IdempotencyKey.of(KEY, "other", CONTENT).id()).isNotEqualTo(one.id());
     }
 
     @Test
-    void whereTheTextEndsAndTheKeyBeginsIsPartOfTheId() {
+    void theBoundaryBetweenTextAndKeyAffectsTheId() {
         IdempotencyKey one = IdempotencyKey.of(Bytes.utf8("bc"), "a", CONTENT);
         assertThat(IdempotencyKey.of(Bytes.utf8("c"), "ab", CONTENT).id()).isNotEqualTo(one.id());
     }
 
     @Test
-    void anotherContentHasTheSameIdAndAnotherFingerprint() {
+    void differentContentChangesOnlyTheFingerprint() {
         IdempotencyKey one = IdempotencyKey.of(KEY, "text", CONTENT);
         IdempotencyKey other = IdempotencyKey.of(KEY, "text", Bytes.utf8("contents"));
         assertThat(other.id()).isEqualTo(one.id());
@@ -40,7 +40,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void namesStayWhatTheyAreAsReplicasKeepThem() {
+    void idsAreStableBecauseReplicasStoreThem() {
         IdempotencyKey name = IdempotencyKey.of(KEY, "text", CONTENT);
         assertThat(HexFormat.of().formatHex(name.id().toArray())).isEqualTo("36f220d23badc923aa998793937dd7bd");
         assertThat(Long.toHexString(name.fingerprint())).isEqualTo("ed7002b439e9ac84");
@@ -48,7 +48,7 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 256, 10_000})
-    void aTextOfAnotherLengthThanAllowedIsRefused(int chars) {
+    void aTextOfInvalidLengthIsRejected(int chars) {
         assertThatThrownBy(() -> IdempotencyKey.of(KEY, "x".repeat(chars), CONTENT))
                 .isInstanceOf(IllegalArgumentException.class);
     }
@@ -62,7 +62,7 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 15, 17})
-    void anIdOfAnotherLengthIsRefused(int length) {
+    void anIdOfInvalidLengthIsRejected(int length) {
         Bytes id = Bytes.wrap(new byte[length]);
         assertThatThrownBy(() -> new IdempotencyKey(id, 1)).isInstanceOf(IllegalArgumentException.class);
     }

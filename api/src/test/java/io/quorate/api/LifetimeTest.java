@@ -16,14 +16,14 @@ class LifetimeTest {
             Optional.of(new Record(Value.json("x"), Revision.NONE, 0, Record.NEVER, ""));
 
     @Test
-    void aLifetimeEndsNeverOrCountsFromTheLogOrAtItsMoment() {
+    void expiryIsNeverRelativeToLogTimeOrAbsolute() {
         assertThat(Lifetime.FOREVER.expiresMillis(LOG_TIME, EXPIRING)).isEqualTo(Record.NEVER);
         assertThat(new Lifetime.For(1).expiresMillis(LOG_TIME, LASTING)).isEqualTo(LOG_TIME + 1);
         assertThat(new Lifetime.Until(7).expiresMillis(LOG_TIME, LASTING)).isEqualTo(7);
     }
 
     @Test
-    void keepTakesOverTheExpiryOfWhatItReplaces() {
+    void keepPreservesTheExpiryOfTheReplacedRecord() {
         Lifetime keep = new Lifetime.Keep();
         assertThat(keep.expiresMillis(LOG_TIME, EXPIRING)).isEqualTo(LOG_TIME + 5);
         assertThat(keep.expiresMillis(LOG_TIME, LASTING)).isEqualTo(Record.NEVER);
@@ -32,25 +32,25 @@ class LifetimeTest {
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, Lifetime.MAX_MILLIS + 1, Long.MAX_VALUE})
-    void aTimeToLiveOutsideItsRangeIsRefused(long millis) {
+    void aTtlOutOfRangeIsRejected(long millis) {
         assertThatThrownBy(() -> new Lifetime.For(millis)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void theLongestTimeToLiveIsAHundredYearsAndDoesNotOverflow() {
+    void theMaximumTtlIsAHundredYearsAndDoesNotOverflow() {
         Lifetime longest = new Lifetime.For(Lifetime.MAX_MILLIS);
         assertThat(longest.expiresMillis(LOG_TIME, LASTING)).isBetween(LOG_TIME, Record.NEVER - 1);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, Record.NEVER})
-    void aMomentOutsideItsRangeIsRefused(long unixMillis) {
+    void anExpiryTimeOutOfRangeIsRejected(long unixMillis) {
         assertThatThrownBy(() -> new Lifetime.Until(unixMillis)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, Record.NEVER - 1})
-    void aMomentInItsRangeIsTakenAsItIs(long unixMillis) {
+    void anExpiryTimeInRangeIsUsedUnchanged(long unixMillis) {
         assertThat(new Lifetime.Until(unixMillis).expiresMillis(LOG_TIME, LASTING))
                 .isEqualTo(unixMillis);
     }

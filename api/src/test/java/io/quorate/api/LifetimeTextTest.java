@@ -19,18 +19,18 @@ class LifetimeTextTest {
         "7d, 604800000",
         "36525d, 3155760000000"
     })
-    void aNumberAndAUnitAreATime(String text, long millis) {
+    void aNumberWithAUnitIsParsed(String text, long millis) {
         assertThat(LifetimeText.parse(text)).contains(new Lifetime.For(millis));
     }
 
     @Test
-    void noneIsForEver() {
+    void noneMeansNoExpiry() {
         assertThat(LifetimeText.parse(" None ")).contains(Lifetime.FOREVER);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "s", "0", "0ms", "-1s", "1.5s", "1w", "1 s", "36526d", "9999999999999999"})
-    void anythingElseIsNone(String text) {
+    void invalidTextIsRejected(String text) {
         assertThat(LifetimeText.parse(text)).isEmpty();
     }
 }

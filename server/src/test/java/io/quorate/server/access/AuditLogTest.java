@@ -33,7 +33,7 @@ class AuditLogTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ON", "ALL"})
-    void strangersDoNotPushOutWhatOthersDid(AuditLog.Scope extent) throws IOException {
+    void unauthenticatedEventsDoNotDisplaceOthers(AuditLog.Scope extent) throws IOException {
         List<String> lines = linesAfter("refused", extent);
 
         assertThat(lines)
@@ -44,7 +44,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whoWantsEverythingGetsIt() throws IOException {
+    void scopeAllLogsEveryOperation() throws IOException {
         assertThat(linesAfter("asked", AuditLog.Scope.ALL)).hasSize(1_001);
     }
 
@@ -66,7 +66,7 @@ class AuditLogTest {
     }
 
     @Test
-    void failedSignInsUnderAnExistingNameAreRateLimited() throws IOException {
+    void failedAuthenticationsOfAnExistingUserAreRateLimited() throws IOException {
         List<String> lines = linesAfter((authenticator, number) ->
                 authenticator.authenticate(new Credentials("ann", "x"), "10.0.0." + number % 2, _ -> {}));
 
@@ -78,7 +78,7 @@ class AuditLogTest {
     }
 
     @Test
-    void refusalsOfRevokedCredentialsAreRateLimited() throws IOException {
+    void denialsOfRevokedCredentialsAreRateLimited() throws IOException {
         Caller revoked = new Caller("ann", "hash of a deleted token", "10.0.0.7");
 
         assertThat(linesAfter((authenticator, number) -> authenticator.deny(revoked, "read " + number)))

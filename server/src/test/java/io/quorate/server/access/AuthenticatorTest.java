@@ -73,7 +73,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aPasswordOrATokenShowsWhoSomebodyIs() {
+    void aPasswordOrATokenAuthenticatesAUser() {
         authenticator.updateRules(RULES);
 
         assertThat(signIn("ann", "right")).isEqualTo(new AuthResult.Authenticated(new Caller("ann", HASH, "10.0.0.1")));
@@ -85,7 +85,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aProcessThatOthersReachIsOpenUntilEverybodyHasToSignIn() {
+    void anExposedNodeIsOpenUntilAuthenticationIsRequired() {
         assertThat(authenticator.isOpen()).isTrue();
         authenticator.updateRules(RULES.with(Security.OPTIONAL));
         assertThat(authenticator.isOpen()).isTrue();
@@ -95,12 +95,12 @@ class AuthenticatorTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, false", "localhost, false", "::1, false", "0.0.0.0, true", "10.0.0.7, true", "::, true"})
-    void onlyLoopbackIsOutOfReach(String host, boolean reachable) {
+    void onlyLoopbackIsNotExposed(String host, boolean reachable) {
         assertThat(Authenticator.isExposed(host)).isEqualTo(reachable);
     }
 
     @Test
-    void anythingElseIsWrong() {
+    void invalidCredentialsAreRejected() {
         authenticator.updateRules(RULES);
 
         assertThat(List.of(
@@ -115,7 +115,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void wrongPasswordsSlowGuessesDownAndNobodyElse() {
+    void backoffAffectsOnlyTheFailingUserAndAddress() {
         authenticator.updateRules(RULES);
         for (int attempt = 0; attempt < 4; attempt++) {
             signIn("ann", "wrong");
@@ -136,7 +136,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void oneSourceHasFewPasswordsWaiting() {
+    void pendingAttemptsPerAddressAreLimited() {
         authenticator.updateRules(RULES);
         List<AuthResult> results = new ArrayList<>();
         for (int attempt = 0; attempt < 20 + PasswordVerifier.MAX_WAITING; attempt++) {
@@ -146,7 +146,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aRightPasswordIsLookedAtOnce() {
+    void aCorrectPasswordIsVerifiedOnlyOnce() {
         authenticator.updateRules(RULES);
         signIn("ann", "right");
         List<AuthResult> results = new ArrayList<>();
@@ -159,7 +159,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void whileNobodyIsAskedAnyCredentialsWillDo() {
+    void anyCredentialsAreAcceptedWhileSecurityIsOff() {
         assertThat(signIn("ann", "x")).isEqualTo(new AuthResult.Authenticated(Caller.anonymous("10.0.0.1")));
 
         authenticator.updateRules(RULES.with(Security.OPTIONAL));
@@ -168,7 +168,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void nobodyIsToldThatTheirPasswordIsWrongBeforeTheRulesAreKnown() {
+    void noPasswordIsReportedAsWrongBeforeTheRulesArrive() {
         authenticator.denyUntilRulesArrive();
 
         assertThat(signIn("ann", "right")).isInstanceOf(AuthResult.NotReady.class);
@@ -178,7 +178,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void rulesThatNobodyConfirmsCountForAWhile() {
+    void cachedRulesExpireUnlessRenewed() {
         authenticator.updateRules(RULES);
         authenticator.renewRules(1_000);
         assertThat(authenticator.of(Caller.delegated("ann", "w2")).allowsAnything())
@@ -195,7 +195,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aRememberedPasswordWaitsAfterAWrongOne() {
+    void aCachedPasswordIsDelayedAfterAWrongOne() {
         authenticator.updateRules(RULES);
         signIn("ann", "right", "10.0.0.2");
         signIn("ann", "wrong");
@@ -207,7 +207,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aRememberedPasswordDoesNotOvertakeEarlierAttemptsOfItsUser() {
+    void aCachedPasswordDoesNotOvertakeEarlierAttemptsOfItsUser() {
         authenticator.updateRules(RULES);
         signIn("ann", "right");
         signIn("bob", "right");
@@ -222,7 +222,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aFullQueueAnswersRightAndWrongPasswordsAlike() {
+    void aFullQueueRejectsCorrectAndWrongPasswordsAlike() {
         authenticator.updateRules(RULES);
         signIn("ann", "right");
         for (int attempt = 0; attempt < PasswordVerifier.MAX_WAITING; attempt++) {

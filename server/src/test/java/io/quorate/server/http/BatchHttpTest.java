@@ -45,7 +45,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void everyItemHasAnOutcomeOfItsOwn() throws IOException {
+    void everyItemHasItsOwnOutcome() throws IOException {
         putJson(port, "/kv/old", "{\"value\":\"o\"}");
         putJson(port, "/kv/kept", "{\"value\":\"v\"}");
         ReceivedResponse answer = batch("""
@@ -73,7 +73,7 @@ class BatchHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-0.0", "7e-09", "4e7777777777", "{\"b\": 1, \"a\": \"\\u00fc\"}"})
-    void aValueThatIsNoStringIsStoredAsItStandsThere(String value) throws IOException {
+    void aNonStringValueIsStoredVerbatim(String value) throws IOException {
         ReceivedResponse answer = batch("{\"items\":[{\"op\":\"put\",\"key\":\"k\",\"value\":" + value + "}]}");
 
         assertThat(answer.status()).isEqualTo(200);
@@ -89,7 +89,7 @@ class BatchHttpTest {
                 "\"op\":\"expire\",\"ttl\":4e7777777777",
                 "\"op\":\"put\",\"value\":1,\"expiresMillis\":9223372036854775807"
             })
-    void aNumberWithoutEndIsRefused(String members) throws IOException {
+    void anInfiniteNumberIsRejected(String members) throws IOException {
         ReceivedResponse answer = batch("{\"items\":[{\"key\":\"k\"," + members + "}]}");
 
         assertThat(answer.status()).isEqualTo(400);
@@ -97,7 +97,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void anUnknownFateIsOneItemsAlone() throws IOException {
+    void anUnknownOutcomeAffectsOnlyItsItem() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Unknown("too late"));
         JsonNode items = batch("{\"items\":[{\"op\":\"delete\",\"key\":\"a\"},{\"op\":\"get\",\"key\":\"a\"}]}")
                 .json()
@@ -108,7 +108,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void allReadsTogetherHaveTheTimeOfOne() throws IOException {
+    void allReadsShareOneTimeout() throws IOException {
         worker.duringRead = () -> {
             long until = System.nanoTime() + 3_000_000;
             while (System.nanoTime() < until) {
@@ -141,14 +141,14 @@ class BatchHttpTest {
     }
 
     @Test
-    void anAtomicBatchOfOneItemIsAnswered() throws IOException {
+    void anAtomicBatchMayHaveOneItem() throws IOException {
         ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"add\",\"key\":\"n\",\"add\":2}]}");
         assertThat(answer.json().path("items").get(0).path("value").stringValue())
                 .isEqualTo("2");
     }
 
     @Test
-    void anAtomicBatchTellsWhatItsGetsFind() throws IOException {
+    void anAtomicBatchReturnsTheResultsOfItsGets() throws IOException {
         ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
@@ -168,7 +168,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void anAtomicBatchThatIsRefusedSaysForWhichItem() throws IOException {
+    void aRejectedAtomicBatchIdentifiesTheFailedItem() throws IOException {
         ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[
                   {"op":"put","key":"{u}/a","value":"1"},
@@ -201,7 +201,7 @@ class BatchHttpTest {
                 "{\"items\":[{\"op\":\"get\",\"key\":\"a\"}],\"more\":true}",
                 "{\"items\":[{\"op\":\"get\",\"key\":\"a\"}]"
             })
-    void whatIsNotUnderstoodIsRefusedAsAWhole(String body) throws IOException {
+    void anInvalidBatchIsRejectedAsAWhole(String body) throws IOException {
         ReceivedResponse answer = batch(body);
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
@@ -209,7 +209,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void keysOfSeveralPartitionsAreNotAtomic() throws IOException {
+    void anAtomicBatchCannotSpanPartitions() throws IOException {
         ReceivedResponse answer = batch("""
                 {"atomic":true,"items":[{"op":"delete","key":"a"},{"op":"delete","key":"b"},{"op":"delete","key":"user:7"}]}""");
         assertThat(answer.status()).isEqualTo(400);
@@ -217,7 +217,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void aBatchHasABound() throws IOException {
+    void theNumberOfItemsIsLimited() throws IOException {
         String item = "{\"op\":\"get\",\"key\":\"a\"},";
         assertThat(batch("{\"items\":[" + item.repeat(128) + "{\"op\":\"get\",\"key\":\"a\"}]}")
                         .status())
@@ -227,7 +227,7 @@ class BatchHttpTest {
 
     /** Whether an atomic batch is too long is for its leader to say. */
     @Test
-    void valuesOfAnAtomicBatchMayBeLongerTogetherThanOneAlone() throws IOException {
+    void anAtomicBatchMayExceedTheSizeLimitOfOneValue() throws IOException {
         String large = "{\"op\":\"put\",\"key\":\"{a}%d\",\"value\":\"" + "x".repeat(3_000) + "\"}";
         ReceivedResponse together =
                 batch("{\"atomic\":true,\"items\":[" + large.formatted(1) + "," + large.formatted(2) + "]}");
@@ -235,7 +235,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void whatABatchReadsHasABound() throws IOException {
+    void theBytesReadByABatchAreLimited() throws IOException {
         worker.store(Bytes.utf8("large"), Value.json("x".repeat(1 << 20)), new Revision(3, 1));
         String get = "{\"op\":\"get\",\"key\":\"large\"}";
         JsonNode items = batch("{\"items\":[" + (get + ",").repeat(5) + get + "]}")
@@ -245,7 +245,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void conditionsStandInTheItems() throws IOException {
+    void conditionsMustBeSpecifiedInTheItems() throws IOException {
         assertThat(batch("{\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}", "If-Match: *")
                         .status())
                 .isEqualTo(400);
@@ -253,7 +253,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void anIdempotencyKeyNamesEachItemByItsNumber() throws IOException {
+    void theIdempotencyKeyOfAnItemIncludesItsIndex() throws IOException {
         String body = "{\"items\":[{\"op\":\"delete\",\"key\":\"a\"},{\"op\":\"delete\",\"key\":\"a\"}]}";
         batch(body, "Idempotency-Key: x");
         assertThat(worker.requests.get(0).name())
@@ -264,7 +264,7 @@ class BatchHttpTest {
     }
 
     @Test
-    void whatIsRefusedIsSaid() throws IOException {
+    void rejectionsAreReported() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "no quorum"));
         ReceivedResponse answer = batch("{\"atomic\":true,\"items\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
         assertThat(answer.status()).isEqualTo(503);

@@ -40,7 +40,7 @@ class ConsistencyHttpTest {
     }
 
     @Test
-    void aReadSaysHowConsistentItIsToBe() throws IOException {
+    void aReadSpecifiesItsConsistencyLevel() throws IOException {
         assertThat(asked("")).isEqualTo(ReadRequest.linearizable(KEY));
         assertThat(asked("?consistency=local")).isEqualTo(ReadRequest.local(KEY));
         assertThat(asked("?consistency=bounded")).isEqualTo(ReadRequest.bounded(KEY, 500));
@@ -65,13 +65,13 @@ class ConsistencyHttpTest {
                 "minRevision=",
                 "w=3",
             })
-    void whatAReadCannotBeToldIsRefused(String query) throws IOException {
+    void invalidReadParametersAreRejected(String query) throws IOException {
         assertThat(send(port, "GET", "/kv/k?" + query).status()).isEqualTo(400);
         assertThat(worker.reads).isEmpty();
     }
 
     @Test
-    void anAnswerSaysHowStaleItMayBeIfThatIsKnown() throws IOException {
+    void aResponseReportsItsStalenessIfKnown() throws IOException {
         putJson(port, "/kv/k", BODY);
         worker.staleness = OptionalLong.of(120);
         assertThat(send(port, "GET", "/kv/k?consistency=bounded").headers())
@@ -83,7 +83,7 @@ class ConsistencyHttpTest {
     }
 
     @Test
-    void aWriteSaysHowManyReplicasAreToHaveIt() throws IOException {
+    void aWriteSpecifiesItsAcknowledgements() throws IOException {
         putJson(port, "/kv/k", BODY);
         putJson(port, "/kv/k?w=3", BODY);
         putJson(port, "/kv/k?w=all&ttl=5s", BODY);
@@ -97,13 +97,13 @@ class ConsistencyHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"w=0", "w=-1", "w=100", "w=most", "w=", "w=2&w=3"})
-    void aNumberOfReplicasThatIsNoneIsRefused(String query) throws IOException {
+    void anInvalidNumberOfAcknowledgementsIsRejected(String query) throws IOException {
         assertThat(putJson(port, "/kv/k?" + query, BODY).status()).isEqualTo(400);
         assertThat(worker.requests).isEmpty();
     }
 
     @Test
-    void aWriteThatIsAppliedOnFewerReplicasSaysSoAndIsNotToBeRepeated() throws IOException {
+    void tooFewAcksIsReportedAsAppliedAndNotRetryable() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Applied(new Revision(3, 41), false, 2, 3, 2));
         assertThat(putJson(port, "/kv/k?w=2", BODY).status()).isEqualTo(201);
         ReceivedResponse few = putJson(port, "/kv/k?w=all", BODY);
@@ -117,7 +117,7 @@ class ConsistencyHttpTest {
     }
 
     @Test
-    void whatAWriteComesToIsToldThoughFewerReplicasHaveIt() throws IOException {
+    void tooFewAcksStillReturnsTheResult() throws IOException {
         worker.map = new ClusterMap(3, Optional.empty(), 8, 3, 2, Map.of(), Map.of());
         Bytes sum = Bytes.utf8("7");
         worker.nextWrite = Optional.of(new Outcome.Applied(new Revision(3, 41), true, 2, 3, 2, Optional.of(sum)));
@@ -136,7 +136,7 @@ class ConsistencyHttpTest {
     }
 
     @Test
-    void eachItemOfABatchSaysWhetherEnoughReplicasHaveIt() throws IOException {
+    void eachBatchItemReportsItsOwnAcknowledgements() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Applied(new Revision(3, 41), false, 2, 3, 2));
         ReceivedResponse batch = sendBody(
                 port,

@@ -43,7 +43,7 @@ class EntityTagsHttpTest {
     /** A browser has one answer for an address, and asks with its tag when the next request accepts something else. */
     @ParameterizedTest
     @ValueSource(strings = {"/kv/json", "/kv/bytes"})
-    void theTagOfOneFormNeverSparesTheOther(String path) throws IOException {
+    void theTagOfOneFormDoesNotValidateTheOther(String path) throws IOException {
         String object = tag(path, OBJECT);
         String bytes = tag(path, BYTES);
         assertThat(send(port, "GET", path, OBJECT, "If-None-Match: " + bytes).text())
@@ -61,14 +61,14 @@ class EntityTagsHttpTest {
     }
 
     @Test
-    void theRevisionInQuotesIsTheTagOfTheFormThatWasStored() throws IOException {
+    void theQuotedRevisionIsTheTagOfTheStoredForm() throws IOException {
         assertThat(tag("/kv/json", OBJECT)).isEqualTo("\"3-41\"").isEqualTo(tag("/kv/json", "Accept: */*"));
         assertThat(tag("/kv/bytes", BYTES)).isEqualTo("\"3-42\"").isEqualTo(tag("/kv/bytes", "Accept: */*"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {OBJECT, BYTES})
-    void theTagOfEitherFormIsGoodForAWrite(String accept) throws IOException {
+    void aWriteAcceptsTheTagOfEitherForm(String accept) throws IOException {
         for (String path : List.of("/kv/json", "/kv/bytes")) {
             String tag = tag(path, accept);
             assertThat(sendBody(port, "PUT", path, "hi", "If-None-Match: " + tag)
@@ -82,7 +82,7 @@ class EntityTagsHttpTest {
     }
 
     @Test
-    void aReadTakesIfMatchToo() throws IOException {
+    void aReadSupportsIfMatch() throws IOException {
         for (String tag : List.of("*", "\"3-41\"", tag("/kv/json", BYTES))) {
             assertThat(send(port, "GET", "/kv/json", "If-Match: " + tag).status())
                     .isEqualTo(200);
@@ -95,7 +95,7 @@ class EntityTagsHttpTest {
 
     /** An explanation differs each time, although the key does not. */
     @Test
-    void howAReadWentIsAlwaysTold() throws IOException {
+    void anExplainedReadIsNever304() throws IOException {
         worker.map = new ClusterMap(3, Optional.empty(), 8, 3, 2, Map.of(), Map.of());
         assertThat(send(port, "GET", "/kv/json?explain=true", "If-None-Match: \"3-41\"")
                         .status())
@@ -104,7 +104,7 @@ class EntityTagsHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/kv", "/keys", "/health", "/map", "/metrics", "/openapi.json", "/nowhere"})
-    void noAnswerIsKeptByACache(String path) throws IOException {
+    void noResponseIsCacheable(String path) throws IOException {
         assertThat(send(port, "GET", path).header("Cache-Control")).contains("no-store");
     }
 }

@@ -113,14 +113,14 @@ class FuzzTest {
     }
 
     @Test
-    void aWorkerAnswersNothingWithAFailureAndGoesOn() throws IOException {
+    void aWorkerSurvivesWithoutInternalErrors() throws IOException {
         FakeWorkerService worker = new FakeWorkerService("w1");
         worker.map = ClusterSamples.map();
         fuzz(fixture.worker(worker), new Random(SEED));
     }
 
     @Test
-    void aControllerAnswersNothingWithAFailureAndGoesOn() throws IOException {
+    void aControllerSurvivesWithoutInternalErrors() throws IOException {
         int workerPort = fixture.worker(new FakeWorkerService("w1"));
         FakeControllerService controller = new FakeControllerService();
         controller.map = ClusterSamples.map();

@@ -54,7 +54,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void aListingGoesThroughAllKeysInOrderPageByPage() throws IOException {
+    void aListingPagesThroughAllKeysInOrder() throws IOException {
         fill(25);
         List<String> found = new ArrayList<>();
         String cursor = "";
@@ -74,7 +74,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void valuesComeWhenTheyAreAskedFor() throws IOException {
+    void valuesAreIncludedOnRequest() throws IOException {
         fill(1);
         JsonNode without = send(port, "GET", "/kv").json();
         assertThat(keys(without)).containsExactly("other", "user:000");
@@ -88,7 +88,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void whatAListingShowsOfARecordIsWhatABatchTakesToStoreItAgain() throws IOException {
+    void aListedRecordCanBeStoredAgainByABatch() throws IOException {
         String batch = """
                 {"items":[
                   {"op":"put","key":"text","value":"t"},
@@ -117,14 +117,14 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void keysThatAreNoTextAreShownInBase64() throws IOException {
+    void binaryKeysAreListedInBase64() throws IOException {
         putJson(port, "/kv/%FF", "{\"value\":\"v\"}");
         JsonNode page = send(port, "GET", "/kv?prefix=%FF").json();
         assertThat(page.path("items").get(0).path("keyBase64").stringValue()).isEqualTo("/w==");
     }
 
     @Test
-    void countingTellsTheNumberAlone() throws IOException {
+    void aCountReturnsOnlyTheNumber() throws IOException {
         fill(12);
         assertThat(send(port, "GET", "/kv?prefix=user:&count=true").json().toString())
                 .isEqualTo("{\"count\":12}");
@@ -142,7 +142,7 @@ class KvCollectionHttpTest {
                 "/kv?values=maybe",
                 "/kv?after=x"
             })
-    void whatIsNotUnderstoodIsRefused(String target) throws IOException {
+    void invalidParametersAreRejected(String target) throws IOException {
         ReceivedResponse answer = send(port, "GET", target);
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().path("type").stringValue()).endsWith(":bad-request");
@@ -156,7 +156,7 @@ class KvCollectionHttpTest {
                 "DELETE /kv?confirm=yes&prefix=",
                 "GET /keys?prefix="
             })
-    void aPrefixIsNoLongerThanAKey(String request) throws IOException {
+    void aPrefixIsLimitedToTheMaximumKeySize(String request) throws IOException {
         String[] words = request.split(" ", 2);
         assertThat(send(port, words[0], words[1] + "p".repeat(4_096)).status()).isEqualTo(200);
         ReceivedResponse answer = send(port, words[0], words[1] + "p".repeat(4_097));
@@ -165,7 +165,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void aPartitionThatCannotBeReadIsSaid() throws IOException {
+    void anUnreadablePartitionIsReported() throws IOException {
         worker.nextScan = Optional.of(new ScanOutcome.NotServed(Problem.NO_LEADER, "no leader of partition 3"));
         for (String target : List.of("/kv", "/kv?count=true")) {
             ReceivedResponse answer = send(port, "GET", target);
@@ -175,7 +175,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void withoutAMapNothingIsKnown() throws IOException {
+    void listingsFailWithoutAPartitionMap() throws IOException {
         worker.map = ClusterMap.EMPTY;
         assertThat(send(port, "GET", "/kv").status()).isEqualTo(503);
     }
@@ -197,7 +197,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void aDeletionOfManyHasToBeMeant() throws IOException {
+    void aPrefixDeletionRequiresConfirmation() throws IOException {
         fill(2);
         for (String target : List.of("/kv?prefix=user:", "/kv", "/kv?confirm=no")) {
             ReceivedResponse answer = send(port, "DELETE", target);
@@ -208,7 +208,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void aDeletionThatCannotGoOnSaysWhy() throws IOException {
+    void anInterruptedDeletionReportsTheReason() throws IOException {
         fill(3);
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "no quorum"));
         ReceivedResponse none = send(port, "DELETE", "/kv?confirm=yes");
@@ -222,7 +222,7 @@ class KvCollectionHttpTest {
     }
 
     @Test
-    void otherMethodsAreRefused() throws IOException {
+    void otherMethodsAreRejected() throws IOException {
         ReceivedResponse answer = send(port, "POST", "/kv");
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.header("Allow")).contains("GET, HEAD, DELETE");

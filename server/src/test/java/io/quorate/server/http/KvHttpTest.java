@@ -37,7 +37,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aKeyThatIsNewIsCreatedAndOneThatIsThereReplaced() throws IOException {
+    void aNewKeyIsCreatedAndAnExistingOneReplaced() throws IOException {
         ReceivedResponse created = putJson(port, "/kv/mykey", "{\"value\":\"hello\"}");
         assertThat(created.status()).isEqualTo(201);
         assertThat(created.text())
@@ -50,7 +50,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aReadAnswersTheValueItsRevisionAndWhoServedIt() throws IOException {
+    void aReadReturnsTheValueRevisionAndServingReplica() throws IOException {
         putJson(port, "/kv/mykey", "{\"value\":\"hello\"}");
         ReceivedResponse read = send(port, "GET", "/kv/mykey?consistency=local");
         assertThat(read.status()).isEqualTo(200);
@@ -69,7 +69,7 @@ class KvHttpTest {
     }
 
     @Test
-    void readsAreLinearizableUnlessToldOtherwise() throws IOException {
+    void readsAreLinearizableByDefault() throws IOException {
         assertThat(send(port, "GET", "/kv/none").header("Quorate-Consistency")).contains("linearizable");
         assertThat(send(port, "GET", "/kv/none?consistency=linearizable").status())
                 .isEqualTo(404);
@@ -79,7 +79,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aMissingKeyIsAProblemThatSaysSo() throws IOException {
+    void aMissingKeyReturnsKeyNotFound() throws IOException {
         ReceivedResponse missing = send(port, "GET", "/kv/none");
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.header("Content-Type")).contains("application/problem+json");
@@ -89,7 +89,7 @@ class KvHttpTest {
     }
 
     @Test
-    void headAnswersWhatGetDoesWithoutTheBody() throws IOException {
+    void headMatchesGetWithoutTheBody() throws IOException {
         putJson(port, "/kv/k", "{\"value\":\"hello\"}");
         ReceivedResponse get = send(port, "GET", "/kv/k");
         ReceivedResponse head = send(port, "HEAD", "/kv/k");
@@ -101,7 +101,7 @@ class KvHttpTest {
     }
 
     @Test
-    void deleteSaysWhetherTheKeyWasThere() throws IOException {
+    void deleteReportsWhetherTheKeyExisted() throws IOException {
         putJson(port, "/kv/k", "{\"value\":\"1\"}");
         assertThat(send(port, "DELETE", "/kv/k").headers())
                 .containsEntry("quorate-existed", "true")
@@ -135,14 +135,14 @@ class KvHttpTest {
     }
 
     @Test
-    void bytesThatWereNotEncodedAreTakenAsTheyAre() throws IOException {
+    void unencodedBytesAreAcceptedVerbatim() throws IOException {
         String utf8 = new String("ключ".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         assertThat(putJson(port, "/kv/" + utf8, "{\"value\":\"v\"}").status()).isEqualTo(201);
         assertThat(worker.records.firstKey()).isEqualTo(Bytes.utf8("ключ"));
     }
 
     @Test
-    void aKeyOfAnyBytesIsAnsweredInBase64() throws IOException {
+    void aBinaryKeyIsReturnedInBase64() throws IOException {
         ReceivedResponse put = putJson(port, "/kv/%00%ff", "{\"value\":\"v\"}");
         assertThat(put.json().path("keyBase64").stringValue()).isEqualTo("AP8=");
         assertThat(worker.records.firstKey()).isEqualTo(Bytes.wrap(new byte[] {0, -1}));
@@ -153,14 +153,14 @@ class KvHttpTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"/kv/%", "/kv/%4", "/kv/%zz", "/kv/a%", "/kv/%+1", "/kv/", "/kv/?x", "/kv/a#b", "/kv/a\u007f"})
-    void aKeyThatIsEmptyOrMalformedIsRefused(String target) throws IOException {
+    void anEmptyOrMalformedKeyIsRejected(String target) throws IOException {
         assertThat(send(port, "GET", target).status()).isEqualTo(400);
         assertThat(putJson(port, target, "{\"value\":\"v\"}").status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
     }
 
     @Test
-    void theLongestKeyIsTakenAndALongerOneRefused() throws IOException {
+    void theKeySizeLimitIsExact() throws IOException {
         String longest = "%41".repeat(4_096);
         assertThat(putJson(port, "/kv/" + longest, "{\"value\":\"v\"}").status())
                 .isEqualTo(201);
@@ -173,7 +173,7 @@ class KvHttpTest {
 
     @ParameterizedTest
     @EnumSource(Problem.class)
-    void aWriteThatWasNotAppliedAnswersTheTablesStatus(Problem problem) throws IOException {
+    void aWriteThatWasNotAppliedReturnsItsProblemStatus(Problem problem) throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(problem, "because"));
         ReceivedResponse refused = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(refused.status()).isEqualTo(problem.httpStatus());
@@ -187,7 +187,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aWriteOfUnknownFateIsNeverReportedAsAFailure() throws IOException {
+    void anUnknownOutcomeIsNeverReportedAsAFailure() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Unknown("2 s passed"));
         ReceivedResponse unknown = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(unknown.status()).isEqualTo(504);
@@ -196,7 +196,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aFailedConditionNamesTheCurrentRevision() throws IOException {
+    void aFailedConditionReturnsTheCurrentRevision() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.ConditionFailed(new Revision(2, 9)));
         ReceivedResponse failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(failed.status()).isEqualTo(412);
@@ -207,7 +207,7 @@ class KvHttpTest {
 
     @ParameterizedTest
     @EnumSource(Problem.class)
-    void aReadThatWasNotServedAnswersTheTablesStatus(Problem problem) throws IOException {
+    void aFailedReadReturnsItsProblemStatus(Problem problem) throws IOException {
         worker.nextRead = Optional.of(new ReadOutcome.NotServed(problem, "ask w2 at http://127.0.0.1:8002"));
         ReceivedResponse refused = send(port, "GET", "/kv/k?consistency=local");
         assertThat(refused.status()).isEqualTo(problem.httpStatus());
@@ -215,7 +215,7 @@ class KvHttpTest {
     }
 
     @Test
-    void ifNoneMatchSparesTheBody() throws IOException {
+    void ifNoneMatchOmitsTheBody() throws IOException {
         putJson(port, "/kv/k", "{\"value\":\"v\"}");
         for (String tags : new String[] {"\"3-41\"", "*", "W/\"3-41\"", "\"1-1\", \"3-41\""}) {
             ReceivedResponse unchanged = send(port, "GET", "/kv/k", "If-None-Match: " + tags);
@@ -239,7 +239,7 @@ class KvHttpTest {
                 "Content-Range: bytes 0-1/2",
                 "Content-Encoding: gzip",
             })
-    void aConditionThatIsNotKeptIsRefusedRatherThanIgnored(String header) throws IOException {
+    void anUnsupportedConditionIsRejectedRatherThanIgnored(String header) throws IOException {
         ReceivedResponse refused =
                 sendBody(port, "PUT", "/kv/k", "{\"value\":\"v\"}", "Content-Type: application/json", header);
         assertThat(refused.status()).isEqualTo(400);
@@ -249,7 +249,7 @@ class KvHttpTest {
 
     /** These headers are about dates and ranges, and keys have neither. */
     @Test
-    void whatHttpSaysToIgnoreIsIgnored() throws IOException {
+    void inapplicableHeadersAreIgnoredAsHttpSpecifies() throws IOException {
         String[] ignored = {
             "If-Unmodified-Since: Sun, 06 Nov 1994 08:49:37 GMT",
             "If-Modified-Since: Sun, 06 Nov 2094 08:49:37 GMT",
@@ -265,7 +265,7 @@ class KvHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ttl=0", "ttl=5x", "explain=maybe", "consistency=local", "raw=maybe", "raw&raw", "a=%"})
-    void aParameterThatIsNotKnownIsRefused(String query) throws IOException {
+    void anUnknownParameterIsRejected(String query) throws IOException {
         ReceivedResponse refused = putJson(port, "/kv/k?" + query, "{\"value\":\"v\"}");
         assertThat(refused.status()).isEqualTo(400);
         assertThat(send(port, "DELETE", "/kv/k?" + query).status()).isEqualTo(400);
@@ -281,7 +281,7 @@ class KvHttpTest {
     }
 
     @Test
-    void aFailureOfTheWorkerIsAnsweredWithoutItsTrace() throws IOException {
+    void anInternalErrorDoesNotExposeTheStackTrace() throws IOException {
         worker.nextFailure = Optional.of(new IllegalStateException("secret"));
         ReceivedResponse failed = putJson(port, "/kv/k", "{\"value\":\"v\"}");
         assertThat(failed.status()).isEqualTo(500);
@@ -292,7 +292,7 @@ class KvHttpTest {
     }
 
     @Test
-    void everyAnswerIsMeteredUnderItsEndpointAndNeverItsKey() throws IOException {
+    void responsesAreMeteredByRouteAndNeverByKey() throws IOException {
         putJson(port, "/kv/secret", "{\"value\":\"v\"}");
         send(port, "GET", "/kv/secret");
         send(port, "BREW", "/kv/secret");
@@ -300,7 +300,7 @@ class KvHttpTest {
     }
 
     @Test
-    void servedIsWhoeverAnsweredNotWhoWasAsked() throws IOException {
+    void servedByIsTheServingReplicaNotTheGateway() throws IOException {
         worker.nextRead = Optional.of(new ReadOutcome.Missing(
                 new ReadOutcome.Served("w3", "follower", Consistency.LOCAL, new Revision(1, 2))));
         assertThat(send(port, "GET", "/kv/k").headers())

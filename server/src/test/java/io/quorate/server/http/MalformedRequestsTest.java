@@ -45,7 +45,7 @@ class MalformedRequestsTest {
                 "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
                 "CONNECT localhost:80 HTTP/1.1\r\nHost: localhost\r\n\r\n",
             })
-    void whatIsNoRequestIsRefusedAsOne(String request) throws IOException {
+    void malformedInputIsABadRequest(String request) throws IOException {
         int port = port();
         ReceivedResponse refused = send(port, request);
         assertThat(refused.status()).isBetween(400, 499);
@@ -60,14 +60,14 @@ class MalformedRequestsTest {
                 "GET /health \u00d5HTTP/1.1\r\nHost: localhost\r\nX\u00f6: y\r\n\r\n",
                 "GET /health \u00d5HTTP/1.1\r\nX\u00f6: y\r\n\r\n",
             })
-    void theAnswerToWhatIsDoublyMalformedRepeatsNothingOfIt(String request) throws IOException {
+    void theResponseDoesNotEchoMalformedInput(String request) throws IOException {
         try (RawConnection connection = new RawConnection(port()).send(request)) {
             assertThat(connection.all()).startsWith("HTTP/1.1 400 ").contains("application/problem+json");
         }
     }
 
     @Test
-    void aMalformedHeadRequestIsToldHowLongItsProblemIs() throws IOException {
+    void aMalformedHeadRequestGetsTheContentLengthOfItsProblem() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send("HEAD /health HTTP/1.1\r\nHost: localhost\r\nX\u00f6: y\r\n\r\n");
             String answer = connection.all();
@@ -77,14 +77,14 @@ class MalformedRequestsTest {
     }
 
     @Test
-    void headersThatAreTooLongAreRefused() throws IOException {
+    void oversizedHeadersAreRejected() throws IOException {
         assertThat(send(port(), "GET", "/health", "X-Long: " + "a".repeat(20_000))
                         .status())
                 .isEqualTo(431);
     }
 
     @Test
-    void aBrokenChunkEndsItsOwnConnectionOnly() throws IOException {
+    void aMalformedChunkClosesOnlyItsOwnConnection() throws IOException {
         int port = port();
         try (RawConnection connection = new RawConnection(port)) {
             connection.send(head("PUT", "/kv/k") + "Transfer-Encoding: chunked\r\n\r\nzz\r\nabc\r\n");
@@ -95,7 +95,7 @@ class MalformedRequestsTest {
     }
 
     @Test
-    void anUpgradeIsNotTaken() throws IOException {
+    void aProtocolUpgradeIsIgnored() throws IOException {
         ReceivedResponse answer = send(port(), "GET", "/health", "Connection: Upgrade, HTTP2-Settings", "Upgrade: h2c");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(send(port(), "GET", "/kv/k", "Connection: Upgrade", "Upgrade: websocket")

@@ -64,7 +64,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whoAsksForAnUnknownPathIsToldTheDocumentedOnes() throws IOException {
+    void anUnknownPathListsTheDocumentedOnes() throws IOException {
         assertThat(listed(worker)).isEqualTo(documented(worker));
         assertThat(listed(controller))
                 .isEqualTo(documented(controller).stream()
@@ -73,7 +73,7 @@ class OpenApiTest {
     }
 
     @Test
-    void everyReferenceLeadsToAComponentAndEveryComponentIsReferredTo() throws IOException {
+    void everyReferenceResolvesAndEveryComponentIsReferenced() throws IOException {
         for (int port : new int[] {worker, controller}) {
             JsonNode document = document(port);
             Set<String> references = document.findValues("$ref").stream()

@@ -37,7 +37,7 @@ class OriginHttpTest {
                 "worker1",
                 "Worker1:8001",
             })
-    void itsOwnNamesAndAddressesAreServed(String host) throws IOException {
+    void allowedHostsAndAddressesAreServed(String host) throws IOException {
         assertThat(send(port, "GET", "/health", "Host: " + host).status()).isEqualTo(200);
     }
 
@@ -48,7 +48,7 @@ class OriginHttpTest {
                         "a@localhost",
                 "", "[::1", "localhost:80:80", "localhost:x", "localhost/evil", "1.2.3.4.5",
             })
-    void anotherNameIsRefusedOnEveryPath(String host) throws IOException {
+    void otherHostsAreRejectedOnEveryPath(String host) throws IOException {
         for (String path : new String[] {"/health", "/kv/k", "/nothing"}) {
             ReceivedResponse refused = send(port, "GET", path, "Host: " + host);
             assertThat(refused.status()).isEqualTo(400);
@@ -57,7 +57,7 @@ class OriginHttpTest {
     }
 
     @Test
-    void aRequestNamesExactlyOneHost() throws IOException {
+    void exactlyOneHostHeaderIsRequired() throws IOException {
         assertThat(send(port, "GET /health HTTP/1.1\r\n\r\n").status()).isEqualTo(400);
         assertThat(send(port, "GET", "/health", "Host: localhost", "Host: localhost")
                         .status())
@@ -68,7 +68,7 @@ class OriginHttpTest {
     }
 
     @Test
-    void aChangeFromAPageOfAnotherSiteIsRefused() throws IOException {
+    void aCrossOriginChangeIsRejected() throws IOException {
         for (String origin :
                 new String[] {"http://evil.example", "null", "http://localhost:1", "https://localhost.x", ""}) {
             assertThat(sendBody(port, "PUT", "/kv/k", "v", "Origin: " + origin).status())
@@ -89,7 +89,7 @@ class OriginHttpTest {
 
     /** A proxy such as nginx sends the address of the server as Host, not that of the page. */
     @Test
-    void aChangeFromAnOwnPageBehindAProxyIsDone() throws IOException {
+    void aSameOriginChangeBehindAProxyIsAccepted() throws IOException {
         String page = "Origin: http://localhost:8080";
         assertThat(sendBody(port, "PUT", "/kv/k", "v", "Host: 127.0.0.1:8001", page, "Sec-Fetch-Site: same-site")
                         .status())

@@ -41,7 +41,7 @@ class ProblemDocumentsTest {
     }
 
     @Test
-    void theDocumentsKnowEveryProblemAndNoOther() {
+    void theDocumentsListEveryProblemAndNoOther() {
         for (JsonNode document : List.of(worker, controller)) {
             JsonNode known = document.path("components")
                     .path("schemas")
@@ -53,7 +53,7 @@ class ProblemDocumentsTest {
     }
 
     @Test
-    void everyProblemIsAnAnswerOfSomePathWithItsOwnStatus() {
+    void everyProblemIsAResponseOfSomePathWithItsOwnStatus() {
         Set<String> answered = new TreeSet<>();
         for (JsonNode document : List.of(worker, controller)) {
             document.path("components").path("responses").forEach(response -> {

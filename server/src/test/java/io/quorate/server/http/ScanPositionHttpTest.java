@@ -37,7 +37,7 @@ class ScanPositionHttpTest {
     }
 
     @Test
-    void oneWorkerAsksAnother() throws Exception {
+    void aWorkerFetchesAPositionFromAnother() throws Exception {
         String address = "http://127.0.0.1:" + port;
         assertThat(ask(address, 7)).isEqualTo(new ScanPositionClient.Result.Known(Optional.of(Bytes.utf8("0000key"))));
         assertThat(ask(address, 8)).isEqualTo(new ScanPositionClient.Result.Known(Optional.empty()));
@@ -45,7 +45,7 @@ class ScanPositionHttpTest {
     }
 
     @Test
-    void whatIsNotKeptIsGone() throws IOException {
+    void anUnknownCursorIsGone() throws IOException {
         ReceivedResponse answer = send(port, "GET", "/scan-position?cursor=8");
         assertThat(answer.status()).isEqualTo(410);
         assertThat(answer.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:position-gone");
@@ -53,7 +53,7 @@ class ScanPositionHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "?cursor=", "?cursor=x", "?cursor=-1", "?cursor=7&nobody=knows"})
-    void whatIsNoCursorIsRefused(String query) throws IOException {
+    void aMalformedCursorIsRejected(String query) throws IOException {
         assertThat(send(port, "GET", "/scan-position" + query).status()).isEqualTo(400);
     }
 }

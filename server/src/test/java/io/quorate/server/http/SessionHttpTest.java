@@ -62,26 +62,26 @@ class SessionHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/sessions", "/sessions?key=", "/sessions?key=%zz", "/sessions?key=a&more=1"})
-    void anOpeningNamesAKey(String target) throws IOException {
+    void openingASessionRequiresAKey(String target) throws IOException {
         assertThat(send(port, "POST", target).status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
     }
 
     @Test
-    void anOpeningIsAPost() throws IOException {
+    void openingASessionRequiresPost() throws IOException {
         assertThat(send(port, "GET", "/sessions?key=a").status()).isEqualTo(405);
         assertThat(send(port, "POST", "/sessions?key=" + "x".repeat(4_097)).status())
                 .isEqualTo(414);
     }
 
     @Test
-    void anOpeningThatIsNotDecidedIsUnknown() throws IOException {
+    void anUnconfirmedOpenHasAnUnknownOutcome() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.Unknown("late"));
         assertThat(send(port, "POST", "/sessions?key=a").status()).isEqualTo(504);
     }
 
     @Test
-    void aWriteIsNumberedInASession() throws IOException {
+    void aWriteHasASequenceNumberInItsSession() throws IOException {
         sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
         SessionSequence first = (SessionSequence) lastName().orElseThrow();
         sendBody(port, "PUT", "/kv/other", BODY, JSON, "Quorate-Session:5-3-118;sequence=7;lowest=5");
@@ -108,7 +108,7 @@ class SessionHttpTest {
                 "Quorate-Session: 5-3-118; sequence=7; lowest=5\r\nQuorate-Session: 5-3-118; sequence=8; lowest=5",
                 "Quorate-Session: 5-3-118; sequence=7; lowest=5\r\nIdempotency-Key: x"
             })
-    void anotherFormIsRefused(String header) throws IOException {
+    void aMalformedSessionHeaderIsRejected(String header) throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", BODY, JSON, header).status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
     }
@@ -126,7 +126,7 @@ class SessionHttpTest {
     }
 
     @Test
-    void thatASessionHasEndedOrForgottenIsGone() throws IOException {
+    void anExpiredSessionOrDiscardedOutcomeIsGone() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.SESSION_ENDED, "ended"));
         ReceivedResponse ended = sendBody(port, "PUT", "/kv/k", BODY, JSON, NAME);
         assertThat(ended.status()).isEqualTo(410);

@@ -50,7 +50,7 @@ class ValueFormsHttpTest {
                 "{\"value\":[ ] } | [ ]",
                 "{\"value\":\"\\ud83d\\ude00\"} | 😀",
             })
-    void ofAnEnvelopeTheTextOfTheValueIsStored(String body, String text) throws IOException {
+    void theValueOfAJsonEnvelopeIsStoredAsText(String body, String text) throws IOException {
         String expected = text.replace("<newline>", "\n");
         assertThat(putJson(port, "/kv/k", latin1(body)).status()).isEqualTo(201);
         assertThat(stored()).isEqualTo(Value.json(expected));
@@ -94,7 +94,7 @@ class ValueFormsHttpTest {
                 "{\"value\":tru}",
                 "{\"value\":[\"\u00ff\"]}",
             })
-    void aMalformedBodyIsRefused(String body) throws IOException {
+    void aMalformedBodyIsRejected(String body) throws IOException {
         ReceivedResponse refused = putJson(port, "/kv/k", body);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.header("Content-Type")).contains("application/problem+json");
@@ -102,7 +102,7 @@ class ValueFormsHttpTest {
     }
 
     @Test
-    void aDocumentThatIsNoEnvelopeIsRefusedWithTheWayToStoreIt() throws IOException {
+    void aDocumentWithoutAnEnvelopeIsRejectedWithAHint() throws IOException {
         assertThat(putJson(port, "/kv/k", "{\"a\":1}").json().path("detail").stringValue())
                 .contains("to store a document itself add ?raw=true");
         assertThat(putJson(port, "/kv/k?raw=true", "{\"a\":1}").status()).isEqualTo(201);
@@ -113,13 +113,13 @@ class ValueFormsHttpTest {
     }
 
     @Test
-    void aNestingBeyondMeasureIsRefused() throws IOException {
+    void excessiveNestingIsRejected() throws IOException {
         assertThat(putJson(port, "/kv/k", "{\"value\":" + "[".repeat(4_000)).status())
                 .isEqualTo(400);
     }
 
     @Test
-    void aByteOrderMarkIsNoPartOfTheBody() throws IOException {
+    void aByteOrderMarkIsIgnored() throws IOException {
         assertThat(putJson(port, "/kv/k", "\u00ef\u00bb\u00bf{\"value\":[1]}").status())
                 .isEqualTo(201);
         assertThat(stored()).isEqualTo(Value.json("[1]"));
@@ -134,7 +134,7 @@ class ValueFormsHttpTest {
         "application/problem+json, application/problem+json",
         "image/png, image/png",
     })
-    void otherBodiesAreStoredAsTheyAre(String sent, String type) throws IOException {
+    void otherBodiesAreStoredVerbatim(String sent, String type) throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", "a=1&b\0\u00ff", "Content-Type: " + sent)
                         .status())
                 .isEqualTo(201);
@@ -155,7 +155,7 @@ class ValueFormsHttpTest {
     }
 
     @Test
-    void theClientChoosesTheFormOfTheAnswer() throws IOException {
+    void theClientChoosesTheResponseForm() throws IOException {
         sendBody(port, "PUT", "/kv/text", "hi", "Content-Type: text/plain");
         sendBody(port, "PUT", "/kv/bytes", "\u00ff", "Content-Type: text/plain");
         putJson(port, "/kv/json", "{\"value\":\"hi\"}");
@@ -180,14 +180,14 @@ class ValueFormsHttpTest {
                 "Application/JSON | application/json",
                 ",,;q=x,application/json;q=nonsense | application/json",
             })
-    void acceptIsReadAsClientsMeanIt(String accept, String type) throws IOException {
+    void theAcceptHeaderIsNegotiated(String accept, String type) throws IOException {
         sendBody(port, "PUT", "/kv/k", "hi", "Content-Type: text/plain");
         assertThat(send(port, "GET", "/kv/k", "Accept: " + accept).header("Content-Type"))
                 .contains(type);
     }
 
     @Test
-    void aContentTypeThatCannotBeKeptIsRefused() throws IOException {
+    void anInvalidContentTypeIsRejected() throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", "x", "Content-Type: " + "a".repeat(257))
                         .status())
                 .isEqualTo(400);
@@ -203,7 +203,7 @@ class ValueFormsHttpTest {
     }
 
     @Test
-    void theLongestValueIsTakenAndALongerOneRefusedInEitherForm() throws IOException {
+    void theValueSizeLimitIsExactInBothForms() throws IOException {
         String longest = "x".repeat(4_096);
         assertThat(sendBody(port, "PUT", "/kv/raw", longest).status()).isEqualTo(201);
         assertThat(putJson(port, "/kv/json", "{\"value\":\"" + longest + "\"}").status())

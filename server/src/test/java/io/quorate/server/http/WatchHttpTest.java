@@ -109,7 +109,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void theHeadComesOnceEveryPartitionHasSaidWhereItIs() {
+    void theHeadersAreSentOnceEveryPartitionHasReportedItsPosition() {
         var answer = watch("/watch");
         answer(0, List.of(), 10);
         Waiting.until(() -> waits(1).isPresent());
@@ -153,7 +153,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void aWatchGoesOnFromAPositionGivenAsAParameterOrAsTheIdOfTheLastEvent() {
+    void aWatchResumesFromTheParameterOrLastEventId() {
         collect(watch("/watch?values=false", "Accept", "application/x-ndjson"));
         begin();
         answer(0, List.of(put("a", 11, 0), put("b", 11, 1)), 11);
@@ -175,7 +175,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void aPositionThatIsGoneIsAnAnswerBeforeItBeginsAndAnEventAfterwards() {
+    void aLostPositionIsAnErrorResponseBeforeTheStreamAndAnEventAfterwards() {
         var answer = watch("/watch");
         refuse(0, Problem.POSITION_GONE);
         HttpResponse<Stream<String>> response = answer.join();
@@ -190,7 +190,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void whatIsNotServedIsAskedAgainWithoutAWordToTheClient() {
+    void aFailedPollIsRetriedTransparently() {
         collect(watch("/watch", "Accept", "application/x-ndjson"));
         begin();
         refuse(1, Problem.NO_LEADER);
@@ -207,7 +207,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void aClientThatDoesNotReadHoldsItsWatchBackAndNothingElse() throws IOException, InterruptedException {
+    void aSlowClientBlocksOnlyItsOwnWatch() throws IOException, InterruptedException {
         HttpResponse<InputStream> slow =
                 startedAfter(client.sendAsync(request("/watch"), BodyHandlers.ofInputStream()));
         String large = "v".repeat(1_000_000);
@@ -241,7 +241,7 @@ class WatchHttpTest {
     }
 
     @Test
-    void whatIsWrongWithARequestIsSaid() throws IOException {
+    void invalidRequestsAreExplained() throws IOException {
         assertThat(HttpFixture.send(port, "GET", "/watch?from=nowhere").status())
                 .isEqualTo(400);
         assertThat(HttpFixture.send(port, "GET", "/watch?values=perhaps").status())

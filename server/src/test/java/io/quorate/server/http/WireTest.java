@@ -39,7 +39,7 @@ class WireTest {
     }
 
     @Test
-    void pipelinedRequestsAreAnsweredInOrderOnOneConnection() throws IOException {
+    void pipelinedRequestsGetResponsesInOrder() throws IOException {
         int requests = 2_000;
         StringBuilder all = new StringBuilder();
         for (int i = 0; i < requests; i++) {
@@ -65,7 +65,7 @@ class WireTest {
     }
 
     @Test
-    void anAnswerThatIsLateHoldsUpOnlyItsOwnConnection() throws IOException {
+    void aSlowResponseBlocksOnlyItsOwnConnection() throws IOException {
         ConcurrentLinkedQueue<Runnable> held = new ConcurrentLinkedQueue<>();
         worker.held = Optional.of(held::add);
         int port = port();
@@ -80,7 +80,7 @@ class WireTest {
     }
 
     @Test
-    void aClientThatLeftIsNotAnswered() throws IOException {
+    void aDisconnectedClientGetsNoResponse() throws IOException {
         ConcurrentLinkedQueue<Runnable> held = new ConcurrentLinkedQueue<>();
         worker.held = Optional.of(held::add);
         int port = port();
@@ -93,7 +93,7 @@ class WireTest {
     }
 
     @Test
-    void aBodyInChunksIsTakenWhole() throws IOException {
+    void aChunkedBodyIsReassembled() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(
                     head("PUT", "/kv/k") + "Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n2\r\nde\r\n0\r\n\r\n");
@@ -104,7 +104,7 @@ class WireTest {
     }
 
     @Test
-    void aBodyThatIsTooLongIsRefusedBeforeItArrivedAndTheConnectionGoesOn() throws IOException {
+    void anOversizedBodyIsRejectedEarlyAndTheConnectionStaysOpen() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(head("PUT", "/kv/k") + "Content-Length: 100000\r\n\r\n");
             assertThat(connection.response().status()).isEqualTo(413);
@@ -121,7 +121,7 @@ class WireTest {
     }
 
     @Test
-    void aClientThatAsksBeforeItSendsIsToldToGoOnOrNotTo() throws IOException {
+    void expectContinueIsAcceptedOrRejected() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send(head("PUT", "/kv/k", "Expect: 100-continue") + "Content-Length: 3\r\n\r\n");
             assertThat(connection.response().status()).isEqualTo(100);
@@ -133,7 +133,7 @@ class WireTest {
     }
 
     @Test
-    void bodiesThatAreTooManyAtOnceAreRefusedUntilSomeHaveArrived() throws IOException {
+    void bodiesBeyondTheBudgetAreRejectedUntilOthersComplete() throws IOException {
         HttpSettings.Limit tight = new HttpSettings.Limit(100, 6_000, 60_000, 60_000, 60_000);
         int port = fixture.worker(worker, HttpFixture.settings().withLimits(tight));
         try (RawConnection first = new RawConnection(port)) {
@@ -147,7 +147,7 @@ class WireTest {
     }
 
     @Test
-    void aBodyThatIsCutOffIsNeverStoredAndGivesItsRoomBack() throws IOException {
+    void aTruncatedBodyIsNeverStoredAndReleasesItsBudget() throws IOException {
         HttpSettings.Limit tight = new HttpSettings.Limit(100, 5_000, 60_000, 60_000, 60_000);
         int port = fixture.worker(worker, HttpFixture.settings().withLimits(tight));
         for (int i = 0; i < 5; i++) {
@@ -160,7 +160,7 @@ class WireTest {
     }
 
     @Test
-    void anOldClientIsServedAndItsConnectionClosed() throws IOException {
+    void anHttp10ClientIsServedAndItsConnectionClosed() throws IOException {
         try (RawConnection connection = new RawConnection(port())) {
             connection.send("GET /health HTTP/1.0\r\n\r\n");
             assertThat(connection.response().status()).isEqualTo(200);
@@ -169,7 +169,7 @@ class WireTest {
     }
 
     @Test
-    void aConnectionWithoutARequestOrWithHalfOfOneIsClosed() throws IOException {
+    void anIdleConnectionOrAPartialRequestTimesOut() throws IOException {
         int port = fixture.worker(worker, HttpFixture.settings().withLimits(QUICK));
         try (RawConnection silent = new RawConnection(port);
                 RawConnection half = new RawConnection(port).send("GET /health HTT");
@@ -183,7 +183,7 @@ class WireTest {
     }
 
     @Test
-    void aClientThatDoesNotReadItsAnswersIsClosed() throws IOException {
+    void aClientThatDoesNotReadIsDisconnected() throws IOException {
         HttpSettings large = HttpFixture.settings().withLimits(QUICK).withMaxValueBytes(8 << 20);
         int port = fixture.worker(worker, large);
         worker.store(Bytes.utf8("k"), Value.raw(Bytes.wrap(new byte[8 << 20]), "a/b"), new Revision(1, 1));
@@ -227,7 +227,7 @@ class WireTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamedWithWhatToDo() {
+    void aPortInUseIsReportedWithARemedy() {
         int port = port();
         assertThatThrownBy(() -> fixture.worker(new FakeWorkerService("w2"), HttpSettings.of("127.0.0.1", port)))
                 .hasMessageContaining("127.0.0.1:" + port + ": the port is taken")
@@ -237,7 +237,7 @@ class WireTest {
     }
 
     @Test
-    void closingAnswersWhatIsUnderWayAndThenTakesNothingMore() throws IOException {
+    void closingCompletesRequestsInFlightAndAcceptsNoMore() throws IOException {
         ConcurrentLinkedQueue<Runnable> held = new ConcurrentLinkedQueue<>();
         worker.held = Optional.of(held::add);
         Vertx vertx = fixture.vertx;

@@ -51,7 +51,7 @@ class WorkerEndpointsTest {
     }
 
     @Test
-    void aPageOfLongKeysIsCutAndGoesOnWithItsCursor() throws IOException {
+    void aPageOfLongKeysIsTruncatedAndResumesAtItsCursor() throws IOException {
         for (int i = 0; i < 1_200; i++) {
             worker.store(Bytes.utf8(i + "x".repeat(4_000)), Value.json("v"), new Revision(1, i));
         }
@@ -71,12 +71,12 @@ class WorkerEndpointsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"limit=0", "limit=10001", "limit=x", "limit=-1", "limit=", "cursor=*", "prefix=%", "page=1"})
-    void aListThatCannotBeMeantIsRefused(String query) throws IOException {
+    void invalidListParametersAreRejected(String query) throws IOException {
         assertThat(send(port, "GET", "/keys?" + query).status()).isEqualTo(400);
     }
 
     @Test
-    void replicatePassesTheRecordAndItsTimeOn() throws IOException {
+    void replicateForwardsTheRecordAndItsTime() throws IOException {
         ReceivedResponse written = sendBody(
                 port,
                 "POST",
@@ -101,7 +101,7 @@ class WorkerEndpointsTest {
     }
 
     @Test
-    void anOlderRecordIsNoErrorAndWhatIsHereStays() throws IOException {
+    void anOlderRecordIsNotAnErrorAndTheLocalOneIsRetained() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.ConditionFailed(new Revision(2, 9)));
         ReceivedResponse kept =
                 sendBody(port, "POST", "/replicate/k", "{\"value\":\"v\",\"originTimeMillis\":1}", JSON);
@@ -141,7 +141,7 @@ class WorkerEndpointsTest {
                 "{\"value\":1,\"contentType\":\"a\\r\\nX: y\"}",
                 "{\"value\":\"\\ud800\"}",
             })
-    void aReplicateThatCannotBeMeantIsRefused(String body) throws IOException {
+    void anInvalidReplicateBodyIsRejected(String body) throws IOException {
         assertThat(sendBody(port, "POST", "/replicate/k", body, JSON).status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
     }
@@ -161,7 +161,7 @@ class WorkerEndpointsTest {
     }
 
     @Test
-    void pullAnswersWhatItDid() throws IOException {
+    void pullReturnsItsReport() throws IOException {
         assertThat(send(port, "POST", "/pull").text())
                 .isEqualTo(
                         "{\"partitions\":64,\"behind\":1,\"repaired\":2,\"snapshots\":2,\"bytes\":4096,\"millis\":17}");
@@ -169,14 +169,14 @@ class WorkerEndpointsTest {
     }
 
     @Test
-    void healthNamesTheWorker() throws IOException {
+    void healthIdentifiesTheWorker() throws IOException {
         ReceivedResponse health = send(port, "GET", "/health");
         assertThat(health.text()).startsWith("{\"status\":\"worker up\",\"id\":\"w1\",");
         assertThat(health.json().path("partitionsLed").intValue()).isEqualTo(16);
     }
 
     @Test
-    void probesTellAliveFromReady() throws IOException {
+    void probesDistinguishLivenessFromReadiness() throws IOException {
         assertThat(send(port, "GET", "/livez").status()).isEqualTo(200);
         assertThat(send(port, "GET", "/readyz").text()).isEqualTo("{\"status\":\"ready\"}");
         worker.checks.put("registered", false);
@@ -196,7 +196,7 @@ class WorkerEndpointsTest {
     }
 
     @Test
-    void theMapNamesWhoLeadsAKeyAndWhoElseKeepsIt() throws IOException {
+    void theMapListsTheLeaderAndReplicasOfAKey() throws IOException {
         assertThat(send(port, "GET", "/map?key=demo-key").status()).isEqualTo(503);
         worker.map = ClusterSamples.map();
         ReceivedResponse map = send(port, "GET", "/map?key=demo-key");
@@ -237,7 +237,7 @@ class WorkerEndpointsTest {
                 "/health%20",
                 "nonsense"
             })
-    void aPathThatIsNotThereIsNamed(String target) throws IOException {
+    void anUnknownPathIsReported(String target) throws IOException {
         ReceivedResponse missing = send(port, "GET", target);
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:no-such-path");
@@ -245,7 +245,7 @@ class WorkerEndpointsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/keys", "/map", "/health", "/livez", "/readyz", "/metrics"})
-    void whatIsReadTakesGetAndHeadOnly(String path) throws IOException {
+    void readOnlyPathsAllowOnlyGetAndHead(String path) throws IOException {
         assertThat(send(port, "HEAD", path).status()).isEqualTo(200);
         ReceivedResponse refused = send(port, "POST", path);
         assertThat(refused.status()).isEqualTo(405);

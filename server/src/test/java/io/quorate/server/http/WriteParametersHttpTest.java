@@ -42,7 +42,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void ifMatchWritesOverThatRevisionAlone() throws IOException {
+    void ifMatchOverwritesOnlyThatRevision() throws IOException {
         putJson(port, "/kv/k", BODY);
         ReceivedResponse other = sendBody(port, "PUT", "/kv/k", BODY, JSON, "If-Match: \"3-40\"");
         assertThat(other.status()).isEqualTo(412);
@@ -67,7 +67,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void starsAskForAKeyThatIsThereOrIsNot() throws IOException {
+    void wildcardsRequireThatTheKeyExistsOrIsAbsent() throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", BODY, JSON, "If-Match: *").status())
                 .isEqualTo(412);
         assertThat(sendBody(port, "PUT", "/kv/k", BODY, JSON, "If-None-Match: *")
@@ -92,14 +92,14 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void aMissThatFailsAConditionHasNoTag() throws IOException {
+    void aFailedConditionOnAMissingKeyHasNoTag() throws IOException {
         ReceivedResponse failed = send(port, "DELETE", "/kv/k", "If-Match: \"3-1\"");
         assertThat(failed.status()).isEqualTo(412);
         assertThat(failed.header("ETag")).isEmpty();
     }
 
     @Test
-    void bothConditionsAtOnceAreRefused() throws IOException {
+    void combiningBothConditionsIsRejected() throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", BODY, JSON, "If-Match: *", "If-None-Match: *")
                         .status())
                 .isEqualTo(400);
@@ -108,7 +108,7 @@ class WriteParametersHttpTest {
 
     @ParameterizedTest
     @CsvSource({"30s,30000", "30,30000", "1500ms,1500", "10m,600000", "2h,7200000", "7d,604800000"})
-    void aTimeToLiveHasAUnit(String text, long millis) throws IOException {
+    void aTtlHasAUnit(String text, long millis) throws IOException {
         putJson(port, "/kv/k?ttl=" + text, BODY);
         assertThat(((Command.Put) last()).lifetime()).isEqualTo(new Lifetime.For(millis));
         sendBody(port, "PUT", "/kv/k", BODY, JSON, "Quorate-TTL: " + text);
@@ -117,14 +117,14 @@ class WriteParametersHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "1.5s", "5w", "", "99999999d", "9999999999999999"})
-    void aTimeToLiveThatIsNoneIsRefused(String text) throws IOException {
+    void anInvalidTtlIsRejected(String text) throws IOException {
         ReceivedResponse refused = putJson(port, "/kv/k?ttl=" + text, BODY);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(worker.commands).isEmpty();
     }
 
     @Test
-    void whatIsLeftToLiveIsTold() throws IOException {
+    void theRemainingTtlIsReturned() throws IOException {
         worker.records.put(
                 Bytes.utf8("k"),
                 new io.quorate.api.Record(
@@ -141,7 +141,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void patchChangesTheLifetimeAndNothingElse() throws IOException {
+    void patchChangesOnlyTheTtl() throws IOException {
         assertThat(send(port, "PATCH", "/kv/k?ttl=5s").status()).isEqualTo(404);
         putJson(port, "/kv/k", BODY);
         assertThat(send(port, "PATCH", "/kv/k?ttl=5s").status()).isEqualTo(200);
@@ -152,7 +152,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void postAdds() throws IOException {
+    void postIncrements() throws IOException {
         ReceivedResponse first = send(port, "POST", "/kv/visits?add=5");
         assertThat(first.status()).isEqualTo(201);
         assertThat(first.json().path("value").stringValue()).isEqualTo("5");
@@ -164,7 +164,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void aValueThatIsNoNumberIsAConflict() throws IOException {
+    void incrementingANonIntegerIsAConflict() throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, "no number"));
         ReceivedResponse refused = send(port, "POST", "/kv/k?add=1");
         assertThat(refused.status()).isEqualTo(409);
@@ -173,7 +173,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void anIdempotencyKeyNamesTheWriteAndItsContent() throws IOException {
+    void anIdempotencyKeyIdentifiesTheWriteAndItsContent() throws IOException {
         sendBody(port, "PUT", "/kv/k", BODY, JSON, "Idempotency-Key: one");
         sendBody(port, "PUT", "/kv/k", BODY, JSON, "Idempotency-Key: one");
         sendBody(port, "PUT", "/kv/k", "{\"value\":\"w\"}", JSON, "Idempotency-Key: one");
@@ -194,7 +194,7 @@ class WriteParametersHttpTest {
     }
 
     @Test
-    void anIdempotencyKeyIsNotTooLong() throws IOException {
+    void theLengthOfAnIdempotencyKeyIsLimited() throws IOException {
         assertThat(sendBody(port, "PUT", "/kv/k", BODY, JSON, "Idempotency-Key: " + "x".repeat(255))
                         .status())
                 .isEqualTo(201);
@@ -205,7 +205,7 @@ class WriteParametersHttpTest {
 
     @ParameterizedTest
     @CsvSource({"IDEMPOTENCY_REUSED,422", "IDEMPOTENCY_FULL,503"})
-    void whatAnIdempotencyKeyIsRefusedFor(Problem problem, int status) throws IOException {
+    void idempotencyProblemsHaveTheirStatus(Problem problem, int status) throws IOException {
         worker.nextWrite = Optional.of(new Outcome.NotApplied(problem, "because"));
         ReceivedResponse refused = sendBody(port, "PUT", "/kv/k", BODY, JSON, "Idempotency-Key: one");
         assertThat(refused.status()).isEqualTo(status);

@@ -21,7 +21,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void commandsOnOneKeyAreDoneOneAfterTheOther() {
+    void commandsOnOneKeyRunSequentially() {
         Deque<Runnable> steps = hold();
         connection.send("SET k 1");
         connection.send("GET k");
@@ -36,7 +36,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void commandsOfDifferentPartitionsAreDoneAtTheSameTimeAndAnsweredInOrder() {
+    void commandsOnDifferentPartitionsRunConcurrentlyAndReplyInOrder() {
         Deque<Runnable> steps = hold();
         assertThat(cluster.partition("a")).isNotEqualTo(cluster.partition("d"));
         connection.send("SET a 1");
@@ -50,7 +50,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aCommandOverSeveralPartitionsWaitsForThoseBeforeAndIsWaitedFor() {
+    void aMultiPartitionCommandIsOrderedWithEachOfItsPartitions() {
         Deque<Runnable> steps = hold();
         connection.send("SET a 1");
         connection.send("MGET a d");
@@ -65,7 +65,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void whatIsAboutAllKeysIsDoneAlone() {
+    void aKeyspaceCommandRunsExclusively() {
         Deque<Runnable> steps = hold();
         connection.send("SET a 1");
         connection.send("SET d 2");
@@ -76,7 +76,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aTransactionFindsWhatItsWatchHasSeen() {
+    void aPipelinedTransactionRunsAfterItsWatch() {
         Deque<Runnable> steps = hold();
         connection.send("WATCH k");
         connection.send("MULTI");
@@ -93,7 +93,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void theVersionOfTheProtocolCounts() {
+    void repliesFollowTheProtocolVersion() {
         assertThat(connection.call("GET k")).isEqualTo("$-1");
         assertThat(connection.call("HELLO 3"))
                 .startsWith("%7 $6 server $5 redis")
@@ -110,7 +110,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void anAnswerHasTheVersionInWhichItWasAskedFor() {
+    void aReplyUsesTheProtocolVersionOfItsRequest() {
         Deque<Runnable> steps = hold();
         connection.send("GET k");
         connection.send("HELLO 3");
@@ -122,7 +122,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aClientTellsAboutItselfAndAsksAboutItself() {
+    void clientMetadataCanBeSetAndRead() {
         assertThat(connection.call("CLIENT SETNAME me")).isEqualTo("+OK");
         assertThat(connection.call("CLIENT SETNAME 'm e'")).startsWith("-ERR Client names cannot contain spaces");
         assertThat(connection.call("CLIENT SETINFO LIB-NAME lib")).isEqualTo("+OK");
@@ -136,7 +136,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void withoutAPasswordTheUserDefaultIsTakenWithAny() {
+    void withoutSecurityTheDefaultUserAcceptsAnyPassword() {
         assertThat(connection.call("AUTH default secret")).isEqualTo("+OK");
         assertThat(connection.call("HELLO 3 AUTH default secret SETNAME me")).startsWith("%7 ");
         assertThat(connection.call("CLIENT GETNAME")).isEqualTo("$2 me");
@@ -149,7 +149,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void whoAskedForAnotherDatabaseDoesNotFindTheKeysOfThisOne() {
+    void keysAreInaccessibleAfterAnInvalidSelect() {
         assertThat(connection.call("SELECT 1")).isEqualTo("-ERR DB index is out of range");
         assertThat(connection.call("PING")).isEqualTo("+PONG");
         assertThat(connection.call("SELECT 0")).isEqualTo("+OK");
@@ -161,7 +161,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void aTransactionDoesNotLeaveTheDatabaseEither() {
+    void anInvalidSelectInATransactionAlsoBlocksKeys() {
         connection.call("MULTI");
         assertThat(connection.call("SELECT 1")).isEqualTo("+QUEUED");
         assertThat(connection.call("SET k v")).startsWith("-ERR the database that was selected does not exist");
@@ -169,7 +169,7 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void theServerTellsAboutItself() {
+    void theServerDescribesItself() {
         assertThat(connection.call("PING")).isEqualTo("+PONG");
         assertThat(connection.call("PING hi")).isEqualTo("$2 hi");
         assertThat(connection.call("ECHO hi")).isEqualTo("$2 hi");
@@ -177,13 +177,13 @@ class CommandDispatcherTest {
     }
 
     @Test
-    void whatFollowsAGoodByeIsNotAnswered() {
+    void commandsAfterQuitAreIgnored() {
         assertThat(connection.call("QUIT")).isEqualTo("+OK");
         assertThat(connection.isEnded()).isTrue();
     }
 
     @Test
-    void aBrowserIsNotTalkedTo() {
+    void anHttpRequestClosesTheConnection() {
         assertThat(connection.call("POST / HTTP/1.1")).isEmpty();
         assertThat(connection.isEnded()).isTrue();
     }

@@ -31,7 +31,7 @@ class CommandPermitsTest {
     }
 
     @Test
-    void thoseWhoFindNoneAreCalledInTurnAsOthersLeave() {
+    void waitersAreWokenInOrderAsPermitsAreReleased() {
         List.of("a", "b", "c", "d", "e").forEach(this::comes);
         runTurns();
         assertThat(called).isEmpty();
@@ -48,7 +48,7 @@ class CommandPermitsTest {
     }
 
     @Test
-    void whoTakesNoneLeavesThePlaceToTheNext() {
+    void aWaiterThatAcquiresNothingLeavesThePermitToTheNext() {
         permits.adjust(2);
         permits.await(() -> called.add("has closed"));
         comes("b");

@@ -52,7 +52,7 @@ class FlushCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"FLUSHALL", "FLUSHDB ASYNC"})
-    void itIsOffUnlessSomebodyAllowsIt(String line) {
+    void flushIsDisabledByDefault(String line) {
         store("k", 20);
         assertThat(new FakeConnection(cluster).call(line))
                 .isEqualTo("-ERR " + line.split(" ", 2)[0]
@@ -62,7 +62,7 @@ class FlushCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"FLUSHALL", "flushall async", "FLUSHALL SYNC", "FLUSHDB", "FLUSHDB ASYNC", "FLUSHDB sync"})
-    void eachPartitionIsEmptiedByOneWrite(String line) {
+    void eachPartitionIsClearedByOneWrite(String line) {
         store("{t}", 200);
         store("k", 500);
         assertThat(connection.call(line)).isEqualTo("+OK");
@@ -76,7 +76,7 @@ class FlushCommandTest {
     }
 
     @Test
-    void itIsAnsweredWhenAllIsDone() {
+    void theReplyWaitsForAllPartitions() {
         store("k", 500);
         Deque<Runnable> steps = hold();
         connection.send("FLUSHALL ASYNC");
@@ -90,7 +90,7 @@ class FlushCommandTest {
     }
 
     @Test
-    void ofManyPartitionsItDoesSomeAtATime() {
+    void concurrencyAcrossPartitionsIsLimited() {
         FakeKeyspace large = new FakeKeyspace();
         large.partitions = 1_024;
         Deque<Runnable> steps = new ArrayDeque<>();
@@ -108,7 +108,7 @@ class FlushCommandTest {
     }
 
     @Test
-    void aFailureIsTheAnswerAndWhatWasDeletedStaysDeleted() {
+    void aFailureIsReportedWithoutRollback() {
         store("k", 500);
         cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
         assertThat(connection.call("FLUSHALL")).isEqualTo("-NOREPLICAS two are away");
@@ -120,7 +120,7 @@ class FlushCommandTest {
     }
 
     @Test
-    void itTakesNoOtherWords() {
+    void unknownArgumentsAreRejected() {
         store("k", 20);
         assertThat(connection.call("FLUSHALL k1")).isEqualTo("-ERR syntax error");
         assertThat(connection.call("FLUSHDB 0")).isEqualTo("-ERR syntax error");
@@ -131,7 +131,7 @@ class FlushCommandTest {
     }
 
     @Test
-    void aTransactionCannotHaveIt() {
+    void flushIsNotAllowedInATransaction() {
         store("{t}", 20);
         for (FakeConnection each : List.of(connection, new FakeConnection(cluster))) {
             each.call("MULTI");

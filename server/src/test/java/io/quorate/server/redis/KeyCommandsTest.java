@@ -27,7 +27,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void keysOfSeveralPartitionsAreDonePartitionByPartition() {
+    void aMultiKeyCommandIsSplitByPartition() {
         String pairs = IntStream.range(0, 50).mapToObj(i -> "k" + i + " v" + i).collect(Collectors.joining(" "));
         assertThat(connection.call("MSET " + pairs)).isEqualTo("+OK");
         assertThat(cluster.writes.size()).isBetween(2, FakeKeyspace.PARTITIONS);
@@ -52,13 +52,13 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aFailureOfOnePartitionIsTheAnswer() {
+    void aFailureOfOnePartitionFailsTheCommand() {
         cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
         assertThat(connection.call("DEL " + keys(20))).isEqualTo("-NOREPLICAS two are away");
     }
 
     @Test
-    void whoWantsNoHalfDoneCommandsGetsNone() {
+    void strictMultikeyRejectsCommandsThatSpanPartitions() {
         RedisSettings strict = new RedisSettings(
                 "127.0.0.1",
                 7_001,
@@ -76,7 +76,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void severalAreSetIfNoneExistsInOnePartitionAlone() {
+    void msetnxIsAtomicAndLimitedToOnePartition() {
         assertThat(connection.call("MSETNX {t}1 a {t}2 b")).isEqualTo(":1");
         assertThat(connection.call("MSETNX {t}2 c {t}3 d")).isEqualTo(":0");
         assertThat(cluster.text("{t}3")).isEqualTo("(none)");
@@ -91,7 +91,7 @@ class KeyCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"EXPIRE k 100", "PEXPIRE k 100000", "EXPIREAT k 4000000000", "PEXPIREAT k 4000000000000"})
-    void aKeyThatIsThereCanBeMadeToExpire(String line) {
+    void anExistingKeyCanBeGivenATtl(String line) {
         assertThat(connection.call(line)).isEqualTo(":0");
         cluster.store("k", "v");
         assertThat(connection.call(line)).isEqualTo(":1");
@@ -104,7 +104,7 @@ class KeyCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"EXPIRE k 0", "PEXPIRE k -5", "EXPIREAT k 1", "PEXPIREAT k -1", "EXPIREAT k 1 LT"})
-    void aMomentThatIsOverDeletes(String line) {
+    void anExpiryInThePastDeletesTheKey(String line) {
         cluster.store("k", "v");
         assertThat(connection.call(line)).isEqualTo(":1");
         assertThat(connection.call("EXISTS k")).isEqualTo(":0");
@@ -112,7 +112,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void theGreatestMomentIsNotNever() {
+    void theMaximumTimestampStillExpires() {
         String greatest = Long.toString(Long.MAX_VALUE);
         cluster.store("k", "v");
         assertThat(connection.call("PEXPIREAT k " + greatest + " LT")).isEqualTo(":1");
@@ -122,7 +122,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void demandsOnTheOldExpiry() {
+    void expireOptionsTestTheCurrentExpiry() {
         cluster.store("k", "v");
         assertThat(connection.call("EXPIRE k 100 XX")).isEqualTo(":0");
         assertThat(connection.call("EXPIRE k 100 GT")).isEqualTo(":0");
@@ -141,7 +141,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void allKeysAreFoundOnceByAScan() {
+    void aScanReturnsEveryKeyOnce() {
         for (int i = 0; i < 500; i++) {
             cluster.store("key" + i, "v");
         }
@@ -164,7 +164,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aScanTakesAPatternAndAType() {
+    void aScanFiltersByPatternAndType() {
         cluster.store("user:1", "v");
         cluster.store("user:2", "v");
         cluster.store("other", "v");
@@ -180,14 +180,14 @@ class KeyCommandsTest {
     }
 
     @Test
-    void aCursorThatIsNotKeptIsAnErrorThatSaysSo() {
+    void anExpiredCursorIsAnError() {
         long own = new ScanPositions(System::nanoTime, (_, _, _) -> {}).store("w1", ScanPositions.Position.BEGIN);
         assertThat(connection.call("SCAN " + own)).startsWith("-ERR this SCAN cursor is not kept any more");
         assertThat(connection.call("SCAN 17")).startsWith("-ERR this SCAN cursor is not kept any more");
     }
 
     @Test
-    void aCursorOfAnotherWorkerIsAskedForThere() {
+    void aCursorOfAnotherWorkerIsFetchedFromThatWorker() {
         cluster.store("{t}a", "v");
         cluster.store("{t}b", "v");
         long other = new ScanPositions(System::nanoTime, (_, _, _) -> {}).store("w2", ScanPositions.Position.BEGIN);

@@ -43,7 +43,7 @@ class KeyCountTest {
     }
 
     @Test
-    void aQuickCountIsDoneForEveryone() {
+    void aFastCountRunsForEveryRequest() {
         keyspace.store("a", "1");
         ask();
         keyspace.store("b", "1");
@@ -52,7 +52,7 @@ class KeyCountTest {
     }
 
     @Test
-    void aSlowOneIsDoneATenthOfTheTimeAndTheLastNumberToldMeanwhile() {
+    void aSlowCountRunsATenthOfTheTimeAndIsCachedMeanwhile() {
         keyspace.heldScans = Optional.of(scans);
         keyspace.store("a", "1");
         ask();
@@ -77,7 +77,7 @@ class KeyCountTest {
     }
 
     @Test
-    void aCountThatFailsLeavesTheLastNumber() {
+    void aFailedCountReturnsThePreviousOne() {
         keyspace.store("a", "1");
         ask();
         keyspace.nextScans.add(new ScanOutcome.NotServed(Problem.NO_QUORUM, "two are away"));
@@ -86,7 +86,7 @@ class KeyCountTest {
     }
 
     @Test
-    void theFirstWaitsNoLongerThanARequestMayTake() {
+    void theFirstClientWaitsAtMostTheRequestTimeout() {
         keyspace.heldScans = Optional.of(scans);
         ask();
         timers.removeFirst().run();

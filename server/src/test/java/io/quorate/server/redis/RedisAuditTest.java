@@ -61,7 +61,7 @@ class RedisAuditTest {
     }
 
     @Test
-    void refusalsByTheCommandsThemselvesAreNoted() {
+    void denialsInsideCommandsAreAudited() {
         FakeConnection connection = new FakeConnection(new FakeKeyspace(), settings, new ClientRegistry());
 
         assertThat(connection.call("HELLO 3")).startsWith("-NOAUTH");
@@ -72,7 +72,7 @@ class RedisAuditTest {
     }
 
     @Test
-    void aSignInByCertificateIsNotedOnce() {
+    void certificateAuthenticationIsAuditedOnce() {
         ClientState client = new ClientState(
                 1,
                 "127.0.0.1:50000",

@@ -16,7 +16,7 @@ class ServerCommandsTest {
     private final FakeConnection connection = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
 
     @Test
-    void eachSectionOfInfoIsTheOneThatWasAskedFor() {
+    void infoReturnsTheRequestedSection() {
         assertThat(connection.call("INFO server"))
                 .contains("# Server redis_version:7.")
                 .doesNotContain("# Stats");
@@ -41,14 +41,14 @@ class ServerCommandsTest {
                 "loading:0",
                 "# Quorate partitions:16",
             })
-    void withoutASectionAllAreTold(String figure) {
+    void infoWithoutASectionReturnsAllSections(String figure) {
         connection.call("SET a 1");
         connection.call("SET b 1 EX 100");
         assertThat(connection.call("INFO")).contains(figure);
     }
 
     @Test
-    void theKeysAreThoseOfTheWholeCluster() {
+    void theKeyCountCoversTheWholeCluster() {
         connection.call("MSET a 1 b 2 c 3 d 4");
         connection.call("EXPIRE a 100");
         assertThat(connection.call("INFO keyspace")).contains("db0:keys=4,expires=1,avg_ttl=0");
@@ -107,7 +107,7 @@ class ServerCommandsTest {
         "TYPE foo, ERR Unknown client type 'foo'",
         "FOO bar, ERR syntax error",
     })
-    void aFilterThatThereIsNotIsRefusedAsByRedis(String filter, String expected) {
+    void anUnknownFilterIsRejectedAsInRedis(String filter, String expected) {
         assertThat(connection.call("CLIENT LIST " + filter)).isEqualTo("-" + expected);
     }
 }

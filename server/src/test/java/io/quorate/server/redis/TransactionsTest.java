@@ -28,7 +28,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatTheLeaderCanDoByItselfIsOneWriteWithoutAnyRead() {
+    void directOperationsNeedOneWriteAndNoRead() {
         assertThat(connection.call("MULTI")).isEqualTo("+OK");
         assertThat(connection.call("SET {t}a 1")).isEqualTo("+QUEUED");
         assertThat(connection.call("INCRBY {t}a 2")).isEqualTo("+QUEUED");
@@ -41,7 +41,7 @@ class TransactionsTest {
     }
 
     @Test
-    void theRestIsEvaluatedAndWrittenInOneEntryIfNothingHasChanged() {
+    void otherOperationsAreEvaluatedLocallyAndWrittenConditionally() {
         cluster.store("{t}a", "x");
         connection.call("MULTI");
         connection.call("APPEND {t}a y");
@@ -69,7 +69,7 @@ class TransactionsTest {
     }
 
     @Test
-    void aWatchedKeyThatHasChangedLetsItFail() {
+    void aChangedWatchedKeyAbortsTheTransaction() {
         cluster.store("k", "1");
         assertThat(connection.call("WATCH k")).isEqualTo("+OK");
         other.call("SET k 2");
@@ -79,7 +79,7 @@ class TransactionsTest {
     }
 
     @Test
-    void aWatchedKeyThatHasNotChangedDoesNot() {
+    void anUnchangedWatchedKeyDoesNotAbortTheTransaction() {
         connection.call("WATCH {t}a {t}b");
         assertThat(together("APPEND {t}a x")).isEqualTo("*1 :1");
         connection.call("WATCH {t}a");
@@ -90,7 +90,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatCouldNotBeWatchedLetsItFail() {
+    void aFailedWatchAbortsTheTransaction() {
         cluster.nextRead = Optional.of(new ReadOutcome.NotServed(Problem.NO_LEADER, "nobody leads"));
         assertThat(connection.call("WATCH k")).isEqualTo("-NOREPLICAS nobody leads");
         cluster.nextRead = Optional.empty();
@@ -100,7 +100,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatIsNotWatchedAnyMoreDoesNotMatter() {
+    void unwatchedKeysAreIgnored() {
         connection.call("WATCH k");
         assertThat(connection.call("UNWATCH")).isEqualTo("+OK");
         other.call("SET k 2");
@@ -113,7 +113,7 @@ class TransactionsTest {
     }
 
     @Test
-    void aKeyOfAnotherPartitionIsRefused() {
+    void aKeyOfAnotherPartitionIsRejected() {
         String sets = IntStream.range(0, 5).mapToObj(i -> "k" + i).collect(Collectors.joining(" "));
         assertThat(connection.call("WATCH " + sets)).startsWith("-CROSSSLOT ");
         connection.call("MULTI");
@@ -124,7 +124,7 @@ class TransactionsTest {
     }
 
     @Test
-    void aCommandThatCannotBeQueuedLetsItFail() {
+    void aCommandThatCannotBeQueuedAbortsTheTransaction() {
         connection.call("MULTI");
         assertThat(connection.call("SET k")).startsWith("-ERR wrong number");
         assertThat(connection.call("SET k v")).isEqualTo("+QUEUED");
@@ -139,7 +139,7 @@ class TransactionsTest {
     }
 
     @Test
-    void wrongArgumentsShowWhenItIsExecuted() {
+    void invalidArgumentsAreReportedAtExec() {
         connection.call("MULTI");
         assertThat(connection.call("SET k v EX x")).isEqualTo("+QUEUED");
         assertThat(connection.call("SET k v")).isEqualTo("+QUEUED");
@@ -147,7 +147,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatDoesNotGoTogetherIsSaid() {
+    void misplacedTransactionCommandsAreErrors() {
         assertThat(connection.call("DISCARD")).isEqualTo("-ERR DISCARD without MULTI");
         connection.call("MULTI");
         assertThat(connection.call("MULTI")).isEqualTo("-ERR MULTI calls can not be nested");
@@ -172,7 +172,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatBecameOfItIsSaid() {
+    void theOutcomeOfATransactionIsReported() {
         cluster.nextWrites.add(new Outcome.Unknown("nobody knows"));
         assertThat(together("SET k v")).isEqualTo("-UNKNOWN the write may or may not have been applied");
         cluster.nextWrites.add(new Outcome.NotApplied(Problem.NO_QUORUM, "two are away"));
@@ -180,7 +180,7 @@ class TransactionsTest {
     }
 
     @Test
-    void writesAreWaitedFor() {
+    void waitCountsTheAcknowledgementsOfWrites() {
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":2");
         connection.call("SET a v");
         assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");

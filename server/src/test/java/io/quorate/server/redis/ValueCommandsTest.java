@@ -37,7 +37,7 @@ class ValueCommandsTest {
         "SETEX k 10 v, 10000",
         "PSETEX k 10 v, 10",
     })
-    void aTimeToLiveCountsFromTheWrite(String line, long millis) {
+    void aTtlIsRelativeToTheWrite(String line, long millis) {
         assertThat(connection.call(line)).isEqualTo("+OK");
         assertThat(cluster.writes.getFirst().command())
                 .isInstanceOfSatisfying(
@@ -45,7 +45,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void aMomentAndTheOldTimeToLiveCanBeAskedFor() {
+    void setSupportsAbsoluteExpiryAndKeepTtl() {
         connection.call("SET k v EXAT 4000000000");
         connection.call("SET k w KEEPTTL");
         assertThat(connection.call("EXPIRETIME k")).isEqualTo(":4000000000");
@@ -59,7 +59,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void conditionsAreTheLeadersToEvaluate() {
+    void conditionsAreEvaluatedByTheLeader() {
         assertThat(connection.call("SET k v XX")).isEqualTo("$-1");
         assertThat(connection.call("SET k v NX")).isEqualTo("+OK");
         assertThat(connection.call("SET k w NX")).isEqualTo("$-1");
@@ -70,7 +70,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void theOldValueComesInTheSameStepAsTheChange() {
+    void theOldValueIsReadAtomicallyWithTheChange() {
         cluster.store("k", "old");
         assertThat(connection.call("GETSET k new")).isEqualTo("$3 old");
         assertThat(connection.call("SET k newer GET")).isEqualTo("$3 new");
@@ -91,7 +91,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void partsOfAValue() {
+    void rangesOfAValueCanBeReadAndWritten() {
         assertThat(connection.call("APPEND k Hello")).isEqualTo(":5");
         assertThat(connection.call("APPEND k _World")).isEqualTo(":11");
         assertThat(connection.call("GETRANGE k 0 4")).isEqualTo("$5 Hello");
@@ -110,7 +110,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void aChangedValueKeepsItsFormAndItsTimeToLive() {
+    void aModifiedValueKeepsItsFormAndTtl() {
         cluster.store("k", "1");
         connection.call("EXPIRE k 100");
         connection.call("APPEND k 2");
@@ -125,7 +125,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void wholeNumbersAreAddedByTheLeader() {
+    void integersAreIncrementedByTheLeader() {
         assertThat(connection.call("INCR n")).isEqualTo(":1");
         assertThat(connection.call("INCRBY n 9")).isEqualTo(":10");
         assertThat(connection.call("DECR n")).isEqualTo(":9");
@@ -134,7 +134,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void whatCannotBeAddedIsSaidAsRedisSaysIt() {
+    void incrementErrorsMatchRedis() {
         cluster.store("text", "abc");
         cluster.store("most", Long.toString(Long.MAX_VALUE));
         assertThat(connection.call("INCR text")).isEqualTo("-ERR value is not an integer or out of range");
@@ -158,13 +158,13 @@ class ValueCommandsTest {
     }
 
     @Test
-    void aDecimalMayBeAsGreatAsADouble() {
+    void aDecimalHasTheRangeOfADouble() {
         assertThat(connection.call("INCRBYFLOAT n 1e308")).isEqualTo("$309 1" + "0".repeat(308));
         assertThat(connection.call("INCRBYFLOAT n -1e308")).isEqualTo("$1 0");
     }
 
     @Test
-    void anEvaluatedChangeIsTriedAgainWhenSomebodyWasFaster() {
+    void aConflictingUpdateIsRetried() {
         cluster.store("k", "a");
         cluster.afterReads.add(() -> cluster.store("k", "b"));
         cluster.afterReads.add(() -> cluster.store("k", "c"));
@@ -175,7 +175,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void aChangeThatIsNeverFastEnoughIsGivenUp() {
+    void anUpdateThatAlwaysConflictsFails() {
         for (int i = 0; i < 100; i++) {
             int number = i;
             cluster.afterReads.add(() -> cluster.store("k", "v" + number));
@@ -188,14 +188,14 @@ class ValueCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"NO_QUORUM, NOREPLICAS", "OVERLOADED, TRYAGAIN", "DISK_FULL, MISCONF", "NOT_READY, LOADING"})
-    void aRefusedWriteHasTheWordOfItsProblem(Problem problem, String word) {
+    void aRejectedWriteHasTheErrorPrefixOfItsProblem(Problem problem, String word) {
         cluster.nextWrites.add(new Outcome.NotApplied(problem, "for a reason"));
         assertThat(connection.call("SET k v")).isEqualTo("-" + word + " for a reason");
         assertThat(connection.metered).containsExactly("string " + word.toLowerCase(java.util.Locale.ROOT));
     }
 
     @Test
-    void anUndecidedWriteIsNoFailure() {
+    void anUnknownOutcomeIsNotReportedAsAFailure() {
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
         assertThat(connection.call("INCR n")).isEqualTo("-UNKNOWN the write may or may not have been applied");
         cluster.nextWrites.add(new Outcome.Unknown("the leader was lost"));
@@ -217,7 +217,7 @@ class ValueCommandsTest {
         "HSET k f v, 'ERR HSET is not supported: Quorate keeps strings only'",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
-    void whatIsWrongWithACommandIsSaid(String line, String expected) {
+    void invalidCommandsAreExplained(String line, String expected) {
         assertThat(connection.call(line)).isEqualTo("-" + expected);
         assertThat(cluster.writes).isEmpty();
     }
@@ -231,7 +231,7 @@ class ValueCommandsTest {
     }
 
     @Test
-    void aWorkerWithoutAMapSaysSo() {
+    void aWorkerWithoutAMapIsNotReady() {
         cluster.partitions = 0;
         assertThat(connection.call("GET k")).startsWith("-LOADING ");
         assertThat(connection.call("DBSIZE")).startsWith("-LOADING ");

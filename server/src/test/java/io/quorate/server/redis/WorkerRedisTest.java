@@ -87,7 +87,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void aPipelineIsAnsweredInOrderHoweverLongItIs() throws IOException {
+    void aPipelineOfAnyLengthGetsRepliesInOrder() throws IOException {
         try (Socket socket = connect()) {
             StringBuilder expected = new StringBuilder();
             StringBuilder sent = new StringBuilder();
@@ -119,7 +119,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsNotReadFrom() throws IOException {
+    void aClientThatDoesNotReadIsPaused() throws IOException {
         cluster.store("k", "v".repeat(30 << 10));
         int commands = 2_000;
         try (Socket socket = connect()) {
@@ -139,7 +139,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void clientsThatTogetherSendTooMuchAreServedInTurn() throws Exception {
+    void clientsBeyondTheCommandLimitAreServedInOrder() throws Exception {
         Deque<Runnable> steps = new ArrayDeque<>();
         cluster.held = Optional.of(steps);
         String commands = "SET a 1\r\nSET b 1\r\nSET c 1\r\nSET d 1\r\n".repeat(2);
@@ -170,7 +170,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void whatIsNoCommandEndsItsConnectionAlone() throws IOException {
+    void aProtocolErrorClosesOnlyItsOwnConnection() throws IOException {
         try (Socket bad = connect();
                 Socket good = connect()) {
             send(bad, "PING\r\n*1\r\nPING\r\nPING\r\n");
@@ -181,7 +181,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void aFrameThatIsTooLongEndsItsConnection() throws IOException {
+    void anOversizedFrameClosesItsConnection() throws IOException {
         try (Socket socket = connect()) {
             send(socket, "*2\r\n$4\r\nECHO\r\n$" + FRAME_BYTES + "\r\n");
             assertThat(receiveAll(socket)).isEqualTo("-ERR Protocol error: invalid bulk length\r\n");
@@ -189,7 +189,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void allConnectionsTogetherReceiveNoMoreThanAdmitted() throws IOException {
+    void bufferedInputIsLimitedAcrossConnections() throws IOException {
         String unfinished = "*2\r\n$4\r\nECHO\r\n$60000\r\n" + "x".repeat(50_000);
         try (Socket first = connect();
                 Socket second = connect()) {
@@ -203,7 +203,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void oneConnectionTooManyIsToldSo() throws IOException {
+    void aConnectionBeyondTheLimitGetsAnError() throws IOException {
         try (Socket first = connect();
                 Socket second = connect();
                 Socket third = connect();
@@ -217,7 +217,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void goodByeIsAnsweredAndThenTheConnectionEnds() throws IOException {
+    void quitRepliesAndClosesTheConnection() throws IOException {
         try (Socket socket = connect()) {
             send(socket, "SET k v\r\nQUIT\r\nGET k\r\n");
             assertThat(receiveAll(socket)).isEqualTo("+OK\r\n+OK\r\n");
@@ -225,7 +225,7 @@ class WorkerRedisTest {
     }
 
     @Test
-    void aBrowserIsHungUpOn() throws IOException {
+    void anHttpRequestClosesTheConnection() throws IOException {
         try (Socket socket = connect()) {
             send(socket, "POST / HTTP/1.1\r\nHost: localhost\r\n\r\nSET k v\r\n");
             assertThat(receiveAll(socket)).isEmpty();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TelemetryTest {
 
     @Test
-    void answersAreCountedByEndpointMethodAndStatus() {
+    void requestsAreCountedByRouteMethodAndStatus() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             telemetry.recordRequest("/kv", "PUT", 201, 3_000_000);
             telemetry.recordRequest("/kv", "PUT", 201, 700_000_000);
@@ -24,7 +24,7 @@ class TelemetryTest {
     }
 
     @Test
-    void aScrapeShowsTheJvmToo() {
+    void aScrapeIncludesJvmMetrics() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             assertThat(telemetry.scrape()).contains("jvm_memory_used_bytes", "process_uptime_seconds");
             assertThat(telemetry.scrape()).contains("quorate_build_info{level=\"1\",version=\"1.2.3\"} 1");

@@ -29,7 +29,7 @@ class JsonDocumentsTest {
                 "[ 1,\n 2 ]",
                 "{\"z\": 1, \"a\": \"\\u00fc\", \"a\": {}}"
             })
-    void aValueThatIsNoStringIsWhatStandsThere(String value) throws MalformedJsonException {
+    void aNonStringValueIsReturnedVerbatim(String value) throws MalformedJsonException {
         JsonNode batch = JsonDocuments.only("{\"items\":[{\"ttl\":7},{\"key\":\"k\", \"value\" : " + value + " }]}");
 
         assertThat(batch.path("items").path(1).path("value").stringValue()).isEqualTo(value);
@@ -43,7 +43,7 @@ class JsonDocumentsTest {
                 "[{\"value\":1},{\"value\":2.0},{\"value\":\"3\"}]",
                 "[\n  {\n    \"value\": 1\n  },\n  {\"value\":2.0}, {\"value\":\"3\"}\n]\n"
             })
-    void documentsAndElementsComeOneByOne(String text) throws IOException, MalformedJsonException {
+    void documentsAndElementsAreStreamed(String text) throws IOException, MalformedJsonException {
         List<String> values = new ArrayList<>();
         try (JsonDocuments json = new JsonDocuments(new StringReader(text), 100)) {
             for (Optional<JsonNode> next = json.next(); next.isPresent(); next = json.next()) {
@@ -54,7 +54,7 @@ class JsonDocumentsTest {
     }
 
     @Test
-    void aDocumentThatIsTooLongIsNotKept() {
+    void anOversizedDocumentIsNotBuffered() {
         try (JsonDocuments json =
                 new JsonDocuments(new StringReader("{\"a\":\"" + "x".repeat(100_000) + "\"}"), 10_000)) {
             assertThatIOException().isThrownBy(json::next).withMessageContaining("longer than 10000");
@@ -75,7 +75,7 @@ class JsonDocumentsTest {
                 "{} {} | there is more behind its end",
                 "`` | there is nothing"
             })
-    void whatIsNoJsonSaysWhereAndWhyAndNothingOfTheParser(String text, String why) {
+    void errorsGiveLocationAndReasonWithoutParserDetails(String text, String why) {
         assertThatExceptionOfType(MalformedJsonException.class)
                 .isThrownBy(() -> JsonDocuments.only(text))
                 .withMessageContaining(why)

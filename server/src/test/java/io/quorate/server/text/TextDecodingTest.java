@@ -15,7 +15,7 @@ class TextDecodingTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void theEncodingIsFoundWithAMarkAndWithout(String encoding) throws IOException {
+    void theEncodingIsDetectedWithOrWithoutAByteOrderMark(String encoding) throws IOException {
         for (String text : new String[] {"{\"ü\": 1}", "a", ""}) {
             assertThat(TextDecoding.decode(Bytes.wrap(text.getBytes(Charset.forName(encoding)))))
                     .isEqualTo(text);
@@ -25,7 +25,7 @@ class TextDecodingTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreNotReplaced() {
+    void malformedBytesAreNotReplaced() {
         assertThatIOException()
                 .isThrownBy(() -> TextDecoding.decode(Bytes.wrap(new byte[] {'g', 'r', (byte) 0xFC, 'n'})));
     }

@@ -27,7 +27,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void furtherWritesGiveAClientThatAcceptsNothingNoMoreTime() {
+    void furtherWritesDoNotExtendTheWriteDeadline() {
         connection.awaitDrain(Promise.<Void>promise().future(), 10);
         long written = System.nanoTime();
         later();
@@ -37,7 +37,7 @@ class ClientConnectionTest {
     }
 
     @Test
-    void whatAClientAcceptsGivesItMoreTime() {
+    void clientProgressExtendsTheWriteDeadline() {
         Promise<Void> first = Promise.promise();
         Promise<Void> second = Promise.promise();
         connection.awaitDrain(first.future(), 10);

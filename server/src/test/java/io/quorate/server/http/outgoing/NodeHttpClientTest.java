@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** How the lack of an answer is put into words. */
 class NodeHttpClientTest {
     @Test
-    void aReasonIsForPeople() {
+    void failureReasonsAreHumanReadable() {
         assertThat(NodeHttpClient.reason(new TimeoutException("The timeout period of 431ms has been exceeded")))
                 .isEqualTo("timeout");
         assertThat(NodeHttpClient.reason(

@@ -35,18 +35,18 @@ class GlobTest {
         "a\\, a\\, true",
         "*\\**, a*b, true",
     })
-    void theUsualSigns(String pattern, String key, boolean fits) {
+    void wildcardsClassesAndEscapesMatch(String pattern, String key, boolean fits) {
         assertThat(new Glob(Bytes.utf8(pattern)).matches(Bytes.utf8(key))).isEqualTo(fits);
     }
 
     @Test
-    void manyStarsTakeNoLongTime() {
+    void manyWildcardsDoNotCauseExponentialBacktracking() {
         Glob glob = new Glob(Bytes.utf8("*a".repeat(2_000) + "b"));
         assertThat(glob.matches(Bytes.utf8("a".repeat(4_000)))).isFalse();
     }
 
     @Test
-    void theBeginningOfAPatternIsKnown() {
+    void theLiteralPrefixIsExtracted() {
         assertThat(new Glob(Bytes.utf8("user:[0-9]*")).prefix()).isEqualTo(Bytes.utf8("user:"));
         assertThat(new Glob(Bytes.utf8("user")).prefix()).isEqualTo(Bytes.utf8("user"));
     }

@@ -26,7 +26,7 @@ class CommandDecoderTest {
             "*1\r\n$4\r\nQUIT\r\n");
 
     @Test
-    void commandsOfEveryFormAreFound() {
+    void commandsOfEveryFormAreDecoded() {
         assertThat(words(all(whole(PIPELINE))))
                 .containsExactly(
                         List.of("GET", "k"),
@@ -37,7 +37,7 @@ class CommandDecoderTest {
     }
 
     @Test
-    void itDoesNotMatterWhereTheBytesAreCut() {
+    void inputMayBeSplitAtAnyByte() {
         List<Decoded> expected = all(whole(PIPELINE));
         byte[] bytes = bytes(PIPELINE);
         for (int cut = 0; cut <= bytes.length; cut++) {
@@ -53,7 +53,7 @@ class CommandDecoderTest {
     }
 
     @Test
-    void oneByteAtATimeIsEnough() {
+    void inputMayArriveOneByteAtATime() {
         CommandDecoder decoder = new CommandDecoder(FRAME_BYTES);
         List<Decoded> found = new ArrayList<>();
         for (byte each : bytes(PIPELINE)) {
@@ -76,7 +76,7 @@ class CommandDecoderTest {
         "'get \"k|', unbalanced quotes in request",
         "'get \"k\"x|', unbalanced quotes in request",
     })
-    void whatIsNoCommandIsSaidToBeNone(String sent, String reason) {
+    void malformedInputIsAProtocolError(String sent, String reason) {
         String text = sent.replace("#1000", "x".repeat(1_000)).replace("|", "\r\n");
         CommandDecoder decoder = whole(text);
         assertThat(decoder.next()).isEqualTo(new Decoded.Malformed("Protocol error: " + reason));
@@ -85,7 +85,7 @@ class CommandDecoderTest {
     }
 
     @Test
-    void aLineThatDoesNotEndIsNotKeptForEver() {
+    void anUnterminatedLineIsNotBufferedIndefinitely() {
         assertThat(whole("x".repeat(CommandDecoder.MAX_LINE_BYTES)).next()).isInstanceOf(Decoded.NeedsMore.class);
         assertThat(whole("x".repeat(CommandDecoder.MAX_LINE_BYTES + 1)).next())
                 .isEqualTo(new Decoded.Malformed("Protocol error: too big inline request"));
@@ -96,7 +96,7 @@ class CommandDecoderTest {
     }
 
     @Test
-    void whatIsKeptForAnUnfinishedCommandIsCounted() {
+    void theBytesOfAPartialCommandAreCounted() {
         CommandDecoder decoder = whole("*3\r\n$3\r\nSET\r\n$100\r\nabc");
         assertThat(decoder.next()).isInstanceOf(Decoded.NeedsMore.class);
         assertThat(decoder.hasPartialCommand()).isTrue();

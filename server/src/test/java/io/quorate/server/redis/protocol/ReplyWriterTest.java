@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Every kind of reply as both versions of the protocol have it, byte by byte. */
 class ReplyWriterTest {
     @Test
-    void bothVersionsHaveMostInCommon() {
+    void mostTypesAreIdenticalInBothVersions() {
         for (int version : new int[] {ReplyWriter.RESP2, ReplyWriter.RESP3}) {
             assertThat(written(Reply.OK, version)).isEqualTo("+OK\r\n");
             assertThat(written(new Reply.Failure("ERR no"), version)).isEqualTo("-ERR no\r\n");
@@ -25,7 +25,7 @@ class ReplyWriterTest {
     }
 
     @Test
-    void theNewerOneHasANullAndMapsAndTextOfItsOwn() {
+    void resp3HasNullMapAndVerbatimTypes() {
         Reply pairs = new Reply.Pairs(List.of(Map.entry(Reply.bulk("a"), Reply.ONE)));
         assertThat(written(Reply.NULL, ReplyWriter.RESP2)).isEqualTo("$-1\r\n");
         assertThat(written(Reply.NULL, ReplyWriter.RESP3)).isEqualTo("_\r\n");
@@ -38,7 +38,7 @@ class ReplyWriterTest {
     }
 
     @Test
-    void aLineCannotBeEndedByWhatItSays() {
+    void lineBreaksInTextCannotEndALine() {
         assertThat(written(new Reply.Failure("ERR a\r\n+OK"), ReplyWriter.RESP2))
                 .isEqualTo("-ERR a  +OK\r\n");
     }
