@@ -1,6 +1,6 @@
 /**
- * The words that clients and servers of Quorate share. The module has the name that Java gave to the jar before it had a
- * description, so that programs which require it still find it.
+ * The types shared by Quorate's clients and servers. The module name matches the jar's automatic module name, so that
+ * applications which require that name continue to work.
  */
 @SuppressWarnings("module") // The client is compiled later.
 module quorate.api {

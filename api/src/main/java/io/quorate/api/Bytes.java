@@ -12,18 +12,17 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * An immutable sequence of bytes, ordered as unsigned bytes.
+ * An immutable byte string, ordered lexicographically by unsigned byte value.
  *
- * <p>Thread-safe: nothing changes it after construction, provided that an array given to {@link #wrap} is not written
- * to any more.
+ * <p>Thread-safe, provided that an array passed to {@link #wrap} is not modified afterwards.
  */
 public final class Bytes implements Comparable<Bytes> {
-    /** The sequence of length 0. */
+    /** The empty byte string. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /** Odd numbers without a pattern, from the digits of the golden ratio and of pi. */
+    /** Odd mixing constants, from the digits of the golden ratio and of pi. */
     private static final long FIRST_SECRET = 0x9E3779B97F4A7C15L;
 
     private static final long SECOND_SECRET = 0x243F6A8885A308D3L;
@@ -35,52 +34,52 @@ public final class Bytes implements Comparable<Bytes> {
         this.array = array;
     }
 
-    /** A copy of the array. */
+    /** Returns a copy of the array. */
     public static Bytes copyOf(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array.clone());
     }
 
-    /** A copy of {@code length} bytes of the array from {@code offset}. */
+    /** Returns a copy of {@code length} bytes of the array, starting at {@code offset}. */
     public static Bytes copyOf(byte[] array, int offset, int length) {
         return length == 0 ? EMPTY : new Bytes(Arrays.copyOfRange(array, offset, offset + length));
     }
 
-    /** Takes the array over without a copy: the caller must not change it afterwards. */
+    /** Wraps the array without copying it. The caller must not modify it afterwards. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array);
     }
 
-    /** The UTF-8 form of the text. */
+    /** Returns the UTF-8 encoding of the text. */
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The number of bytes. */
+    /** Returns the number of bytes. */
     public int length() {
         return array.length;
     }
 
-    /** Whether there are no bytes. */
+    /** Whether the length is 0. */
     public boolean isEmpty() {
         return array.length == 0;
     }
 
-    /** The byte at a position from 0 to {@code length() - 1}. */
+    /** Returns the byte at a position from 0 to {@code length() - 1}. */
     public byte at(int position) {
         return array[position];
     }
 
-    /** A new array with these bytes. */
+    /** Returns a copy as an array. */
     public byte[] toArray() {
         return array.clone();
     }
 
-    /** These bytes as a read-only buffer, without a copy. */
+    /** Returns a read-only view, without copying. */
     public ByteBuffer asBuffer() {
         return ByteBuffer.wrap(array).asReadOnlyBuffer();
     }
 
-    /** Copies these bytes into {@code target} from {@code offset} on. */
+    /** Copies these bytes into {@code target}, starting at {@code offset}. */
     public void copyTo(byte[] target, int offset) {
         System.arraycopy(array, 0, target, offset, array.length);
     }
@@ -90,28 +89,28 @@ public final class Bytes implements Comparable<Bytes> {
         target.put(array);
     }
 
-    /** Adds these bytes to what the digest has taken. */
+    /** Updates the digest with these bytes. */
     public void addTo(MessageDigest digest) {
         digest.update(array);
     }
 
-    /** The bytes from {@code from} (inclusive) to {@code to} (exclusive), copied. */
+    /** Returns a copy of the range from {@code from} (inclusive) to {@code to} (exclusive). */
     public Bytes slice(int from, int to) {
         return wrap(Arrays.copyOfRange(array, from, to));
     }
 
-    /** The least sequence that is greater than this one: with a zero byte at the end. */
+    /** Returns the next byte string in sort order: this one with a zero byte appended. */
     public Bytes successor() {
         return wrap(Arrays.copyOf(array, array.length + 1));
     }
 
-    /** Whether these bytes begin with all of {@code prefix}. */
+    /** Whether these bytes start with {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
         return array.length >= prefix.array.length
                 && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
     }
 
-    /** The text of which these bytes are the UTF-8 form, or empty when they are not well-formed UTF-8. */
+    /** Decodes these bytes as UTF-8; empty if they are malformed. */
     public Optional<String> asUtf8() {
         try {
             return Optional.of(StandardCharsets.UTF_8
@@ -142,10 +141,10 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * A hash of 64 bits, another one for each seed: whoever does not know the seed can hardly choose bytes that collide.
+     * Returns a seeded 64-bit hash. A secret seed makes it hard to craft collisions.
      *
-     * <p>Each step multiplies to 128 bits and folds the halves, as in <a href="https://github.com/wangyi-fudan/wyhash">
-     * wyhash</a>; the values are not those of wyhash.
+     * <p>Each step multiplies to 128 bits and folds the halves, as in <a
+     * href="https://github.com/wangyi-fudan/wyhash">wyhash</a>, but the values differ from those of wyhash.
      */
     public long hash(long seed) {
         long hash = fold(seed ^ FIRST_SECRET, array.length ^ SECOND_SECRET);
@@ -160,17 +159,17 @@ public final class Bytes implements Comparable<Bytes> {
         return fold(hash ^ rest, seed ^ FIRST_SECRET);
     }
 
-    /** Mixes two words by both halves of their product. */
+    /** XORs the two halves of the 128-bit product. */
     private static long fold(long a, long b) {
         return a * b ^ Math.multiplyHigh(a, b);
     }
 
-    /** Whether these are the bytes of the array from {@code offset} on, {@code length} of them. */
+    /** Whether these bytes equal the {@code length} bytes of the array that start at {@code offset}. */
     public boolean equalTo(byte[] other, int offset, int length) {
         return Arrays.equals(array, 0, array.length, other, offset, offset + length);
     }
 
-    /** The text when it is short, printable UTF-8, else hexadecimal digits, cut at 64 bytes. */
+    /** Returns the text if it is short, printable UTF-8, and otherwise the first 64 bytes in hexadecimal. */
     @Override
     public String toString() {
         int shown = Math.min(array.length, 64);

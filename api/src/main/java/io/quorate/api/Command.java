@@ -1,79 +1,76 @@
 package io.quorate.api;
 
-/** What a client asks to change; the leader evaluates it and logs only its effects. */
+/** An operation in a write request. The leader evaluates it and logs only its effects. */
 public sealed interface Command {
-    /** The key that the command is about. */
+    /** Returns the key to which the command applies. */
     Bytes key();
 
-    /** What has to hold for the key, or else the command does nothing. */
+    /** Returns the precondition; if it fails, the command has no effect. */
     default Condition condition() {
         return Condition.ALWAYS;
     }
 
-    /** Store the value, if the condition holds. */
+    /** Stores the value if the condition holds. */
     record Put(Bytes key, Value value, Condition condition, Lifetime lifetime) implements Command {
-        /** Stores the value whatever was there, until it is deleted. */
+        /** Stores the value unconditionally, without a TTL. */
         public Put(Bytes key, Value value) {
             this(key, value, Condition.ALWAYS, Lifetime.FOREVER);
         }
     }
 
-    /** Remove the key if it is there and the condition holds. */
+    /** Deletes the key if it exists and the condition holds. */
     record Delete(Bytes key, Condition condition) implements Command {
-        /** Removes the key whatever it has. */
+        /** Deletes the key unconditionally. */
         public Delete(Bytes key) {
             this(key, Condition.ALWAYS);
         }
     }
 
     /**
-     * Add to the whole number under the key, which is 0 when there is none; its form and its lifetime stay.
+     * Increments the key's integer value; a missing key counts as 0. The value form and the TTL are preserved.
      *
      * @param amount may be negative
      */
     record Add(Bytes key, long amount, Condition condition) implements Command {
-        /** Adds to the number without a condition. */
+        /** Increments the value unconditionally. */
         public Add(Bytes key, long amount) {
             this(key, amount, Condition.ALWAYS);
         }
     }
 
-    /** Give the key another lifetime if it is there and the condition holds; its value stays. */
+    /** Changes the key's TTL, but not its value, if the key exists and the condition holds. */
     record Retime(Bytes key, Lifetime lifetime, Condition condition) implements Command {}
 
-    /**
-     * Tell what the key has, if the condition holds; it changes nothing. Among others of one write it tells what those
-     * before it leave.
-     */
+    /** Reads the key if the condition holds. It sees the effects of earlier commands in the same write. */
     record Get(Bytes key, Condition condition) implements Command {
-        /** Tells what the key has, without a condition. */
+        /** Reads the key unconditionally. */
         public Get(Bytes key) {
             this(key, Condition.ALWAYS);
         }
     }
 
     /**
-     * Begin a {@link Session} for the key's partition, which changes no key; opened once more, it is another one.
+     * Opens a new {@link Session} on the key's partition. It changes no key and is not idempotent.
      *
      * @param key any key of the partition
      */
     record OpenSession(Bytes key) implements Command {}
 
     /**
-     * Remove all keys of the key's partition at once.
+     * Atomically deletes all keys of the key's partition.
      *
-     * @param key any key of the partition, there or not
+     * @param key any key of the partition; it need not exist
      */
     record Clear(Bytes key) implements Command {}
 
     /**
-     * Store a record that another cluster or an import already has, if it is newer than what is here.
+     * Stores a record from another cluster or an import if it is newer than the local one (last writer wins).
      *
-     * @param originTimeMillis when it was written there; {@link #ONLY_IF_ABSENT} to write only where there is nothing
-     * @param origin where it was written; decides between equal times
+     * @param originTimeMillis the write time at the origin; {@link #ONLY_IF_ABSENT} to write only if the key is missing
+     * @param origin where the record was written; breaks ties between equal times
      */
     record Replicate(Bytes key, Value value, long originTimeMillis, String origin) implements Command {
-        /** The time of a record of which the time is not known. */
+        /** Marks a record whose write time is unknown. */
         public static final long ONLY_IF_ABSENT = Long.MIN_VALUE;
     }
 }

@@ -3,15 +3,15 @@ package io.quorate.api;
 import java.util.List;
 import java.util.Optional;
 
-/** What a command demands of its key; the leader evaluates it in the order of the log. */
+/** A precondition on a command's key. The leader evaluates it in log order. */
 public sealed interface Condition {
-    /** The most revisions that one condition may name. */
+    /** The maximum number of revisions in one condition. */
     int MAX_REVISIONS = 64;
 
-    /** Whether the condition holds for what is there; an expired record is not there. */
+    /** Whether the condition holds for the current record; an expired record counts as absent. */
     boolean holds(Optional<Record> current);
 
-    /** It holds for every key, whether it exists or not. */
+    /** Always holds, whether or not the key exists. */
     record Always() implements Condition {
         @Override
         public boolean holds(Optional<Record> current) {
@@ -38,7 +38,7 @@ public sealed interface Condition {
     /**
      * The key has one of these revisions.
      *
-     * @param revisions at most {@link #MAX_REVISIONS}; with none of them it never holds
+     * @param revisions at most {@link #MAX_REVISIONS}; an empty list never matches
      */
     record AnyOf(List<Revision> revisions) implements Condition {
         public AnyOf {
@@ -54,7 +54,7 @@ public sealed interface Condition {
     }
 
     /**
-     * The key does not exist or has another revision than these.
+     * The key does not exist or has none of these revisions.
      *
      * @param revisions at most {@link #MAX_REVISIONS}
      */
@@ -76,7 +76,7 @@ public sealed interface Condition {
 
     private static void requireFew(List<Revision> revisions) {
         if (revisions.size() > MAX_REVISIONS) {
-            throw new IllegalArgumentException("a condition names at most " + MAX_REVISIONS + " revisions");
+            throw new IllegalArgumentException("a condition can list at most " + MAX_REVISIONS + " revisions");
         }
     }
 }

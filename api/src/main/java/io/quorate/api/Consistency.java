@@ -1,11 +1,11 @@
 package io.quorate.api;
 
-/** What a read promises. */
+/** The consistency level of a read. */
 public enum Consistency {
-    /** It sees every write that was acknowledged before it began. */
+    /** Sees every write that was acknowledged before the read started. */
     LINEARIZABLE,
-    /** It sees every write that was acknowledged longer before it began than the read allows for. */
+    /** Bounded staleness: may miss only writes that were acknowledged within the read's maximum staleness. */
     BOUNDED,
-    /** It sees this worker's replica as it is. */
+    /** Reads the worker's local replica, however stale. */
     LOCAL
 }

@@ -5,22 +5,22 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * How an applied write went, by one clock: microseconds after the worker that took it got it.
+ * The timing trace of an applied write, in microseconds since the gateway received it.
  *
- * <p>Each process timed what it did by its own monotonic clock. Between two processes a message is taken to have been
- * under way for half of what the way there and back took, so times of different processes may be off by as much.
+ * <p>Each node measures with its own monotonic clock. The one-way delay between two nodes is assumed to be half the
+ * round-trip time, so times from different nodes may be off by that much.
  *
- * @param takenBy the worker that the client asked
- * @param leader the worker that led the partition
- * @param partition of the keys that were written
- * @param revision the entry's place in the log
- * @param quorum how many replicas had to have it on disk
- * @param arrivedMicros when the leader got it
- * @param appendedMicros when it was evaluated and in the leader's log
- * @param committedMicros when the write quorum had it on disk, as the leader heard it
- * @param answeredMicros when it was applied and the leader could answer
- * @param explainedMicros when the leader had heard of the other replicas, or no longer waited, and sent this
- * @param replicas the leader first
+ * @param takenBy the worker that received the client's request
+ * @param leader the partition's leader
+ * @param partition the partition of the written keys
+ * @param revision the entry's log position
+ * @param quorum the number of replicas that had to persist the entry
+ * @param arrivedMicros when the leader received the write
+ * @param appendedMicros when the leader had evaluated it and appended it to its log
+ * @param committedMicros when the leader learned that the write quorum had persisted it
+ * @param answeredMicros when it was applied and the leader could respond
+ * @param explainedMicros when the leader sent this trace, after the other replicas had reported or timed out
+ * @param replicas the timings of each replica, the leader first
  */
 public record Explanation(
         String takenBy,
@@ -39,12 +39,12 @@ public record Explanation(
     }
 
     /**
-     * When a replica did what; empty for what it had not reported by the time of the answer.
+     * The timings of one replica; a time is empty if it was not reported before the response.
      *
-     * @param receivedMicros when it got the entry
-     * @param onDiskMicros when the entry was on its disk
-     * @param acknowledgedMicros when the leader heard that
-     * @param appliedMicros when it had applied the entry
+     * @param receivedMicros when the replica received the entry
+     * @param onDiskMicros when the entry was durable on its disk
+     * @param acknowledgedMicros when the leader received the acknowledgement
+     * @param appliedMicros when the replica applied the entry
      */
     public record ReplicaTimes(
             String worker,
@@ -66,7 +66,7 @@ public record Explanation(
         }
     }
 
-    /** This explanation by the clock of the worker that took the write and passed it on: every time is that much later. */
+    /** Returns this trace relative to the worker that forwarded the write, with {@code micros} added to every time. */
     public Explanation takenBy(String worker, long micros) {
         return new Explanation(
                 worker,
@@ -83,9 +83,8 @@ public record Explanation(
     }
 
     /**
-     * When the write quorum would have had it without one of the replicas, as far as the others had acknowledged it by the
-     * time of the answer; empty when it would not, and for the leader, without which another one would have been elected
-     * first.
+     * Returns when the write would have committed without the given replica, based on the acknowledgements received
+     * before the response. Empty if it would not have, and for the leader, whose loss requires an election first.
      */
     public OptionalLong committedWithout(String worker) {
         if (worker.equals(leader)) {

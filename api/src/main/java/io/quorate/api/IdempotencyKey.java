@@ -3,13 +3,14 @@ package io.quorate.api;
 import java.security.MessageDigest;
 
 /**
- * Names a write by text that the client chose. The cluster remembers it for a while, whether or not it was answered.
+ * Identifies an idempotent write by a client-chosen string. The cluster retains the outcome for a limited time, whether
+ * or not the client received it.
  *
- * @param id 16 bytes derived from the client's text and the key that is written
- * @param fingerprint of the whole write; the same id with a different one is a mistake by the client
+ * @param id 16 bytes derived from the client's string and the written key
+ * @param fingerprint a hash of the whole write; reusing an id with a different fingerprint is a client error
  */
 public record IdempotencyKey(Bytes id, long fingerprint) implements WriteName {
-    /** The longest text that a client may send, in characters. */
+    /** The maximum length of the client's string, in characters. */
     public static final int MAX_CHARS = 255;
 
     /** The length of an id, in bytes. */
@@ -17,20 +18,20 @@ public record IdempotencyKey(Bytes id, long fingerprint) implements WriteName {
 
     public IdempotencyKey {
         if (id.length() != ID_BYTES) {
-            throw new IllegalArgumentException("an id of " + id.length() + " bytes");
+            throw new IllegalArgumentException("invalid id length: " + id.length() + " bytes");
         }
     }
 
     /**
-     * The name of a write.
+     * Derives the idempotency key of a write.
      *
-     * @param key the key that is written: the same text names different writes on different keys
-     * @param text what the client sent, 1 to {@link #MAX_CHARS} characters
-     * @param content everything that the write is made of
+     * @param key the written key, which scopes the text: the same text on another key identifies another write
+     * @param text the client's string, 1 to {@link #MAX_CHARS} characters
+     * @param content the encoded write
      */
     public static IdempotencyKey of(Bytes key, String text, Bytes content) {
         if (text.isEmpty() || text.length() > MAX_CHARS) {
-            throw new IllegalArgumentException("an idempotency key has 1 to " + MAX_CHARS + " characters");
+            throw new IllegalArgumentException("an idempotency key must have 1 to " + MAX_CHARS + " characters");
         }
         MessageDigest sha256 = Sha256.digest();
         Bytes.utf8(text).addTo(sha256);

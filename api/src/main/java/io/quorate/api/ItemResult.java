@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * The result of one command of an atomic write.
  *
- * @param existed whether its key was there before it
- * @param result what it answers beside that: the new number for {@link Command.Add}
- * @param found what the key has, for {@link Command.Get}; its revision is that of this write if it was written before
+ * @param existed whether the key existed before the command
+ * @param result the command's return value: the new number for {@link Command.Add}
+ * @param found the record read by {@link Command.Get}; it has this write's revision if an earlier command wrote it
  */
 public record ItemResult(boolean existed, Optional<Bytes> result, Optional<Record> found) {
     /** The result of a command other than {@link Command.Get}. */

@@ -1,8 +1,8 @@
 package io.quorate.api;
 
-/** A change that one entry of a partition's log made to one key. */
+/** A change to one key, made by a log entry. */
 public sealed interface KeyChange {
-    /** Roughly how many bytes a change takes in an answer besides its key and its record. */
+    /** The approximate size of a change in a response, in bytes, excluding its key and record. */
     int FIXED_BYTES = 96;
 
     /** The key that changed. */
@@ -11,18 +11,18 @@ public sealed interface KeyChange {
     /** The log entry that made the change. */
     Revision revision();
 
-    /** The change's place among the changes of its entry, from 0. */
+    /** The index of the change within its entry, from 0. */
     int item();
 
-    /** When the entry was written, by its partition's clock, in milliseconds since 1970. */
+    /** The log time of the entry, in Unix milliseconds. */
     long logTimeMillis();
 
-    /** Roughly how many bytes the change takes in an answer. */
+    /** The approximate size of the change in a response, in bytes. */
     default long bytes() {
         return (long) FIXED_BYTES + key().length();
     }
 
-    /** The key has this record. */
+    /** The key was set to this record. */
     record Put(Bytes key, Record record, int item, long logTimeMillis) implements KeyChange {
         @Override
         public Revision revision() {
@@ -35,9 +35,9 @@ public sealed interface KeyChange {
         }
     }
 
-    /** A client deleted the key, which may not have been there. */
+    /** A client deleted the key, which may not have existed. */
     record Deleted(Bytes key, Revision revision, int item, long logTimeMillis) implements KeyChange {}
 
-    /** The key's time to live ran out, and it was removed. */
+    /** The key expired and was removed. */
     record Expired(Bytes key, Revision revision, int item, long logTimeMillis) implements KeyChange {}
 }

@@ -1,4 +1,4 @@
 package io.quorate.api;
 
-/** A key with one version of it. */
+/** A key and one version of its record. */
 public record KeyedRecord(Bytes key, Record record) {}

@@ -2,21 +2,21 @@ package io.quorate.api;
 
 import java.util.Optional;
 
-/** How long a key is to exist, by the time of the log. */
+/** A key's expiry policy (TTL), measured in log time. */
 public sealed interface Lifetime {
-    /** The longest time to live, in milliseconds: a hundred years. */
+    /** The maximum TTL, in milliseconds: 100 years. */
     long MAX_MILLIS = 36_525L * 24 * 60 * 60 * 1_000;
 
     /**
-     * When a record written now expires.
+     * Returns the expiry time of a new record.
      *
-     * @param logTimeMillis the log time of the entry that writes it
-     * @param current what it replaces
-     * @return log time, {@link Record#NEVER} for not at all
+     * @param logTimeMillis the log time of the entry that writes the record
+     * @param current the record that it replaces
+     * @return a log time, or {@link Record#NEVER}
      */
     long expiresMillis(long logTimeMillis, Optional<Record> current);
 
-    /** The key exists until it is deleted. */
+    /** The key does not expire. */
     record Forever() implements Lifetime {
         @Override
         public long expiresMillis(long logTimeMillis, Optional<Record> current) {
@@ -24,7 +24,7 @@ public sealed interface Lifetime {
         }
     }
 
-    /** The key keeps the expiry of the version that is replaced. */
+    /** The key keeps the expiry time of the replaced version. */
     record Keep() implements Lifetime {
         @Override
         public long expiresMillis(long logTimeMillis, Optional<Record> current) {
@@ -40,7 +40,7 @@ public sealed interface Lifetime {
     record For(long millis) implements Lifetime {
         public For {
             if (millis < 1 || millis > MAX_MILLIS) {
-                throw new IllegalArgumentException("a time to live of " + millis + " ms");
+                throw new IllegalArgumentException("TTL out of range: " + millis + " ms");
             }
         }
 
@@ -51,14 +51,14 @@ public sealed interface Lifetime {
     }
 
     /**
-     * The key expires at this moment; a moment in the past removes it at once.
+     * The key expires at an absolute time; a time in the past deletes it immediately.
      *
-     * @param unixMillis milliseconds since 1970, at least 0 and below {@link Record#NEVER}
+     * @param unixMillis Unix milliseconds, at least 0 and less than {@link Record#NEVER}
      */
     record Until(long unixMillis) implements Lifetime {
         public Until {
             if (unixMillis < 0 || unixMillis == Record.NEVER) {
-                throw new IllegalArgumentException("an expiry at " + unixMillis);
+                throw new IllegalArgumentException("expiry time out of range: " + unixMillis);
             }
         }
 
@@ -68,6 +68,6 @@ public sealed interface Lifetime {
         }
     }
 
-    /** The lifetime that does not end. */
+    /** No expiry. */
     Lifetime FOREVER = new Forever();
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How lifetimes are written: {@code 30s}, {@code 1500ms}, {@code 10m}, {@code 2h}, {@code 7d}, {@code none}. */
+/** Parses TTLs: {@code 30s}, {@code 1500ms}, {@code 10m}, {@code 2h}, {@code 7d}, {@code none}. */
 public final class LifetimeText {
     private static final Pattern FORM = Pattern.compile("(\\d{1,15})(ms|s|m|h|d|)");
     private static final String NONE = "none";
@@ -13,10 +13,10 @@ public final class LifetimeText {
     private LifetimeText() {}
 
     /**
-     * The lifetime that the text says: a whole number with {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}, or
-     * {@code none}; a bare number is in seconds.
+     * Parses {@code none} or an integer with the unit {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}. The
+     * default unit is seconds.
      *
-     * @return empty when it has another form, or is not from 1 ms to {@link Lifetime#MAX_MILLIS}
+     * @return empty if the text is malformed or outside the range 1 ms to {@link Lifetime#MAX_MILLIS}
      */
     public static Optional<Lifetime> parse(String text) {
         String bare = text.strip().toLowerCase(Locale.ROOT);

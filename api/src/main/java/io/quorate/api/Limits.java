@@ -1,20 +1,20 @@
 package io.quorate.api;
 
-/** The sizes that a client has to know. */
+/** The size limits that are visible to clients. */
 public final class Limits {
-    /** The longest key, in bytes. */
+    /** The maximum key size, in bytes. */
     public static final int MAX_KEY_BYTES = 4_096;
 
-    /** The longest value unless MAX_VALUE_BYTES says otherwise, in bytes. */
+    /** The default maximum value size (the setting MAX_VALUE_BYTES), in bytes. */
     public static final int MAX_VALUE_BYTES = 1 << 20;
 
-    /** The longest content type that is kept with a value, in bytes. */
+    /** The maximum size of a value's content type, in bytes. */
     public static final int MAX_CONTENT_TYPE_BYTES = 256;
 
-    /** The most partitions that a cluster can have. */
+    /** The maximum number of partitions in a cluster. */
     public static final int MAX_PARTITIONS = 16_384;
 
-    /** The most replicas of a partition. */
+    /** The maximum number of replicas of a partition. */
     public static final int MAX_REPLICAS = 7;
 
     private Limits() {}

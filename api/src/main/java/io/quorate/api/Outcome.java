@@ -2,19 +2,18 @@ package io.quorate.api;
 
 import java.util.Optional;
 
-/** What became of a write. */
+/** The outcome of a write. */
 public sealed interface Outcome {
     /**
-     * It is on the disks of the write quorum and applied.
+     * The write is durable on the write quorum and has been applied.
      *
-     * @param revision of the version that it wrote; of the entry that removed the key for a delete
-     * @param existed whether the key was there before
-     * @param acks replicas known to have it on disk, the leader among them
-     * @param replicas N
-     * @param quorum W
-     * @param result what the command answers beside that: the new number for {@link Command.Add}; for several commands
-     *     what each came to, encoded
-     * @param explanation how it went, if that was asked for
+     * @param revision the revision of the new version, or of the deleting entry
+     * @param existed whether the key existed before the write
+     * @param acks the number of replicas known to have persisted it, including the leader
+     * @param replicas the replication factor, N
+     * @param quorum the write quorum, W
+     * @param result the new number for {@link Command.Add}; for several commands, their encoded results
+     * @param explanation the timing trace, if requested
      */
     record Applied(
             Revision revision,
@@ -25,57 +24,57 @@ public sealed interface Outcome {
             Optional<Bytes> result,
             Optional<Explanation> explanation)
             implements Outcome {
-        /** An applied write that was not explained. */
+        /** An applied write without a timing trace. */
         public Applied(Revision revision, boolean existed, int acks, int replicas, int quorum, Optional<Bytes> result) {
             this(revision, existed, acks, replicas, quorum, result, Optional.empty());
         }
 
-        /** An applied write whose command answers nothing further. */
+        /** An applied write without a return value. */
         public Applied(Revision revision, boolean existed, int acks, int replicas, int quorum) {
             this(revision, existed, acks, replicas, quorum, Optional.empty());
         }
 
-        /** This outcome with another number of replicas that are known to have the write. */
+        /** Returns a copy with the given number of acknowledgements. */
         public Applied with(int knownAcks) {
             return new Applied(revision, existed, knownAcks, replicas, quorum, result, explanation);
         }
 
-        /** This outcome with an explanation of how the write went. */
+        /** Returns a copy with the given timing trace. */
         public Applied with(Explanation how) {
             return new Applied(revision, existed, acks, replicas, quorum, result, Optional.of(how));
         }
     }
 
     /**
-     * It was evaluated and a condition did not hold; nothing was written.
+     * A condition failed, and nothing was written.
      *
-     * @param current the revision that the key has, {@link Revision#NONE} when it does not exist
-     * @param item which of its commands has the condition, from 0
+     * @param current the key's revision, or {@link Revision#NONE} if it does not exist
+     * @param item the index of the command whose condition failed, from 0
      */
     record ConditionFailed(Revision current, int item) implements Outcome {
-        /** The condition of a write with a single command did not hold. */
+        /** The condition of a single-command write failed. */
         public ConditionFailed(Revision current) {
             this(current, 0);
         }
     }
 
     /**
-     * It is surely not in the log and will never be applied.
+     * The write is definitely not in the log and will never be applied.
      *
-     * @param problem why
-     * @param detail a sentence for the person who reads it
+     * @param problem the reason
+     * @param detail a human-readable message
      */
     record NotApplied(Problem problem, String detail) implements Outcome {}
 
     /**
-     * It is in a log and its fate was not decided in time: it may or may not have been applied.
+     * The write reached a log but was not confirmed in time: it may or may not have been applied.
      *
-     * @param detail a sentence for the person who reads it
-     * @param forgotten whether nobody will ever tell: its session has forgotten it, or has ended. It is not applied any
-     *     more, if it was not
+     * @param detail a human-readable message
+     * @param forgotten whether the outcome can no longer be determined, because the session has discarded it or has
+     *     expired. If the write has not been applied, it never will be
      */
     record Unknown(String detail, boolean forgotten) implements Outcome {
-        /** The fate is open, and sending the write again may still tell it. */
+        /** An unknown outcome that a retry may still resolve. */
         public Unknown(String detail) {
             this(detail, false);
         }

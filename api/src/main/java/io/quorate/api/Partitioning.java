@@ -4,15 +4,15 @@ import java.security.MessageDigest;
 import java.util.OptionalInt;
 
 /**
- * Which partition a key belongs to: the first eight bytes of SHA-256, unsigned, modulo the number of partitions.
+ * Maps keys to partitions: the first eight bytes of the key's SHA-256, unsigned, modulo the number of partitions.
  *
- * <p>When the key has a tag, the non-empty text between its first <code>{</code> and the next <code>}</code>, only the
- * tag is hashed, so that related keys share a partition. Not thread-safe: one instance for each thread.
+ * <p>If the key has a hash tag, the non-empty text between its first <code>{</code> and the next <code>}</code>, only
+ * the tag is hashed, so that related keys share a partition. Not thread-safe: use one instance per thread.
  */
 public final class Partitioning {
     private final int partitions;
     private final MessageDigest sha256;
-    /** A request's key is asked for several times, one after the other. */
+    /** A one-entry cache, because a request looks up its key several times in a row. */
     private Bytes lastKey = Bytes.EMPTY;
 
     private int lastPartition;
@@ -29,12 +29,12 @@ public final class Partitioning {
         this.lastPartition = hash(lastKey);
     }
 
-    /** Whether a cluster can have that many partitions. */
+    /** Whether this is a valid number of partitions. */
     public static boolean isValid(int partitions) {
         return partitions >= 1 && partitions <= Limits.MAX_PARTITIONS && Integer.bitCount(partitions) == 1;
     }
 
-    /** The partition of the key, from 0 to the number of partitions less one. */
+    /** Returns the key's partition, from 0. */
     public int of(Bytes key) {
         if (!key.equals(lastKey)) {
             lastPartition = hash(key);
@@ -49,7 +49,7 @@ public final class Partitioning {
         return (int) Long.remainderUnsigned(first, partitions);
     }
 
-    /** The partition of all keys that begin with the prefix, if it has a whole tag. */
+    /** Returns the partition of all keys with this prefix, if the prefix contains a complete hash tag. */
     public OptionalInt ofAll(Bytes prefix) {
         return hashed(prefix).length() < prefix.length() ? OptionalInt.of(of(prefix)) : OptionalInt.empty();
     }

@@ -3,9 +3,9 @@ package io.quorate.api;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What became of a read. */
+/** The outcome of a read. */
 public sealed interface ReadOutcome {
-    /** Who answered; empty when nobody did. */
+    /** The replica that served the read; empty if none did. */
     default Optional<Served> answeredBy() {
         return Optional.empty();
     }
@@ -26,21 +26,20 @@ public sealed interface ReadOutcome {
         }
     }
 
-    /** It was not answered; reads change nothing, so it may be asked again. */
+    /** The read failed. Reads have no side effects, so a retry is safe. */
     record NotServed(Problem problem, String detail) implements ReadOutcome {}
 
     /**
-     * Who answered a read.
+     * The replica that served a read.
      *
      * @param worker the worker's id
      * @param role {@code leader}, {@code follower}, {@code learner} or {@code fenced}
-     * @param consistency what was promised
-     * @param applied the last entry applied to the replica that answered
-     * @param stalenessMillis how long before the read, at most, what the answer lacks was acknowledged; 0 of a linearizable
-     *     one, empty when nobody knows
+     * @param consistency the guarantee provided
+     * @param applied the last entry applied to the replica
+     * @param stalenessMillis an upper bound on the staleness of the result; 0 if linearizable, empty if unknown
      */
     record Served(String worker, String role, Consistency consistency, Revision applied, OptionalLong stalenessMillis) {
-        /** An answer that lacks nothing, or nobody knows what. */
+        /** The staleness is 0 for a linearizable read, and otherwise unknown. */
         public Served(String worker, String role, Consistency consistency, Revision applied) {
             this(
                     worker,

@@ -1,23 +1,21 @@
 package io.quorate.api;
 
 /**
- * A read as a client asks for it.
+ * A read of one key.
  *
- * <p>A worker whose own replica does not reach far enough for the read asks the leader: no answer promises less than what
- * is asked for.
+ * <p>A worker whose replica is too stale forwards the read to the leader, so the guarantee is never weaker than
+ * requested.
  *
- * @param key that is read
- * @param consistency what is promised
- * @param maxStalenessMillis how long ago what it may have missed was acknowledged, 1 to {@link #MAX_STALENESS_MILLIS};
- *     only of {@link Consistency#BOUNDED}, 0 of others
- * @param minRevision what the answer takes into account at least, of any key of the same partition; {@link Revision#NONE}
- *     for nothing
+ * @param key the key to read
+ * @param consistency the consistency level
+ * @param maxStalenessMillis 1 to {@link #MAX_STALENESS_MILLIS} for {@link Consistency#BOUNDED}, otherwise 0
+ * @param minRevision a revision of any key in the same partition that the result must reflect, or {@link Revision#NONE}
  */
 public record ReadRequest(Bytes key, Consistency consistency, long maxStalenessMillis, Revision minRevision) {
-    /** The greatest staleness that can be asked for: an hour. */
+    /** The upper limit of {@code maxStalenessMillis}: one hour. */
     public static final long MAX_STALENESS_MILLIS = 3_600_000;
 
-    /** The staleness that a bounded read allows unless it says otherwise, in milliseconds. */
+    /** The default maximum staleness of a bounded read, in milliseconds. */
     public static final long DEFAULT_STALENESS_MILLIS = 500;
 
     public ReadRequest {
@@ -26,26 +24,26 @@ public record ReadRequest(Bytes key, Consistency consistency, long maxStalenessM
                 : maxStalenessMillis == 0;
         if (!fits) {
             throw new IllegalArgumentException(
-                    "a staleness of %d ms for %s".formatted(maxStalenessMillis, consistency));
+                    "invalid maximum staleness of %d ms for %s".formatted(maxStalenessMillis, consistency));
         }
     }
 
-    /** A read that sees everything that was acknowledged before. */
+    /** Returns a read that sees every previously acknowledged write. */
     public static ReadRequest linearizable(Bytes key) {
         return new ReadRequest(key, Consistency.LINEARIZABLE, 0, Revision.NONE);
     }
 
-    /** A read that takes the worker's replica as it is. */
+    /** Returns a read of the worker's local replica. */
     public static ReadRequest local(Bytes key) {
         return new ReadRequest(key, Consistency.LOCAL, 0, Revision.NONE);
     }
 
-    /** A read that sees every write acknowledged longer ago than the given time. */
+    /** Returns a read that is stale by at most the given time. */
     public static ReadRequest bounded(Bytes key, long maxStalenessMillis) {
         return new ReadRequest(key, Consistency.BOUNDED, maxStalenessMillis, Revision.NONE);
     }
 
-    /** This read, which has to see the given revision as well. */
+    /** Returns a copy that must also reflect the given revision. */
     public ReadRequest atLeast(Revision revision) {
         return new ReadRequest(key, consistency, maxStalenessMillis, revision);
     }

@@ -1,15 +1,15 @@
 package io.quorate.api;
 
 /**
- * One version of a key as every replica keeps it. In an answer to a client, its log times are converted to wall-clock
+ * One version of a key, as stored on every replica. In responses to clients, log times are converted to wall-clock
  * times.
  *
  * @param value the content
  * @param revision the log entry that wrote it
- * @param modifiedMillis log time of the write, milliseconds since 1970; for a record of another cluster or an import,
- *     the time of the write there, if it is known
- * @param expiresMillis log time from which it no longer exists; {@link #NEVER} when it does not expire
- * @param origin the cluster or import that the value first came from; empty for this cluster
+ * @param modifiedMillis the log time of the write, in Unix milliseconds; for a mirrored or imported record, the write
+ *     time at the origin, if known
+ * @param expiresMillis the log time at which it expires, or {@link #NEVER}
+ * @param origin the cluster or import in which the value originated; empty for this cluster
  */
 public record Record(Value value, Revision revision, long modifiedMillis, long expiresMillis, String origin) {
     /** The expiry of a record that does not expire. */
@@ -17,14 +17,14 @@ public record Record(Value value, Revision revision, long modifiedMillis, long e
 
     private static final int MAX_CHARACTER_BYTES = 3;
 
-    /** The most bytes that its value, the value's type and its origin take in an answer. */
+    /** An upper bound on the size of the value, content type and origin in a response, in bytes. */
     public long bytes() {
         return (long) value.bytes().length()
                 + value.contentType().length()
                 + (long) MAX_CHARACTER_BYTES * origin.length();
     }
 
-    /** Whether it no longer exists at the given log time. */
+    /** Whether the record has expired at the given log time. */
     public boolean expiredAt(long logTimeMillis) {
         return logTimeMillis >= expiresMillis;
     }

@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The place of a committed write in its partition's log; it identifies one version of a key and is its ETag.
+ * The position of a committed write in its partition's log. It identifies one version of a key and serves as its ETag.
  *
  * @param term the leader's term, at least 0
- * @param index the entry's index in the partition's log, at least 0; (0, 0) is "before everything"
+ * @param index the entry's index in the partition's log, at least 0; (0, 0) precedes every entry
  */
 public record Revision(long term, long index) implements Comparable<Revision> {
     /** The revision that comes before every entry. */
@@ -25,7 +25,7 @@ public record Revision(long term, long index) implements Comparable<Revision> {
         }
     }
 
-    /** Reads {@code <term>-<index>}; empty when the text has another form. */
+    /** Parses {@code <term>-<index>}; empty if the text is malformed. */
     public static Optional<Revision> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches()

@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-/** How much a scan tells of each key. */
+/** What a scan returns for each key. */
 public enum ScanDetail {
     /** Only the number of keys. */
     COUNT,

@@ -3,19 +3,19 @@ package io.quorate.api;
 import java.util.List;
 import java.util.Optional;
 
-/** What became of a scan of a partition. */
+/** The outcome of a partition scan. */
 public sealed interface ScanOutcome {
     /**
-     * Keys in ascending order, and all that there were between the first asked for and {@code next}.
+     * All matching keys from the start of the scan up to {@code next}, in ascending order.
      *
-     * @param records empty if only the number was asked for
-     * @param count how many keys there were
-     * @param next where to go on; empty when there is nothing further
-     * @param served who answered, and as of which entry
+     * @param records empty if only the count was requested
+     * @param count the number of keys
+     * @param next the start of the next page; empty on the last page
+     * @param served the replica that served the scan, and its applied revision
      */
     record Page(List<KeyedRecord> records, int count, Optional<Bytes> next, ReadOutcome.Served served)
             implements ScanOutcome {}
 
-    /** It was not answered; scans change nothing, so it may be asked again. */
+    /** The scan failed. Scans have no side effects, so a retry is safe. */
     record NotServed(Problem problem, String detail) implements ScanOutcome {}
 }

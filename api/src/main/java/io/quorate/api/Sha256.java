@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The digest of keys and of idempotency keys. */
+/** SHA-256, used for partitioning and idempotency keys. */
 final class Sha256 {
     private Sha256() {}
 

@@ -1,28 +1,28 @@
 package io.quorate.api;
 
 /**
- * What a client stores under a key.
+ * The value stored under a key.
  *
  * @param bytes the content, possibly empty
- * @param contentType its media type, at most {@link Limits#MAX_CONTENT_TYPE_BYTES}; empty for form json
- * @param form how it was given
+ * @param contentType its media type, at most {@link Limits#MAX_CONTENT_TYPE_BYTES}; empty for the JSON form
+ * @param form the form in which it was written
  */
 public record Value(Bytes bytes, String contentType, ValueForm form) {
-    /** The media type of bytes about which nothing is known. */
+    /** The default media type of raw values. */
     public static final String OCTET_STREAM = "application/octet-stream";
 
-    /** Whether a value can have that media type: of bounded length, in printable ASCII. */
+    /** Whether the media type is valid for a value: printable ASCII within the length limit. */
     public static boolean isStorableType(String contentType) {
         return contentType.length() <= Limits.MAX_CONTENT_TYPE_BYTES
                 && contentType.chars().allMatch(character -> character >= ' ' && character <= '~');
     }
 
-    /** A value given as a JSON string. */
+    /** Returns a value in JSON form. */
     public static Value json(String text) {
         return new Value(Bytes.utf8(text), "", ValueForm.JSON);
     }
 
-    /** A value given as bytes of a media type. */
+    /** Returns a raw value with the given media type. */
     public static Value raw(Bytes bytes, String contentType) {
         return new Value(bytes, contentType, ValueForm.RAW);
     }

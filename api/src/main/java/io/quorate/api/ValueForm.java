@@ -1,6 +1,6 @@
 package io.quorate.api;
 
-/** How a value was given and is answered by default. */
+/** The form in which a value was written, and in which it is returned by default. */
 public enum ValueForm {
     /** The value was the member {@code value} of a JSON object. */
     JSON,

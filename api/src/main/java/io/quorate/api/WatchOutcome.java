@@ -2,14 +2,14 @@ package io.quorate.api;
 
 import java.util.List;
 
-/** What became of a watch of a partition. */
+/** The outcome of polling a partition for changes. */
 public sealed interface WatchOutcome {
     /**
-     * All changes between the place asked for and the end of an entry, as far as their keys were asked for.
+     * All matching changes from the requested position to the end of an entry.
      *
-     * @param changes in the order of the log
-     * @param upTo the last entry that was looked at, all of it
-     * @param worker who answered
+     * @param changes the changes, in log order
+     * @param upTo the last entry that was completely examined
+     * @param worker the worker that served the request
      */
     record Changes(List<KeyChange> changes, Revision upTo, String worker) implements WatchOutcome {
         public Changes {
@@ -17,6 +17,6 @@ public sealed interface WatchOutcome {
         }
     }
 
-    /** It was not answered; it may be asked again unless the place is gone. */
+    /** The request failed. It can be retried unless the position is no longer retained. */
     record NotServed(Problem problem, String detail) implements WatchOutcome {}
 }

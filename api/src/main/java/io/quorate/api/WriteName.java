@@ -1,7 +1,9 @@
 package io.quorate.api;
 
-/** The name of a write: a repetition under the same name gets the outcome of the first and does nothing more. */
+/**
+ * The identity of an idempotent write: a retry with the same identity returns the original outcome and has no effect.
+ */
 public sealed interface WriteName permits IdempotencyKey, SessionSequence {
-    /** A fingerprint of the whole write; the same name with a different one is a mistake by the client. */
+    /** A hash of the whole write. Reusing an identity with a different fingerprint is a client error. */
     long fingerprint();
 }

@@ -4,45 +4,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A write as a client asks for it: one command, or several of one partition of which all are done or none.
+ * A write: one command, or several commands on one partition that are applied atomically.
  *
- * @param commands what it is to do, in this order, each on what the ones before it leave; 1 to {@link #MAX_COMMANDS}
- * @param name names it, if it may be repeated safely
- * @param acks how many replicas are to have it on disk before it is answered, from the write quorum to N; {@link
- *     #AS_THE_CLUSTER} for the write quorum, {@link #ALL} for N
- * @param explain whether the answer is to say how it went
+ * @param commands executed in order, each seeing the effects of the previous ones; 1 to {@link #MAX_COMMANDS}
+ * @param name the idempotency key or session sequence number that makes retries safe
+ * @param acks the number of replicas that must persist the write before the response, from the write quorum to N;
+ *     {@link #AS_THE_CLUSTER} for the write quorum, {@link #ALL} for N
+ * @param explain whether to return a timing trace
  */
 public record WriteRequest(List<Command> commands, Optional<WriteName> name, int acks, boolean explain) {
-    /** As many replicas as the write quorum of the cluster. */
+    /** Wait for the cluster's write quorum. */
     public static final int AS_THE_CLUSTER = 0;
 
-    /** All replicas, however many there are. */
+    /** Wait for all replicas. */
     public static final int ALL = Integer.MAX_VALUE;
 
-    /** The most commands of one write. */
+    /** The maximum number of commands in one write. */
     public static final int MAX_COMMANDS = 128;
 
     public WriteRequest {
         commands = List.copyOf(commands);
         if (commands.isEmpty() || commands.size() > MAX_COMMANDS) {
-            throw new IllegalArgumentException("a write of " + commands.size() + " commands");
+            throw new IllegalArgumentException("invalid number of commands in a write: " + commands.size());
         }
         if (acks < 0) {
-            throw new IllegalArgumentException("a write cannot ask for " + acks + " replicas");
+            throw new IllegalArgumentException("acks must not be negative: " + acks);
         }
         boolean isPlain = commands.size() == 1 && name.isEmpty();
         if (!isPlain && commands.stream().anyMatch(WriteRequest::isOfWholePartition)) {
             throw new IllegalArgumentException(
-                    "opening a session and clearing a partition each take a write of their own, without a name");
+                    "OpenSession and Clear must be the only command of a write and cannot be made idempotent");
         }
     }
 
-    /** Whether the command is a write of its own, as it is about a partition and not about a key of it. */
+    /** Whether the command applies to a whole partition and therefore must be the only command of its write. */
     public static boolean isOfWholePartition(Command command) {
         return command instanceof Command.OpenSession || command instanceof Command.Clear;
     }
 
-    /** A write of several commands that is answered once the write quorum has it. */
+    /** A write of several commands that waits for the write quorum. */
     public WriteRequest(List<Command> commands, Optional<WriteName> name) {
         this(commands, name, AS_THE_CLUSTER, false);
     }
@@ -52,47 +52,47 @@ public record WriteRequest(List<Command> commands, Optional<WriteName> name, int
         this(List.of(command), name.map(any -> any));
     }
 
-    /** This write, to be answered once the given number of replicas have it on disk. */
+    /** Returns a copy that waits until the given number of replicas have persisted the write. */
     public WriteRequest withAcks(int wanted) {
         return new WriteRequest(commands, name, wanted, explain);
     }
 
-    /** This write, with or without an explanation of how it went. */
+    /** Returns a copy that requests a timing trace, or does not. */
     public WriteRequest explained(boolean wanted) {
         return new WriteRequest(commands, name, acks, wanted);
     }
 
-    /** A write of one command that is not to be repeated. */
+    /** Returns a non-idempotent write of one command. */
     public static WriteRequest of(Command command) {
         return new WriteRequest(List.of(command), Optional.empty());
     }
 
-    /** Its first command, which is the only one unless it {@link #isAtomic}. */
+    /** Returns the first command, which is the only one unless the write {@link #isAtomic}. */
     public Command command() {
         return commands.get(0);
     }
 
-    /** Whether its outcome has a result for each command: it has several, done all or not at all, or it reads. */
+    /** Whether the outcome has per-command results: the write has several commands, or it reads. */
     public boolean isAtomic() {
         return commands.size() > 1 || command() instanceof Command.Get;
     }
 
-    /** The key of its first command; all of its keys belong to one partition. */
+    /** Returns the key of the first command; all keys belong to the same partition. */
     public Bytes key() {
         return command().key();
     }
 
-    /** Whether handing it to a second leader does no harm when the first may have taken it. */
+    /** Whether the write can safely be retried on a new leader although the previous one may have accepted it. */
     public boolean isRepeatable() {
         return name.isPresent() || opensSession();
     }
 
-    /** Whether it removes all keys of a partition. */
+    /** Whether the write deletes all keys of a partition. */
     public boolean clears() {
         return command() instanceof Command.Clear;
     }
 
-    /** Whether it begins a session, which its revision identifies. */
+    /** Whether the write opens a session, which its revision then identifies. */
     public boolean opensSession() {
         return command() instanceof Command.OpenSession;
     }

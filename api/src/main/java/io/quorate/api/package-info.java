@@ -1,7 +1,7 @@
 /**
- * The words that every part of Quorate shares: bytes, keys, revisions, records, outcomes and errors.
+ * The types shared by all Quorate modules: bytes, keys, revisions, records, outcomes and errors.
  *
- * <p>They stay in one package, large as it is, because programs import them by these names.
+ * <p>They remain in one large package because applications import them by these names.
  */
 @NullMarked
 package io.quorate.api;

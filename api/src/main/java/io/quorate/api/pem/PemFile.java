@@ -95,13 +95,13 @@ public final class PemFile {
                         decode(block.der(), block.label().startsWith("TRUSTED"));
                 if (decoded.isEmpty()) {
                     throw new CertificateException(
-                            "holds a damaged or incomplete certificate (number " + (found.size() + 1) + ")");
+                            "contains a damaged or incomplete certificate (number " + (found.size() + 1) + ")");
                 }
                 found.addAll(decoded);
             }
         }
         if (found.isEmpty()) {
-            throw new CertificateException("holds no certificate in PEM: it needs a BEGIN CERTIFICATE line");
+            throw new CertificateException("contains no PEM certificate: a BEGIN CERTIFICATE line is required");
         }
         return found;
     }

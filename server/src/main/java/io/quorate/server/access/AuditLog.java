@@ -18,32 +18,31 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Who did what, or was refused it: a file with a JSON object on each line, never with a value or a secret. There is no
- * file before the first line. Used on one event loop; the disk has a thread of its own.
+ * The audit log: one JSON object per line, never containing a value or a secret. The file is created on the first
+ * event. Confined to one event loop; a background thread writes to disk.
  */
 public final class AuditLog implements AutoCloseable {
-    /** A file is set aside at this size. */
+    /** The size at which the file is rotated. */
     private static final FileSize FILE_LIMIT = new FileSize(16L << 20);
 
-    /** Files that were set aside, the latest ones. */
     private static final int MAX_ROTATED_FILES = 8;
 
-    /** Lines that wait for the disk. Further ones are left out, which a line says once there is room again. */
+    /** Events beyond this queue length are dropped; a later line reports how many. */
     private static final int MAX_QUEUED = 8_192;
 
-    /** Lines in a minute about people who have not signed in, so that they cannot push out all the others. */
+    /** Rate limit for unauthenticated events, so that they cannot displace all others. */
     static final int MAX_UNAUTHENTICATED_PER_MINUTE = 60;
 
     private static final int MAX_CHARS = 1_024;
     private static final int MAX_UNAUTHENTICATED_CHARS = 128;
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** What is noted. */
+    /** Which events are logged. */
     public enum Scope {
         OFF,
-        /** Sign-ins, refusals, and changes of users, roles and settings. */
+        /** Authentication attempts, denials, and changes to users, roles and settings. */
         ON,
-        /** Each read and write as well. */
+        /** Also every read and write. */
         ALL
     }
 
@@ -69,15 +68,15 @@ public final class AuditLog implements AutoCloseable {
     private record Event(String kind, Caller caller, String what, String outcome, boolean isUnauthenticated) {}
 
     /**
-     * Notes an event. One that comes again and again is counted: a listing asks each partition for the same.
+     * Logs an event. Consecutive duplicates are counted instead, because a listing repeats one request per partition.
      *
-     * @param what it was about, such as a path or a key
+     * @param what the subject, such as a path or a key
      */
     public void log(String kind, Caller caller, String what, String outcome) {
         log(new Event(kind, caller, what, outcome, caller.isAnonymous()));
     }
 
-    /** Notes an event under a name that the caller has not proved, or that has no rights; it is rate-limited. */
+    /** Logs a rate-limited event for a caller who is unauthenticated or has no permissions. */
     void logUnauthenticated(String kind, Caller caller, String what, String outcome) {
         log(new Event(kind, caller, what, outcome, true));
     }
@@ -103,7 +102,8 @@ public final class AuditLog implements AutoCloseable {
 
     private void logRepeated() {
         if (repeated > 0 && hasCapacity()) {
-            append(new Event("repeated", Caller.ANONYMOUS, "the event before, " + repeated + " times more", "", false));
+            append(new Event(
+                    "repeated", Caller.ANONYMOUS, "previous event repeated " + repeated + " times", "", false));
         } else {
             dropped += repeated;
         }
@@ -112,12 +112,13 @@ public final class AuditLog implements AutoCloseable {
 
     private void logDropped() {
         if (dropped > 0) {
-            append(new Event("left-out", Caller.ANONYMOUS, dropped + " events, as there were too many", "", false));
+            append(new Event(
+                    "left-out", Caller.ANONYMOUS, dropped + " events dropped because of their rate", "", false));
             dropped = 0;
         }
     }
 
-    /** Whether the queue takes an event and the line about omitted events before it. */
+    /** Whether the queue can hold an event and the preceding line about dropped events. */
     private boolean hasCapacity() {
         return queue == null || queue.getRemainingCapacity() > 1;
     }
@@ -126,7 +127,7 @@ public final class AuditLog implements AutoCloseable {
         Optional.ofNullable(queue).orElseGet(this::open).doAppend(line(event));
     }
 
-    /** {@link Scope#ALL} keeps everything that was carried out, also for anonymous clients. */
+    /** {@link Scope#ALL} logs every executed operation, even for anonymous clients. */
     private boolean exceedsRateLimit(Event event) {
         if (!event.isUnauthenticated() || (scope == Scope.ALL && !isAttempt(event.kind()))) {
             return false;
@@ -137,7 +138,7 @@ public final class AuditLog implements AutoCloseable {
         return unauthenticated > MAX_UNAUTHENTICATED_PER_MINUTE;
     }
 
-    /** Whether a client without any rights can cause events of this kind. */
+    /** Whether a client without any permissions can cause events of this kind. */
     static boolean isAttempt(String kind) {
         return kind.equals("sign-in") || kind.equals("refused");
     }
@@ -187,7 +188,7 @@ public final class AuditLog implements AutoCloseable {
         return started;
     }
 
-    /** Writes what waits. */
+    /** Flushes the queued events. */
     @Override
     public void close() {
         logRepeated();

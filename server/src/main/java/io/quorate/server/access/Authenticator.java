@@ -20,14 +20,20 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells a process's front ends who somebody is and what they may do. Used on the process's event loop. */
+/**
+ * Authenticates and authorizes the clients of a node's HTTP and Redis servers against the cached access rules.
+ *
+ * <p>Tokens are checked inline by digest, and passwords asynchronously by the {@link PasswordVerifier}. Attempts and
+ * denials go to the {@link AuditLog}. While authentication is required, the cached rules expire unless a controller
+ * renews them, and every request is then denied. Confined to the node's event loop.
+ */
 public final class Authenticator implements AccessService {
     private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
 
-    /** Whether it was said that this process is open; once is enough for all of its parts. */
+    /** Static, so that the nodes of one process warn only once. */
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-    /** The user whom Redis clients mean that send a password alone. */
+    /** The user implied by a Redis {@code AUTH} with only a password. */
     private static final String DEFAULT_USER = "default";
 
     private final Authorizer access = new Authorizer();
@@ -38,11 +44,7 @@ public final class Authenticator implements AccessService {
     private boolean isDenyingAll;
     private long validUntilMillis = Long.MAX_VALUE;
 
-    /**
-     * The entrance of a process with this event loop.
-     *
-     * @param host the address that it binds
-     */
+    /** @param host the node's bind address */
     public static Authenticator on(Vertx vertx, Context loop, AuditLog audit, String host) {
         return new Authenticator(
                 new PasswordVerifier(
@@ -54,7 +56,7 @@ public final class Authenticator implements AccessService {
                 host);
     }
 
-    /** @param millis the time since 1970 */
+    /** @param millis the wall clock, in Unix milliseconds */
     Authenticator(PasswordVerifier checks, AuditLog audit, LongSupplier millis, String host) {
         this.checks = checks;
         this.audit = audit;
@@ -66,39 +68,37 @@ public final class Authenticator implements AccessService {
         return access.rules();
     }
 
-    /** Serves nobody until somebody says what the rules are. */
     public void denyUntilRulesArrive() {
         access.update(AccessRules.UNKNOWN);
     }
 
-    /** Takes over other rules, which count from now on. */
     public void updateRules(AccessRules rules) {
         access.update(rules);
     }
 
-    /** Notes that the rules are those of the moment; without that they count only for a while. */
+    /** Records that the cached rules are current, which keeps them valid for the given time. */
     public void renewRules(long forMillis) {
         validUntilMillis = millis.getAsLong() + forMillis;
         warnIfOpen();
     }
 
-    /** Whether other machines reach what is bound to the host, or what is told as its address. */
+    /** Whether a bind address or advertised host is reachable from other machines. */
     public static boolean isExposed(String host) {
         String bare = host.toLowerCase(Locale.ROOT);
         return !(bare.startsWith("127.") || bare.equals("localhost") || bare.equals("::1") || bare.equals("[::1]"));
     }
 
-    /** Whether whoever reaches the process may do everything, from other machines too. */
+    /** Whether clients on other machines have full access without authenticating. */
     public boolean isOpen() {
         return isExposed(host) && access.rules().security() != Security.REQUIRED;
     }
 
-    /** Called when the rules of the moment are known. */
+    /** Call only once the current rules are known. */
     public void warnIfOpen() {
         if (isOpen() && WARNED.compareAndSet(false, true)) {
             LOG.warn(
-                    "Bound to {}, and nobody has to sign in: whoever reaches these ports can read and change"
-                            + " everything; docs/security.md has what to do",
+                    "Listening on {} without authentication: anyone who can reach these ports can read"
+                            + " and change all data. See docs/security.md.",
                     host);
         }
     }
@@ -108,10 +108,7 @@ public final class Authenticator implements AccessService {
         return access.rules().security() != Security.OFF;
     }
 
-    /**
-     * Whether this process knows the rules of the moment. Rules that let anybody in do not run out: that would keep nobody
-     * out who could come in before.
-     */
+    /** Rules that allow anonymous access never expire, because expiry would protect nothing. */
     private boolean hasValidRules() {
         return access.rules().security() != Security.REQUIRED
                 || (access.rules().version() != AccessRules.UNKNOWN.version() && millis.getAsLong() < validUntilMillis);
@@ -138,7 +135,8 @@ public final class Authenticator implements AccessService {
     public Denial deny(Caller caller, String what) {
         boolean known = hasValidRules();
         if (!known && !isDenyingAll) {
-            LOG.warn("No controller has said for long enough who may do what: nobody is served until one does");
+            LOG.warn("Cached access rules are missing or expired (ACCESS_LIFETIME). Rejecting all requests until"
+                    + " a controller is reachable.");
         }
         isDenyingAll = !known;
         Denial refusal = known ? caller.denial() : Denial.NO_RULES;
@@ -168,7 +166,7 @@ public final class Authenticator implements AccessService {
         });
     }
 
-    /** A name that nobody has is left out: some people type their password there. */
+    /** An unknown user name is not logged, because it may be a password typed into the wrong field. */
     private void audit(Credentials credentials, String source, AuthResult result) {
         if (result instanceof AuthResult.Authenticated(Caller known)) {
             audit("sign-in", known, "", "right");
@@ -205,7 +203,7 @@ public final class Authenticator implements AccessService {
                         }));
     }
 
-    /** Before there was security, Redis clients could send any password for the user that Redis has. */
+    /** For compatibility, Redis clients may send any password for {@code default} while authentication is optional. */
     private static boolean isAnonymous(Credentials credentials, AccessRules rules) {
         return rules.security() == Security.OPTIONAL
                 && credentials.user().equals(DEFAULT_USER)

@@ -19,32 +19,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares passwords with their hashes, which takes long on purpose: away from the event loop, a few at a time, and one
- * for each address. After each wrong one the next for the same user from the same address waits twice as long. Right
- * ones are remembered, as a program may open many connections at once. Used on the event loop.
+ * Verifies passwords against their deliberately slow hashes: off the event loop, with limited concurrency, and one at a
+ * time per client address. Each failure doubles the backoff for that user and address. Verified passwords are cached,
+ * because a client may open many connections at once. Confined to the event loop.
  */
 public final class PasswordVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordVerifier.class);
 
-    /** What came of a check. */
     enum Result {
         RIGHT,
         WRONG,
         BUSY
     }
 
-    /** Does something later. */
     interface Timer {
         void after(long millis, Runnable step);
     }
 
-    /** Passwords of one address that wait. */
+    /** The maximum number of pending attempts per client address. */
     static final int MAX_WAITING = 256;
 
-    /** Right passwords that are remembered, the latest ones. */
+    /** The capacity of the LRU cache of verified passwords. */
     private static final int MAX_VERIFIED = 1_000;
 
-    /** Users and addresses that are remembered for wrong passwords, the latest ones. */
+    /** The capacity of the LRU table of backoffs, which is keyed by user and address. */
     private static final int MAX_BACKOFFS = 10_000;
 
     private static final int MAX_CONCURRENT = 2;
@@ -54,7 +52,7 @@ public final class PasswordVerifier {
 
     private record Check(Credentials credentials, String hash, Consumer<Result> callback) {}
 
-    /** The passwords of an address. */
+    /** The pending attempts of one client address. */
     private static final class Source {
         final Deque<Check> next = new ArrayDeque<>();
 
@@ -64,7 +62,7 @@ public final class PasswordVerifier {
         boolean isBusy;
     }
 
-    /** Wrong passwords for a user from an address, one after the other. */
+    /** The backoff after consecutive failures of one user from one address. */
     private record Backoff(long pauseMillis, long lastNanos) {
         static final Backoff NONE = new Backoff(0, 0);
 
@@ -72,7 +70,6 @@ public final class PasswordVerifier {
             return new Backoff(Math.clamp(pauseMillis * 2, MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS), nowNanos);
         }
 
-        /** How long the next one has to wait. */
         long waitMillis(long nowNanos) {
             return pauseMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos);
         }
@@ -88,7 +85,7 @@ public final class PasswordVerifier {
         }
     };
 
-    /** Digests with a part that no other process knows, so that they are of no use to anybody else. */
+    /** Digests that include a per-process pepper, which makes them useless elsewhere. */
     private final Map<String, Boolean> verified = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -103,10 +100,7 @@ public final class PasswordVerifier {
     private final Timer timer;
     private final LongSupplier nanos;
 
-    /**
-     * @param loop runs steps on the event loop
-     * @param nanos the time since some moment
-     */
+    /** @param nanos a monotonic clock */
     PasswordVerifier(Executor loop, Timer timer, LongSupplier nanos) {
         this.loop = loop;
         this.timer = timer;
@@ -114,8 +108,8 @@ public final class PasswordVerifier {
     }
 
     /**
-     * A remembered password skips the queue only when no delay applies and none of its user's attempts is pending.
-     * Otherwise an immediate answer would tell it from wrong guesses, which could then be sent at any rate.
+     * A cached password skips the queue only if no backoff applies and its user has no pending attempt. Otherwise an
+     * immediate result would distinguish it from wrong guesses, which could then be sent at any rate.
      */
     void check(Credentials credentials, String hash, String address, Consumer<Result> callback) {
         Check check = new Check(credentials, hash, callback);

@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /** Hashes of passwords and tokens. */
 public final class Secrets {
-    /** Doubles the time for each step; a check takes some dozens of milliseconds. */
+    /** The bcrypt work factor (log2); a verification takes tens of milliseconds. */
     private static final int COST = 10;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -19,16 +19,16 @@ public final class Secrets {
     private static final int TOKEN_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Takes as long to compare with as that of a user. */
+    /** Verified in place of a missing hash, so that timing does not reveal unknown users. */
     private static final String DUMMY_HASH = "$2y$10$eLo4j87iG3w80clrK0qxKeo6PKZ1UM5R.uDKSrKWBRyvxfIj8mtee";
 
     private Secrets() {}
 
-    /** The hash under which a password is kept; takes dozens of milliseconds. */
+    /** Returns the bcrypt hash of a password; takes tens of milliseconds. */
     public static String hash(String password) {
         byte[] utf8 = password.getBytes(StandardCharsets.UTF_8);
         if (utf8.length == 0 || utf8.length > Passwords.MAX_BYTES) {
-            throw new IllegalArgumentException("A password has 1 to " + Passwords.MAX_BYTES + " bytes");
+            throw new IllegalArgumentException("A password must have 1 to " + Passwords.MAX_BYTES + " bytes");
         }
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
@@ -36,7 +36,7 @@ public final class Secrets {
     }
 
     /**
-     * Whether the password is the one of the hash; takes as long when there is no hash, which is an empty text.
+     * Whether the password matches the hash. An empty hash never matches but takes just as long.
      *
      * <p>A leading byte-order mark is ignored on both sides: stored hashes can include the mark of a password file, and
      * clients that read such a file send it.
@@ -53,25 +53,25 @@ public final class Secrets {
         return isValid && equal;
     }
 
-    /** A new token, which nobody can guess. */
+    /** Returns a cryptographically random token. */
     public static String newToken() {
         byte[] token = new byte[TOKEN_BYTES];
         RANDOM.nextBytes(token);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
-    /** A name for something, short enough to be typed. */
+    /** Returns a random id that is short enough to type. */
     public static String newId() {
         return Integer.toUnsignedString(RANDOM.nextInt(), 36);
     }
 
-    /** The hash under which a token is kept. It is quick, as nobody tries so many tokens as there are. */
+    /** Returns the stored digest of a token. A fast hash suffices because tokens are too random for brute force. */
     public static String digest(String token) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("every Java platform has SHA-256", missing);
         }
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Who somebody is: {@link io.quorate.server.access.Authenticator} looks at the passwords and tokens that callers show, and
- * answers what they may do.
- */
+/** Authentication, authorization and the audit log. Start with {@link io.quorate.server.access.Authenticator}. */
 @NullMarked
 package io.quorate.server.access;
 

@@ -1,9 +1,9 @@
 /**
- * What Quorate speaks over HTTP.
+ * The HTTP API.
  *
- * <p>{@code worker} and {@code controller} are the two front ends. Each has one {@code route} that shows which path is
- * answered by what; begin there. The rooms, each of which uses only those before it: {@code exchange},
- * {@code outgoing}, {@code kv}, {@code watch}, {@code worker}, {@code controller}.
+ * <p>{@code worker} and {@code controller} contain the two servers; start with their routes. Each subpackage depends
+ * only on the preceding ones: {@code exchange}, {@code outgoing}, {@code kv}, {@code watch}, {@code worker}, {@code
+ * controller}.
  */
 @NullMarked
 package io.quorate.server.http;

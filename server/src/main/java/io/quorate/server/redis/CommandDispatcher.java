@@ -32,15 +32,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** What a client says on one connection, command by command, without the socket. Used on the event loop only. */
+/**
+ * Dispatches the decoded commands of one connection, independently of the socket.
+ *
+ * <p>Each command is looked up in the {@link CommandTable}, authorized and validated. It is then either queued in the
+ * open transaction or added to the {@link Pipeline}. Confined to the event loop.
+ */
 final class CommandDispatcher {
     private static final Reply.Failure NOT_READY =
             Errors.of(Problem.NOT_READY, "this worker does not know the cluster's map yet" + Responder.SEE_STATUS);
 
-    /** The first words of a browser that a web page has directed here. */
+    /** These start an HTTP request, which indicates a cross-protocol attack from a web page. */
     private static final Set<String> HTTP_PREFIXES = Set.of("POST", "HOST:");
 
-    /** What is answered to those who have not signed in. */
     private static final Set<String> ALLOWED_BEFORE_AUTH = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 
     private final Cluster cluster;
@@ -58,12 +62,11 @@ final class CommandDispatcher {
         this.transactions = new Transactions(cluster, client);
     }
 
-    /** Whether the client wants no more than the answers that it is owed. */
+    /** Whether the connection should close once the pending replies are sent. */
     boolean isEnded() {
         return ended;
     }
 
-    /** Takes a command in. */
     void dispatch(List<Bytes> words, int bytes) {
         Arguments arguments = new Arguments(words);
         String name = arguments.word(0);
@@ -107,7 +110,7 @@ final class CommandDispatcher {
         };
     }
 
-    /** As with Redis, a command that may change a key needs the right to, whether it does or not. */
+    /** As in Redis, a write command requires write permission even if it ends up changing nothing. */
     private void checkKeys(List<Bytes> keys, CommandSpec spec) throws CommandException {
         Permissions rights = client.rights();
         boolean writes = spec.flags().contains("write");
@@ -135,7 +138,7 @@ final class CommandDispatcher {
             if (transaction.isEmpty()) {
                 throw refused;
             }
-            // As Redis does: what is wrong with arguments shows when the transaction is executed.
+            // As in Redis, invalid arguments are reported when the transaction executes.
             prepared = Prepared.known(refused.reply());
         }
         if (transaction.isPresent() && !(prepared instanceof Prepared.Control)) {
@@ -174,7 +177,7 @@ final class CommandDispatcher {
         };
     }
 
-    /** The words of errors are few, and none comes from a client. */
+    /** Error prefixes are few and never come from a client, so they are safe as metric labels. */
     private static String outcome(Reply reply) {
         return reply instanceof Reply.Failure(String text)
                 ? text.substring(0, text.indexOf(' ')).toLowerCase(Locale.ROOT)

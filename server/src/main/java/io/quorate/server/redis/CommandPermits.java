@@ -5,9 +5,9 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /**
- * Bounds the commands that all connections of a worker have under way. Connections that find no place wait in turn with
- * their sockets paused. So turns of the event loop stay short however many clients there are, and other workers are
- * heard. Used on the event loop only.
+ * Limits the commands in flight across all connections of a worker. A connection without a permit waits in FIFO order
+ * with its socket paused. This keeps event loop iterations short for any number of clients, so that messages from other
+ * workers are not starved. Confined to the event loop.
  */
 final class CommandPermits {
     private final int limit;
@@ -16,7 +16,7 @@ final class CommandPermits {
     private int acquired;
     private boolean isWakeupScheduled;
 
-    /** @param eventLoop runs a step on the event loop after what it does now */
+    /** @param eventLoop runs a step in a later iteration */
     CommandPermits(int limit, Executor eventLoop) {
         this.limit = limit;
         this.eventLoop = eventLoop;
@@ -26,12 +26,12 @@ final class CommandPermits {
         return acquired >= limit;
     }
 
-    /** Calls once when there is a place again; to be asked for only when there is none. */
+    /** Calls back once when a permit is available. Call only while {@link #isFull}. */
     void await(Runnable whenFree) {
         waiting.addLast(whenFree);
     }
 
-    /** Takes so many more places, or gives them back when it is negative. */
+    /** Acquires permits, or releases them if the number is negative. */
     void adjust(int more) {
         acquired += more;
         if (!isWakeupScheduled && !isFull() && !waiting.isEmpty()) {

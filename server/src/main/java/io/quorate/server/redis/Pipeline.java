@@ -13,22 +13,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of one connection that are not answered yet.
+ * The pending commands of one connection.
  *
- * <p>They are answered in order. Commands about the same partition run one after the other, those about different
- * partitions side by side. Used on the event loop only.
+ * <p>Replies are sent in request order. Commands on the same partition run sequentially, and commands on different
+ * partitions run concurrently. Confined to the event loop.
  */
 final class Pipeline {
-    /** What a command has to do; it must answer exactly once. */
+    /** Executes a command; it must call back exactly once. */
     interface Work {
         void start(Consumer<Reply> callback);
     }
 
-    /**
-     * A command and its answer.
-     *
-     * @param version of the protocol that the client spoke when it sent the command
-     */
+    /** @param version the RESP version in effect when the command was sent */
     record Completed(Reply reply, int version) {}
 
     private static final class Slot {
@@ -57,14 +53,14 @@ final class Pipeline {
     private boolean exclusiveStarted;
     private int running;
     private long waitingBytes;
-    /** The size of the answers that wait for those before them. */
+    /** The size of completed replies that are blocked behind an earlier command. */
     private long heldBytes;
 
     private boolean isAdvancing;
 
     /**
-     * @param canStart whether the client takes its answers
-     * @param out given the answers in order
+     * @param canStart false while the client is not reading its replies
+     * @param out receives the replies in order
      */
     Pipeline(RedisLimits limits, BooleanSupplier canStart, Consumer<Completed> out) {
         this.limits = limits;
@@ -72,7 +68,6 @@ final class Pipeline {
         this.out = out;
     }
 
-    /** Whether another command can be added. */
     boolean hasCapacity() {
         return exclusive == null
                 && slots.size() < limits.waitingCommands()
@@ -80,7 +75,7 @@ final class Pipeline {
                 && canStart.getAsBoolean();
     }
 
-    /** How many commands have no answer yet. */
+    /** The number of commands whose replies have not been emitted. */
     int size() {
         return slots.size();
     }
@@ -89,7 +84,7 @@ final class Pipeline {
         return slots.isEmpty();
     }
 
-    /** Adds a command whose answer is known. */
+    /** Adds a command whose reply is already known. */
     void addReply(Reply reply, int version) {
         Slot slot = new Slot(version, 0, Set.of(), null);
         slot.reply = Optional.of(reply);
@@ -97,7 +92,7 @@ final class Pipeline {
         advance();
     }
 
-    /** Adds a command about some partitions, at least one. */
+    /** Adds a command on one or more partitions. */
     void add(Set<Integer> partitions, int version, int bytes, Work work) {
         Slot slot = new Slot(version, bytes, partitions, work);
         slots.addLast(slot);
@@ -113,7 +108,7 @@ final class Pipeline {
         advance();
     }
 
-    /** Adds a command that runs alone: after all earlier ones, and before any later one. */
+    /** Adds a command that runs after all earlier commands and before all later ones. */
     void addExclusive(int version, int bytes, Work work) {
         Slot slot = new Slot(version, bytes, Set.of(), work);
         slots.addLast(slot);
@@ -123,7 +118,7 @@ final class Pipeline {
         advance();
     }
 
-    /** Answers and begins whatever has become possible. */
+    /** Emits completed replies and starts runnable commands until neither is possible. */
     void advance() {
         if (isAdvancing) {
             return;
@@ -185,7 +180,7 @@ final class Pipeline {
         }
         Slot next = ready.peekFirst();
         if (heldBytes >= limits.replyBytes()) {
-            // Answers pile up behind the first command: it alone may begin.
+            // Too many replies are blocked behind the first command, so only that command may start.
             next = slots.peekFirst();
         }
         if (next == null || !ready.remove(next)) {

@@ -1,6 +1,6 @@
 package io.quorate.server.redis;
 
-/** Counts the bytes of unfinished commands over all connections of a worker. Used on the event loop only. */
+/** Counts the bytes of partially received commands across all connections of a worker. Confined to the event loop. */
 final class ReceivedBytes {
     private final long limit;
     private long bytes;

@@ -24,14 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One open connection: its bytes become commands, answers become bytes. While a client does not take its answers, or
- * sends faster than it is served, nothing more is read from it. Used on the event loop only.
+ * One client socket: decodes commands and writes replies. For backpressure, reading is paused while the client does not
+ * read its replies or sends faster than it is served. Confined to the event loop.
  */
 final class RedisConnection {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
     private static final int FIRST_BUFFER_BYTES = 256;
 
-    /** The longest command of somebody who has yet to sign in. */
     private static final int MAX_UNAUTHENTICATED_BYTES = 16 << 10;
 
     /** What the connections of a worker share. */
@@ -90,7 +89,7 @@ final class RedisConnection {
         });
     }
 
-    /** Says why a connection is not taken, and closes it. */
+    /** Sends an error and closes a connection that is not accepted. */
     static void reject(NetSocket socket, String why) {
         socket.end(Buffer.buffer("-" + why + "\r\n"));
     }
@@ -103,7 +102,7 @@ final class RedisConnection {
         processInput();
     }
 
-    /** Takes in commands as long as there is room for them. */
+    /** Decodes and dispatches buffered commands while there is capacity. */
     private void processInput() {
         if (isProcessing) {
             return;
@@ -122,7 +121,7 @@ final class RedisConnection {
         applyBackpressure();
     }
 
-    /** Whether there is a place for another command. If not, the connection goes on when there is. */
+    /** If no permit is available, processing resumes when one is released. */
     private boolean hasPermit() {
         if (!waitsForPermit && shared.permits().isFull() && decoder.bufferedBytes() > 0) {
             waitsForPermit = true;
@@ -134,7 +133,7 @@ final class RedisConnection {
         return !waitsForPermit;
     }
 
-    /** Takes one place for each command without an answer. */
+    /** Holds one permit for each pending command. */
     private void updatePermits() {
         int now = open ? pipeline.size() : 0;
         shared.permits().adjust(now - permitsHeld);
@@ -190,7 +189,7 @@ final class RedisConnection {
         }
     }
 
-    /** Answers what was asked before, then says why it ends. */
+    /** Closes the connection after the pending replies and a final error. */
     private void end(String why) {
         pipeline.addReply(new Reply.Failure(why), client.protocol());
         closesWhenWritten = true;
@@ -212,7 +211,7 @@ final class RedisConnection {
         scheduleFlush();
     }
 
-    /** What was answered in a turn of the event loop leaves in one write. */
+    /** Coalesces the replies of one event loop iteration into one write. */
     private void scheduleFlush() {
         if (!flushScheduled && !writing && open) {
             flushScheduled = true;
@@ -256,11 +255,11 @@ final class RedisConnection {
     }
 
     private void fail(RuntimeException failure) {
-        LOG.error("A command of a Redis client failed", failure);
+        LOG.error("A Redis command failed", failure);
         abort();
     }
 
-    /** Closes it if its client has left a command unfinished, or an answer untaken, for too long. */
+    /** Closes the connection if the client has stalled while sending a command or reading a reply. */
     void tick(long nowNanos) {
         boolean waitsForClient = writing || (decoder.hasPartialCommand() && !paused);
         if (waitsForClient
@@ -270,12 +269,12 @@ final class RedisConnection {
         }
     }
 
-    /** Closes at once, whatever is on its way. */
+    /** Closes immediately, discarding unsent replies. */
     void abort() {
         var _ = socket.channelHandlerContext().close();
     }
 
-    /** Closes once what was asked is answered. */
+    /** Closes after the pending replies have been sent. */
     void finish() {
         closesWhenWritten = true;
         closeIfDone();

@@ -22,14 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The transaction of one connection: MULTI, EXEC, DISCARD and what is queued between them. */
+/** The transaction handling of one connection: MULTI, EXEC, DISCARD and the queued commands. */
 final class Transactions {
-    /** What EXEC leads to. */
     sealed interface Exec {
-        /** The answer is known at once. */
+        /** The reply is known without contacting the cluster. */
         record Known(Reply reply) implements Exec {}
 
-        /** The commands have to be executed in a partition. */
+        /** The commands must be executed on a partition. */
         record Ready(int partition, Pipeline.Work work) implements Exec {}
     }
 
@@ -57,7 +56,7 @@ final class Transactions {
         return Reply.OK;
     }
 
-    /** Within a transaction this changes nothing: all watches end with it anyway. */
+    /** Inside a transaction UNWATCH has no effect, because EXEC clears all watches anyway. */
     Reply unwatch() {
         Optional<ClientState.Transaction> transaction = client.transaction();
         if (transaction.isPresent()) {
@@ -67,7 +66,6 @@ final class Transactions {
         return Reply.OK;
     }
 
-    /** Keeps a command for EXEC. */
     Reply queue(ClientState.Transaction transaction, CommandSpec spec, Prepared prepared, int bytes) {
         return switch (prepared) {
             case Prepared.Immediate _, Prepared.Keyed _ ->

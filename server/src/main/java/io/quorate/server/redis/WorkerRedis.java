@@ -25,10 +25,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The front end of a worker for Redis clients, on the worker's own event loop.
+ * A worker's Redis server. It calls the service on the worker's event loop and expects callbacks on that loop.
  *
- * <p>It calls the service on that loop and expects to be answered on it. {@link #start}, {@link #close} and {@link
- * #connections} may be called from any thread.
+ * <p>{@link #start}, {@link #close} and {@link #connections} may be called from any thread.
  */
 public final class WorkerRedis {
     private static final long TICK_MILLIS = 2_000;
@@ -46,7 +45,7 @@ public final class WorkerRedis {
 
     /**
      * @param context the worker's event loop
-     * @param positions asks other workers for the positions behind their SCAN cursors
+     * @param positions resolves SCAN cursors that other workers issued
      */
     public WorkerRedis(
             Vertx vertx,
@@ -89,7 +88,7 @@ public final class WorkerRedis {
                 meter);
     }
 
-    /** Binds; answers the port, or fails with a message for the person who started the process. */
+    /** Starts listening. Completes with the port, or fails with a message for the operator. */
     public Future<Integer> start() {
         Promise<Integer> bound = Promise.promise();
         context.runOnContext(_ -> {
@@ -114,10 +113,10 @@ public final class WorkerRedis {
     private String cannotListen(Throwable cause) {
         String where = settings.host() + ":" + settings.port();
         String taken = String.valueOf(cause.getMessage()).contains("in use")
-                ? "the port is taken"
+                ? "the port is already in use"
                 : String.valueOf(cause.getMessage());
         return "Cannot listen on " + where + " for Redis clients: " + taken
-                + ". Choose another port with REDIS_PORT, or REDIS_PORT=off to do without.";
+                + ". Choose another port with REDIS_PORT, or disable the Redis protocol with REDIS_PORT=off.";
     }
 
     private void connected(NetSocket socket) {
@@ -145,17 +144,17 @@ public final class WorkerRedis {
         List.copyOf(connections).forEach(each -> each.tick(now));
     }
 
-    /** The position behind a SCAN cursor that this worker keeps, for another worker. Called on the event loop. */
+    /** Resolves one of this worker's SCAN cursors for another worker. Called on the event loop. */
     public Optional<Bytes> position(long cursor) {
         return shared.positions().find(cursor).map(ScanPositions.Position::encoded);
     }
 
-    /** How many connections are open. */
+    /** The number of open connections. */
     public int connections() {
         return open;
     }
 
-    /** Takes no further commands, answers those under way as long as the grace lasts, and closes. */
+    /** Stops accepting commands, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
         Promise<Void> closed = Promise.promise();
         context.runOnContext(_ -> {

@@ -1,12 +1,10 @@
 /**
- * The front end of a worker for Redis clients.
+ * The worker's Redis server.
  *
- * <p>{@link io.quorate.server.redis.WorkerRedis} listens. Each connection turns bytes into commands, which a
- * {@link io.quorate.server.redis.CommandDispatcher} looks up and hands to the connection's
- * {@link io.quorate.server.redis.Pipeline}: it runs commands about different partitions side by side and answers all of
- * them in order.
+ * <p>{@code WorkerRedis} accepts connections. A {@code RedisConnection} decodes commands, its {@code CommandDispatcher}
+ * validates them, and its {@code Pipeline} executes them and orders the replies.
  *
- * <p>Rooms, each using only those before it: {@code protocol}, {@code execution}, {@code command}, and this package.
+ * <p>Each package depends only on the preceding ones: {@code protocol}, {@code execution}, {@code command}, this one.
  */
 @NullMarked
 package io.quorate.server.redis;

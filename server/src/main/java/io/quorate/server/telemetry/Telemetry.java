@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The meters of one controller or worker; thread-safe. */
+/** The metrics registry of one node; thread-safe. */
 public final class Telemetry implements AutoCloseable {
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(1),
@@ -45,39 +45,37 @@ public final class Telemetry implements AutoCloseable {
     private final ConcurrentHashMap<Command, Timer> commands = new ConcurrentHashMap<>();
     private final AtomicBoolean scraped = new AtomicBoolean();
 
-    /** One kind of answer; there are as many as endpoints, methods and statuses, never as many as keys. */
+    /** The labels of a request timer. Their cardinality is bounded, because they never contain a key. */
     private record Request(String route, String method, int status) {}
 
-    /** One kind of answer; there are as many as families of commands and first words of errors. */
+    /** The labels of a command timer. */
     private record Command(String family, String outcome) {}
 
-    /**
-     * @param software what the process runs: {@code quorate_build_info}
-     */
+    /** @param software exported as {@code quorate_build_info} */
     public Telemetry(Software software) {
         Gauge.builder("quorate.build.info", () -> 1)
-                .description("What the process runs, in the labels; always 1.")
+                .description("Always 1; the labels give the version and feature level.")
                 .tags("version", software.version(), "level", Integer.toString(software.level()))
                 .register(registry);
     }
 
-    /** Tells when the certificate ends that clients are shown: {@code quorate_tls_certificate_end_time_seconds}. */
+    /** Registers {@code quorate_tls_certificate_end_time_seconds} for the certificate presented to clients. */
     public void certificate(Supplier<Instant> ends) {
         Gauge.builder(
                         "quorate.tls.certificate.end.time.seconds",
                         () -> ends.get().getEpochSecond())
-                .description("When the certificate for TLS ends.")
+                .description("Expiry time of the TLS certificate, in Unix seconds.")
                 .register(registry);
     }
 
-    /** Tells whether whoever reaches the process may do everything: {@code quorate_open}. */
+    /** Registers {@code quorate_open}. */
     public void open(BooleanSupplier isOpen) {
         Gauge.builder("quorate.open", () -> isOpen.getAsBoolean() ? 1 : 0)
-                .description("1 while other machines reach this process and nobody has to sign in.")
+                .description("1 if this node is reachable from other machines without authentication.")
                 .register(registry);
     }
 
-    /** Takes down that a request was answered: {@code quorate_http_requests_seconds}. */
+    /** Updates {@code quorate_http_requests_seconds}. */
     public void recordRequest(String route, String method, int status, long nanos) {
         requests.computeIfAbsent(new Request(route, method, status), this::timer)
                 .record(nanos, TimeUnit.NANOSECONDS);
@@ -85,7 +83,7 @@ public final class Telemetry implements AutoCloseable {
 
     private Timer timer(Request request) {
         return Timer.builder("quorate.http.requests")
-                .description("Answered requests, from their headers to the answer.")
+                .description("HTTP request latency, from the arrival of the headers to the response.")
                 .tags(Tags.of(
                         Tag.of("route", request.route()),
                         Tag.of("method", request.method()),
@@ -94,25 +92,24 @@ public final class Telemetry implements AutoCloseable {
                 .register(registry);
     }
 
-    /** Takes down that a command of a Redis client was answered: {@code quorate_redis_commands_seconds}. */
+    /** Updates {@code quorate_redis_commands_seconds}. */
     public void recordCommand(String family, String outcome, long nanos) {
         commands.computeIfAbsent(new Command(family, outcome), this::timer).record(nanos, TimeUnit.NANOSECONDS);
     }
 
     private Timer timer(Command command) {
         return Timer.builder("quorate.redis.commands")
-                .description("Answered commands of Redis clients, from their arrival to the answer.")
+                .description("Redis command latency, from arrival to reply.")
                 .tags(Tags.of(Tag.of("family", command.family()), Tag.of("outcome", command.outcome())))
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }
 
-    /** Where further meters are registered. */
     public MeterRegistry registry() {
         return registry;
     }
 
-    /** All meters in the text format of Prometheus. */
+    /** Returns all metrics in the Prometheus text format. */
     public String scrape() {
         if (scraped.compareAndSet(false, true)) {
             bindJvm();
@@ -120,7 +117,7 @@ public final class Telemetry implements AutoCloseable {
         return registry.scrape();
     }
 
-    /** At the first scrape, because what the JVM knows of itself takes a good part of a second to load. */
+    /** Deferred until the first scrape, because loading the JVM's management beans takes most of a second. */
     private void bindJvm() {
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);

@@ -1,4 +1,4 @@
-/** What a process measures of itself, in the text format of Prometheus. */
+/** A node's Prometheus metrics. */
 @NullMarked
 package io.quorate.server.telemetry;
 

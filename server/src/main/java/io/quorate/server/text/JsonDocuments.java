@@ -17,11 +17,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * JSON documents one after the other, or the elements of an array. A member {@code value} that is no string is a string
- * here, with what stands there letter by letter: that is what is stored of it. Not thread-safe.
+ * Reads a sequence of JSON documents, or the elements of a top-level array. A non-string member {@code value} is
+ * returned as a string with its verbatim JSON text, which is how it is stored. Not thread-safe.
  */
 public final class JsonDocuments implements AutoCloseable {
-    /** The most members and elements of a document that {@link #next} reads. A tree is many times larger than its text. */
+    /** Limits the members and elements per document in {@link #next}, because a tree is much larger than its text. */
     private static final int MAX_NODES = 20_000;
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -38,24 +38,24 @@ public final class JsonDocuments implements AutoCloseable {
     private long nodesLeft = Long.MAX_VALUE;
 
     /**
-     * Takes the reader over.
+     * Takes ownership of the reader.
      *
-     * @param maxChars of a document; a longer one cannot be read
+     * @param maxChars the maximum length of a document
      */
     public JsonDocuments(Reader reader, int maxChars) {
         this.text = new RecordingReader(reader, maxChars);
         this.parser = FACTORY.createParser(ObjectReadContext.empty(), text);
     }
 
-    /** The one document that the text is. */
+    /** Parses text that contains exactly one document. */
     public static JsonNode only(String text) throws MalformedJsonException {
         try (JsonDocuments json = new JsonDocuments(new StringReader(text), Integer.MAX_VALUE)) {
             if (json.parser.nextToken() == null) {
-                throw new MalformedJsonException("there is nothing");
+                throw new MalformedJsonException("the input is empty");
             }
             JsonNode document = json.node();
             if (json.parser.nextToken() != null) {
-                throw new MalformedJsonException("there is more behind its end");
+                throw new MalformedJsonException("unexpected content after the document");
             }
             return document;
         } catch (JacksonException malformed) {
@@ -63,7 +63,7 @@ public final class JsonDocuments implements AutoCloseable {
         }
     }
 
-    /** The next document or element; after the last empty. */
+    /** Returns the next document or element; empty at the end of the input. */
     public Optional<JsonNode> next() throws IOException, MalformedJsonException {
         try {
             JsonToken token = parser.nextToken();
@@ -89,7 +89,7 @@ public final class JsonDocuments implements AutoCloseable {
         }
     }
 
-    /** The line in which what was read last ends, from 1. */
+    /** Returns the line on which the last document ends, from 1. */
     public int line() {
         return parser.currentLocation().getLineNr();
     }
@@ -116,7 +116,7 @@ public final class JsonDocuments implements AutoCloseable {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (object.replace(name, name.equals("value") ? value() : node()) != null) {
-                throw new MalformedJsonException("the member '" + name + "' is there twice");
+                throw new MalformedJsonException("duplicate member '" + name + "'");
             }
         }
         return object;

@@ -4,11 +4,11 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 
-/** What is no JSON; the message says where and why, as the rest of a sentence. */
+/** Invalid JSON. The message gives the reason and location, as a phrase for use in other messages. */
 public final class MalformedJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** What the parser says to those who program with it. */
+    /** The parts of Jackson's messages that only concern users of its API. */
     private static final Pattern PARSER_DETAILS =
             Pattern.compile("(: enable `| \\(start marker| \\(\\d+, from `|\\? \\(not recognized).*", Pattern.DOTALL);
 
@@ -20,7 +20,7 @@ public final class MalformedJsonException extends Exception {
         super(reason(malformed));
     }
 
-    /** What the parser found, in words for whoever wrote the text. */
+    /** Returns the parser's error in a form suitable for the author of the document. */
     public static String reason(JacksonException malformed) {
         String why = PARSER_DETAILS.matcher(malformed.getOriginalMessage()).replaceFirst("");
         TokenStreamLocation index = malformed.getLocation();

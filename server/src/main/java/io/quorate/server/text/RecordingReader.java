@@ -3,16 +3,14 @@ package io.quorate.server.text;
 import java.io.IOException;
 import java.io.Reader;
 
-/** Keeps what a parser takes from a reader, so that parts of it can be had as they stand there. */
+/** Records the characters that a parser reads, so that ranges can be extracted verbatim. */
 final class RecordingReader extends Reader {
     private final Reader reader;
     private final int maxChars;
     private final StringBuilder recorded = new StringBuilder();
     private long recordedFrom;
 
-    /**
-     * @param maxChars that are kept at once
-     */
+    /** @param maxChars the limit on the recorded text */
     RecordingReader(Reader reader, int maxChars) {
         this.reader = reader;
         this.maxChars = maxChars;
@@ -30,12 +28,11 @@ final class RecordingReader extends Reader {
         return count;
     }
 
-    /** What stands between two places, counted from the beginning of it all. */
+    /** Returns the text between two offsets, counted from the start of the input. */
     String between(long from, long to) {
         return recorded.substring((int) (from - recordedFrom), (int) (to - recordedFrom));
     }
 
-    /** What stands before the place is not asked for any more. */
     void discardBefore(long index) {
         recorded.delete(0, (int) (index - recordedFrom));
         recordedFrom = index;

@@ -12,14 +12,14 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
 
-/** Text as programs save it: UTF-8, or UTF-16 as on Windows, each with a byte-order mark or without. */
+/** Detects and decodes UTF-8 or UTF-16 (as saved on Windows), with or without a byte-order mark. */
 public final class TextDecoding {
     private static final int SIGNATURE_BYTES = 2;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private TextDecoding() {}
 
-    /** Its letters, without a byte-order mark; reading ends with an exception where bytes are none. */
+    /** Returns a reader that skips the byte-order mark and throws on malformed input. */
     public static Reader reader(InputStream in) throws IOException {
         PushbackInputStream all = new PushbackInputStream(in, SIGNATURE_BYTES);
         byte[] first = all.readNBytes(SIGNATURE_BYTES);
@@ -33,7 +33,7 @@ public final class TextDecoding {
         return reader;
     }
 
-    /** What was packed with gzip, or the bytes as they are. */
+    /** Decompresses the stream if it is gzip, and otherwise passes it through. */
     public static InputStream decompressed(InputStream in) throws IOException {
         PushbackInputStream all = new PushbackInputStream(in, SIGNATURE_BYTES);
         byte[] first = all.readNBytes(SIGNATURE_BYTES);
@@ -41,19 +41,17 @@ public final class TextDecoding {
         return isGzip(first) ? new GZIPInputStream(all) : all;
     }
 
-    /** Whether something with these first bytes was packed with gzip. */
     public static boolean isGzip(byte[] first) {
         return first.length >= SIGNATURE_BYTES && first[0] == 0x1F && first[1] == (byte) 0x8B;
     }
 
-    /** All of its letters. */
     public static String decode(Bytes content) throws IOException {
         try (Reader reader = reader(new ByteArrayInputStream(content.toArray()))) {
             return reader.readAllAsString();
         }
     }
 
-    /** The encoding of a text with these first bytes, which begins with a byte-order mark or a letter of ASCII. */
+    /** Detects the encoding from the first bytes, assuming that the text starts with a byte-order mark or ASCII. */
     public static Charset encoding(byte[] first) {
         if (first.length < SIGNATURE_BYTES) {
             return StandardCharsets.UTF_8;

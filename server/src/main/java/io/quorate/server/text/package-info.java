@@ -1,7 +1,6 @@
 /**
- * Text and JSON as people and their programs write them, for all that read such: requests, settings, files of keys, lines
- * of an import. {@link io.quorate.server.text.TextDecoding} finds the encoding, and
- * {@link io.quorate.server.text.JsonDocuments} keeps values as they stand there.
+ * Parsing of user-supplied text and JSON in requests, settings, key files and imports. {@code TextDecoding} detects the
+ * encoding, and {@code JsonDocuments} preserves values verbatim.
  */
 @NullMarked
 package io.quorate.server.text;

@@ -48,11 +48,11 @@ class AuditLogTest {
         assertThat(linesAfter("asked", AuditLog.Scope.ALL)).hasSize(1_001);
     }
 
-    /** The lines after a thousand events, each with another number, in a cluster with the user ann. */
+    /** Returns the lines logged for a thousand distinct events in a cluster with the user ann. */
     private List<String> linesAfter(ObjIntConsumer<Authenticator> event) throws IOException {
         Path file = directory.resolve("audit.log");
         try (AuditLog log = new AuditLog(file, AuditLog.Scope.ON)) {
-            // No check ends, so attempts beyond the queue's limit fail at once.
+            // No verification completes, so attempts beyond the queue limit fail immediately.
             Authenticator authenticator =
                     new Authenticator(new PasswordVerifier(_ -> {}, (_, _) -> {}, () -> 0), log, () -> 0, "");
             authenticator.updateRules(AccessRules.NONE

@@ -225,7 +225,7 @@ class BatchHttpTest {
         assertThat(worker.commands).isEmpty();
     }
 
-    /** Whether an atomic batch is too long is for its leader to say. */
+    /** The leader decides whether an atomic batch is too large. */
     @Test
     void anAtomicBatchMayExceedTheSizeLimitOfOneValue() throws IOException {
         String large = "{\"op\":\"put\",\"key\":\"{a}%d\",\"value\":\"" + "x".repeat(3_000) + "\"}";

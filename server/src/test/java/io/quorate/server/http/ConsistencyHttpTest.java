@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How consistent a read is to be, and how many replicas a write is to have, over real connections. */
+/** Read consistency levels and write acknowledgements over real connections. */
 class ConsistencyHttpTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final String BODY = "{\"value\":\"v\"}";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a cache may take for what, and which tags a condition knows. */
+/** ETags in caching and in conditional requests. */
 class EntityTagsHttpTest {
     private static final String OBJECT = "Accept: application/json";
     private static final String BYTES = "Accept: application/octet-stream";
@@ -40,7 +40,7 @@ class EntityTagsHttpTest {
         return send(port, "GET", path, accept).header("ETag").orElseThrow();
     }
 
-    /** A browser has one answer for an address, and asks with its tag when the next request accepts something else. */
+    /** A browser caches one response per URL and revalidates with its tag even if the Accept header differs. */
     @ParameterizedTest
     @ValueSource(strings = {"/kv/json", "/kv/bytes"})
     void theTagOfOneFormDoesNotValidateTheOther(String path) throws IOException {

@@ -33,7 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** A worker that keeps its keys in a map, answers at once, and can be told what to answer instead. */
+/** A worker backed by a map. It responds synchronously, and tests can override its outcomes. */
 final class FakeWorkerService implements WorkerService {
     static final UUID CLUSTER = UUID.fromString("00000000-0000-4000-8000-000000000001");
 
@@ -48,14 +48,13 @@ final class FakeWorkerService implements WorkerService {
     OptionalLong staleness = OptionalLong.empty();
     final List<ReadRequest> reads = new ArrayList<>();
     final List<ScanRequest> scans = new ArrayList<>();
-    /** Watches that wait for an answer, oldest first. */
+    /** Pending watch requests, oldest first. */
     final List<Watch> watches = new CopyOnWriteArrayList<>();
 
-    /** A watch whose answer is still awaited. */
     record Watch(WatchRequest request, Consumer<WatchOutcome> callback) {}
 
     Optional<RuntimeException> nextFailure = Optional.empty();
-    /** When set, gets the answers of writes instead of their clients. */
+    /** When set, receives the write callbacks, so that the test decides when they complete. */
     Optional<Consumer<Runnable>> held = Optional.empty();
 
     final List<Long> readTimeouts = new ArrayList<>();

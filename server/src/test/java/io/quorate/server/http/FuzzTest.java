@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests that were damaged at random: the same seed sends the same ones. */
+/** Randomly corrupted requests, reproducible from the seed. */
 class FuzzTest {
     private static final long SEED = 20_261_122;
     private static final int REQUESTS = 2_500;
@@ -166,7 +166,7 @@ class FuzzTest {
         return request.toString();
     }
 
-    /** Half of the requests stay as they are. */
+    /** Leaves half of the requests intact. */
     private static String damaged(String request, Random random) {
         StringBuilder damaged = new StringBuilder(request);
         for (int wounds = random.nextInt(2) * (1 + random.nextInt(6)); wounds > 0; wounds--) {

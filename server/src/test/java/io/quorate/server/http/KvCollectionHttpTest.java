@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The keys of the whole cluster over real connections. */
+/** Cluster-wide listing, counting and deletion over real connections. */
 class KvCollectionHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the server answers what is no well-formed request, or none that it takes. */
+/** Responses to malformed and unsupported requests. */
 class MalformedRequestsTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");

@@ -15,13 +15,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The documents at {@code /openapi.json} are whole, and name the paths that the front ends route. */
+/** The documents at {@code /openapi.json} are complete and list the paths that the servers route. */
 class OpenApiTest {
     private static final Path SOURCES = Path.of("src/main/java/io/quorate/server/http");
     private static final Path FILES_OF_THE_PAGE = Path.of("src/main/resources/ui/files.txt");
-    private static final Pattern CASE = Pattern.compile("case \"(/[^\"]*)\" ->");
+    private static final Pattern CASE =
+            Pattern.compile("(?:case \"(?=[^\"]*\" ->)|\\b(?:get|getWithoutHead|post|put|delete)\\(\\s*\")(/[^\"]*)\"");
     private static final Pattern PREFIX = Pattern.compile("path\\.startsWith\\((\\w+)\\.(\\w*PREFIX)\\)");
-    private static final Pattern LISTED = Pattern.compile("There are (.*?)(?:;|\\.$)");
+    private static final Pattern LISTED = Pattern.compile("Available paths: (.*?)(?:;|\\.$)");
 
     private final HttpFixture fixture = new HttpFixture();
     private final int worker = fixture.worker(new FakeWorkerService("w1"));
@@ -51,7 +52,7 @@ class OpenApiTest {
     @Test
     void everyPathOfAControllerIsDocumentedAndNoOther() throws IOException {
         Set<String> routed = routed("ControllerHttp.java");
-        // The page and its files are what is left when no other path fits.
+        // The page and its files are the fallback when no other path matches.
         routed.addAll(Set.of("/", "/ui/{file}"));
         assertThat(documented(controller)).isEqualTo(routed);
     }
@@ -85,7 +86,7 @@ class OpenApiTest {
                     .forEach(kind -> kind.getValue()
                             .propertyNames()
                             .forEach(name -> components.add("#/components/" + kind.getKey() + "/" + name)));
-            // What is answered to a path or a method that is not documented belongs to no operation.
+            // The responses for undocumented paths and methods belong to no operation.
             components.remove("#/components/responses/NoSuchPath");
             components.remove("#/components/responses/MethodNotAllowed");
             references.remove("#/components/responses/NoSuchPath");
@@ -110,7 +111,7 @@ class OpenApiTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The paths in a front end's source: its cases, and the prefixes that it looks for. */
+    /** Returns the paths in a server's source: its switch cases and the prefixes that it tests. */
     private static Set<String> routed(String file) throws IOException {
         String source = source(file);
         Set<String> paths =

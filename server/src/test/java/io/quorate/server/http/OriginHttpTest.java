@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That pages of other sites cannot use a browser against a server. */
+/** Protection against DNS rebinding and cross-site request forgery. */
 class OriginHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");

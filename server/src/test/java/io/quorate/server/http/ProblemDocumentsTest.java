@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The page of problems and the documents at {@code /openapi.json} have each problem, with its status, and no other. */
+/** The manual's error page and the OpenAPI documents list exactly the problems, each with its status. */
 class ProblemDocumentsTest {
     private static final Path PAGE = Path.of("../docs/problems.md");
     private static final Pattern HEADING = Pattern.compile("(?m)^### (.*)$");
@@ -62,7 +61,7 @@ class ProblemDocumentsTest {
                 properties.path("type").path("enum").forEach(type -> {
                     Problem problem = problem(type.asString(""));
                     answered.add(problem.type());
-                    // HTTP has a narrower status for headers that are too long.
+                    // HTTP has a more specific status for oversized headers.
                     int status = properties.path("status").path("const").asInt(0);
                     assertThat(status == 431 ? 400 : status).as(problem.type()).isEqualTo(problem.httpStatus());
                 });
@@ -77,8 +76,7 @@ class ProblemDocumentsTest {
     private static void isSound(JsonNode example) {
         Problem problem = problem(example.path("type").asString(""));
         assertThat(example.path("retryable").asBoolean()).as(problem.type()).isEqualTo(problem.retryable());
-        assertThat(example.path("title").asString("").toLowerCase(Locale.ROOT).replace(' ', '-'))
-                .isEqualTo(problem.type());
+        assertThat(example.path("title").asString("")).isEqualTo(Problems.title(problem));
     }
 
     private static Problem problem(String type) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A connection over which any bytes can be sent. */
+/** A connection that sends arbitrary bytes. */
 final class RawConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
 
@@ -41,7 +41,7 @@ final class RawConnection implements AutoCloseable {
         return this;
     }
 
-    /** The next answer; to a HEAD request it has no body. */
+    /** Reads the next response, which has no body for a HEAD request. */
     ReceivedResponse response(boolean head) throws IOException {
         return next(head).orElseThrow(() -> new IOException("the connection was closed instead of an answer"));
     }
@@ -50,7 +50,7 @@ final class RawConnection implements AutoCloseable {
         return response(false);
     }
 
-    /** The next answer, or empty when the connection is closed. */
+    /** Reads the next response; empty if the connection is closed. */
     Optional<ReceivedResponse> next(boolean head) throws IOException {
         String statusLine = line();
         if (statusLine.isEmpty()) {
@@ -79,7 +79,7 @@ final class RawConnection implements AutoCloseable {
         try {
             in.transferTo(all);
         } catch (java.net.SocketException reset) {
-            // What came before the reset is what there is.
+            // Return what arrived before the reset.
         }
         return all.toString(StandardCharsets.ISO_8859_1);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One HTTP answer as it came over the wire; header names in lower case. */
+/** An HTTP response as received, with header names in lower case. */
 @SuppressWarnings("ArrayRecordComponent")
 record ReceivedResponse(int status, Map<String, String> headers, byte[] body) {
     private static final JsonMapper MAPPER = new JsonMapper();

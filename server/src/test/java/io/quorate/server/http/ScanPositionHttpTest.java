@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a cursor of SCAN stands for, asked over a real connection. */
+/** Resolving SCAN cursors over a real connection. */
 class ScanPositionHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final int port = fixture.worker(new FakeWorkerService("w1"));

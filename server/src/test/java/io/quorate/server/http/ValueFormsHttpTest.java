@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The forms in which values come and go. */
+/** The JSON and raw representations of values. */
 class ValueFormsHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeWorkerService worker = new FakeWorkerService("w1");

@@ -3,7 +3,7 @@ package io.quorate.server.http;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for something to hold, with a bound. */
+/** Polls for a condition, with a timeout. */
 final class Waiting {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 

@@ -67,7 +67,7 @@ class WatchHttpTest {
         watch.callback().accept(new WatchOutcome.Changes(changes, new Revision(3, upTo), "w1"));
     }
 
-    /** Answers the watch that waits for the partition, on the event loop. */
+    /** Completes the partition's pending watch request on the event loop. */
     private void answer(int partition, List<KeyChange> changes, long upTo) {
         Waiting.until(() -> waits(partition).isPresent());
         FakeWorkerService.Watch watch = waits(partition).orElseThrow();
@@ -228,7 +228,7 @@ class WatchHttpTest {
         return answer.join();
     }
 
-    /** Whether the partition is asked for more within a while. */
+    /** Watches briefly for another poll of the partition. */
     private boolean held(int partition) {
         long end = System.nanoTime() + 1_000_000_000L;
         while (System.nanoTime() < end) {

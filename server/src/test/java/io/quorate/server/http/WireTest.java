@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How the server behaves towards clients that are fast, slow, greedy or gone. */
+/** Connection handling for clients that are fast, slow, demanding or disconnected. */
 class WireTest {
     private static final HttpSettings.Limit QUICK = new HttpSettings.Limit(10_000, 64L << 20, 300, 300, 300);
 

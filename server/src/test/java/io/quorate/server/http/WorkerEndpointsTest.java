@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a worker serves beside keys. */
+/** A worker's endpoints other than {@code /kv}. */
 class WorkerEndpointsTest {
     private static final String JSON = "Content-Type: application/json";
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Conditions, lifetimes, counters and idempotency keys over real connections. */
+/** Conditions, TTLs, counters and idempotency keys over real connections. */
 class WriteParametersHttpTest {
     private static final String JSON = "Content-Type: application/json";
     private static final String BODY = "{\"value\":\"v\"}";

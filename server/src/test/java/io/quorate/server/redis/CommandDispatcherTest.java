@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a client says about the connection, and in which order what it asks for is done and answered. */
+/** Connection commands, and the order of execution and replies. */
 class CommandDispatcherTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final FakeConnection connection = new FakeConnection(cluster);

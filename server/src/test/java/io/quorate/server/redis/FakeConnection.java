@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A connection without a socket: commands in, what is written to the client out. */
+/** A Redis connection without a socket, which captures the replies. */
 final class FakeConnection {
     static final RedisSettings SETTINGS = new RedisSettings(
             "127.0.0.1",
@@ -39,7 +39,7 @@ final class FakeConnection {
     final Deque<Runnable> timers = new ArrayDeque<>();
     final List<String> metered = new ArrayList<>();
     final List<RuntimeException> broken = new ArrayList<>();
-    /** Cursors that were asked for at other workers. */
+    /** Cursors that were fetched from other workers. */
     final List<String> fetchedCursors = new ArrayList<>();
 
     Optional<Bytes> positionElsewhere = Optional.empty();
@@ -69,13 +69,13 @@ final class FakeConnection {
                 access, client, pipeline, (family, outcome, _) -> metered.add(family + " " + outcome));
     }
 
-    /** Sends a command, its words with spaces between them, and answers what has been written since, in short. */
+    /** Sends a space-separated command and returns the {@link #replies}. */
     String call(String line) {
         send(line);
         return replies();
     }
 
-    /** Sends a command without looking at answers. */
+    /** Sends a command without reading replies. */
     void send(String line) {
         List<Bytes> words = InlineParser.split(Bytes.utf8(line)).orElseThrow();
         dispatcher.dispatch(words, words.stream().mapToInt(Bytes::length).sum());
@@ -84,14 +84,14 @@ final class FakeConnection {
         }
     }
 
-    /** What has been written since the last time: lines with a space between them. */
+    /** Returns the lines written since the last call, joined by spaces. */
     String replies() {
         String written = out.toString(StandardCharsets.UTF_8);
         out.clear();
         return String.join(" ", Stream.of(written.split("\r\n", -1)).toList()).strip();
     }
 
-    /** Lets what waits for a timer happen, until nothing waits. */
+    /** Fires timers until none is pending. */
     void runTimers() {
         while (!timers.isEmpty()) {
             timers.removeFirst().run();

@@ -40,18 +40,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** A cluster in a map that does what the leader would do, answers at once or when it is told to, and can be refused. */
+/** A cluster backed by a map that evaluates commands like a leader. Tests can delay or override its outcomes. */
 final class FakeKeyspace implements WorkerService {
     static final int PARTITIONS = 16;
 
     final TreeMap<Bytes, Record> records = new TreeMap<>();
     final List<WriteRequest> writes = new ArrayList<>();
     final List<ReadRequest> reads = new ArrayList<>();
-    /** Answers of the next writes, before any is done. */
+    /** Outcomes to return in place of executing the next writes. */
     final Deque<Outcome> nextWrites = new ArrayDeque<>();
-    /** Answers of the next scans, whatever there is. */
+    /** Outcomes to return in place of executing the next scans. */
     final Deque<ScanOutcome> nextScans = new ArrayDeque<>();
-    /** What happens after the next reads were answered, as if by another client. */
+    /** Steps that run after the next reads, to simulate a concurrent client. */
     final Deque<Runnable> afterReads = new ArrayDeque<>();
 
     Optional<ReadOutcome> nextRead = Optional.empty();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** FLUSHALL and FLUSHDB: nothing unless it is allowed, and then everything, or an error that says why not. */
+/** FLUSHALL and FLUSHDB. */
 class FlushCommandTest {
     private static final List<Integer> PARTITIONS =
             IntStream.range(0, FakeKeyspace.PARTITIONS).boxed().toList();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands over keys: one of them or many, in one partition or several, and when they expire. */
+/** Single-key, multi-key, expiry and scan commands. */
 class KeyCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final FakeConnection connection = new FakeConnection(cluster);

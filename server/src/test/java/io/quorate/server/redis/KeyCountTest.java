@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How often all keys are counted, and who waits for it. */
+/** Caching and rate limiting of the key count. */
 class KeyCountTest {
     private static final Optional<Count> ONE = Optional.of(new Count(1, 0));
     private static final Optional<Count> TWO = Optional.of(new Count(2, 0));

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the server tells about itself, its commands and its clients. */
+/** INFO, CONFIG, COMMAND and CLIENT. */
 class ServerCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();
@@ -26,7 +26,7 @@ class ServerCommandsTest {
         assertThat(connection.call("INFO nosuch")).isEqualTo("$0");
     }
 
-    /** These are what {@code redis-cli --stat} looks for. */
+    /** {@code redis-cli --stat} reads these fields. */
     @ParameterizedTest
     @ValueSource(
             strings = {

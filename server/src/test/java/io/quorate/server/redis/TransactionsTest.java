@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** MULTI, EXEC and WATCH: all or nothing, in one entry, and only if what was watched is as it was. */
+/** MULTI, EXEC and WATCH: atomic, in one log entry, and only if the watched keys are unchanged. */
 class TransactionsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final ClientRegistry registry = new ClientRegistry();
     private final FakeConnection connection = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
     private final FakeConnection other = new FakeConnection(cluster, FakeConnection.SETTINGS, registry);
 
-    /** What the commands are answered as one transaction. */
+    /** Runs the commands as one transaction and returns the reply. */
     private String together(String... commands) {
         connection.call("MULTI");
         Stream.of(commands).forEach(connection::call);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands over values: what they answer, and what they ask the leader for. */
+/** String and number commands: their replies and their requests to the leader. */
 class ValueCommandsTest {
     private final FakeKeyspace cluster = new FakeKeyspace();
     private final FakeConnection connection = new FakeConnection(cluster);

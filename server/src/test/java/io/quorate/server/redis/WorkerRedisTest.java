@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The front end on a real socket: pieces of commands, pipelines, limits, and how connections end. */
+/** The Redis server on a real socket: fragmented commands, pipelining, limits and disconnection. */
 class WorkerRedisTest {
     private static final int FRAME_BYTES = 64 << 10;
     private static final RedisLimits LIMITS =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.cluster.Software;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape shows. */
 class TelemetryTest {
 
     @Test

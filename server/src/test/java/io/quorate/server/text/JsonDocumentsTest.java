@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** What is kept of JSON, and which of it is none. */
 class JsonDocumentsTest {
 
     @ParameterizedTest

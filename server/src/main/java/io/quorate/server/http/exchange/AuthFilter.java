@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Finds out who sends a request, and lets it through if they may ask for its path. */
+/** Authenticates each request and checks the {@link Permission} that its path requires. */
 final class AuthFilter {
     private static final Set<String> READS = Set.of("GET", "HEAD");
 
@@ -29,10 +29,10 @@ final class AuthFilter {
     }
 
     /**
-     * Runs the next step at once or later, or refuses the request. Its body waits meanwhile.
+     * Runs {@code next}, possibly asynchronously, or rejects the request. The body is paused meanwhile.
      *
-     * <p>The cookie of a session that has ended is passed over. It may be that of another cluster on the same host, as
-     * browsers take no notice of ports.
+     * <p>An invalid session cookie is ignored. It may belong to another cluster on the same host, because cookies are
+     * not scoped by port.
      */
     void admit(Exchange exchange, HttpServerRequest request, ClientConnection connection, Runnable next) {
         Permission permission = permissions.apply(exchange);
@@ -67,7 +67,7 @@ final class AuthFilter {
         });
     }
 
-    /** Who sends it by a certificate: their own, or that of a controller which asks for them. */
+    /** Identifies the sender by certificate: either its own, or that of a controller forwarding on its behalf. */
     private Caller sender(Exchange exchange, ClientConnection connection) {
         String named = exchange.header(Sender.HEADER);
         if (named != null && certificates.isController(exchange.pipeline())) {
@@ -86,7 +86,7 @@ final class AuthFilter {
     private void admit(Exchange exchange, Permission permission, Caller caller, Runnable next) {
         require(exchange, permission, caller);
         if (permission == Permission.ADMIN && !READS.contains(exchange.method())) {
-            // The client decides when the body arrives, and may have lost the right by then.
+            // The client controls when the body arrives and may have lost the permission by then.
             exchange.onBody(() -> require(exchange, permission, caller));
             exchange.onResponse(
                     status -> access.audit("changed", caller, exchange.description(), Integer.toString(status)));
@@ -124,14 +124,14 @@ final class AuthFilter {
                     return new Credentials(pair.substring(0, colon), pair.substring(colon + 1));
                 }
             } catch (IllegalArgumentException malformed) {
-                // Answered below.
+                // Rejected below.
             }
         }
         throw ProblemException.badRequest(
-                "The header Authorization is Basic with name and password, or Bearer with a" + " token.");
+                "The Authorization header must be Basic with a user name and password, or Bearer with a" + " token.");
     }
 
-    /** The cookie holds a token, which the page has got when somebody signed in on it. */
+    /** The cookie contains the token that the web page received at sign-in. */
     private static Optional<Credentials> cookie(HttpServerRequest request) {
         String header = request.getHeader(HttpHeaders.COOKIE);
         return header == null

@@ -1,6 +1,6 @@
 package io.quorate.server.http.exchange;
 
-/** The bytes of bodies that are being received at once by one front end. */
+/** Limits the total size of the request bodies that one server is receiving. */
 final class BodyBudget {
     private final long maxBytes;
     private long bytes;
@@ -9,7 +9,7 @@ final class BodyBudget {
         this.maxBytes = maxBytes;
     }
 
-    /** Reserves so many bytes; false when that would be too many. */
+    /** Returns false if the reservation would exceed the limit. */
     boolean reserve(int more) {
         if (bytes + more > maxBytes) {
             return false;

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Receives one body, never more of it than a limit; what comes after a refusal is thrown away as it arrives. */
+/** Buffers one request body up to a size limit. After a rejection, the rest of the body is discarded as it arrives. */
 final class BodyReader {
     private final Exchange exchange;
     private final int limitBytes;
@@ -41,7 +41,8 @@ final class BodyReader {
             reject(tooLarge.get());
         } else if (!exchange.budget().reserve(chunk.length())) {
             reject(ProblemException.of(
-                    Problem.OVERLOADED, "Too many bodies are being received at once. Nothing was done: try again."));
+                    Problem.OVERLOADED,
+                    "Too many request bodies are in flight. The request was not applied; retry it."));
         } else {
             reservedBytes += chunk.length();
             received = received == null ? chunk : received.appendBuffer(chunk);

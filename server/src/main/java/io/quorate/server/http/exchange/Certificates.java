@@ -4,9 +4,9 @@ import io.netty.channel.ChannelPipeline;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Who is at the other end of a connection, by the certificate that was shown when it was opened. */
+/** Identifies the peer of a connection by its TLS client certificate. */
 public interface Certificates {
-    /** Where nobody shows any. */
+    /** For a node without TLS. */
     Certificates NONE = new Certificates() {
         @Override
         public Optional<String> userAt(ChannelPipeline pipeline) {
@@ -24,16 +24,16 @@ public interface Certificates {
         }
     };
 
-    /** The user, if it was one's. */
+    /** Returns the user, if the peer presented a user certificate. */
     Optional<String> userAt(ChannelPipeline pipeline);
 
     /** Whether the certificate is a controller's. Only controllers forward requests on behalf of users. */
     boolean isController(ChannelPipeline pipeline);
 
-    /** Whether it is a process of the cluster, or may say so without a certificate. */
+    /** Whether the peer is a node of the cluster, or nodes need no certificate. */
     boolean isNode(ChannelPipeline pipeline);
 
-    /** When this process's own certificate ends, if that is soon. */
+    /** Returns the expiry time of this node's own certificate, if it expires soon. */
     default Optional<Instant> imminentExpiry() {
         return Optional.empty();
     }

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open connection: the moment by which its client must have made progress, and how much it has not yet accepted of
- * what it was answered.
+ * The state of one client connection: its cached identity, the deadline for the client's next step (send a request,
+ * send a body, or read a response), and the unsent response bytes that trigger backpressure.
  */
 final class ClientConnection {
-    /** When more bytes than this wait for the client to accept them, its further requests wait. */
+    /** Above this many unsent bytes, the client's further requests are paused. */
     private static final long CONGESTED_BYTES = 256 << 10;
 
     private static final int ESTIMATED_HEADER_BYTES = 512;
@@ -33,8 +33,8 @@ final class ClientConnection {
     private long unsentBytes;
 
     /**
-     * @param abort closes the connection without waiting for what is on its way
-     * @param source the address of the client
+     * @param abort closes the connection without flushing
+     * @param source the client's address
      */
     ClientConnection(Runnable abort, HttpSettings.Limit limits, String source) {
         this.abort = abort;
@@ -44,12 +44,11 @@ final class ClientConnection {
         awaitRequest();
     }
 
-    /** Who its client is without credentials. */
     Caller anonymous() {
         return anonymous;
     }
 
-    /** Who its client is by the certificate that was shown when it was opened. */
+    /** Returns the caller identified by the connection's client certificate. */
     Caller certified(Supplier<Optional<Caller>> user) {
         if (certified == null) {
             certified = user.get().orElse(anonymous);
@@ -57,7 +56,7 @@ final class ClientConnection {
         return certified;
     }
 
-    /** Whose credentials these are, if they were right before on this connection. */
+    /** Returns the caller if these credentials were already verified on this connection. */
     Optional<Caller> cachedCaller(Credentials credentials) {
         return cachedCredentials.filter(credentials::constantTimeEquals).map(_ -> caller);
     }
@@ -67,20 +66,19 @@ final class ClientConnection {
         caller = authenticated;
     }
 
-    /** From now on the client is to send the rest of a body. */
     void awaitBody() {
         startDeadline(limits.bodyMillis());
     }
 
-    /** From now on it is the server's turn, which bounds itself. */
+    /** Suspends the deadline while the server works; the request timeout applies instead. */
     void awaitServer() {
         phase++;
         hasDeadline = false;
     }
 
     /**
-     * From now on the client is to accept an answer, and then to send a request. What is written while it has yet to accept
-     * something gives it no more time: only what it accepts does.
+     * Waits for the client to read a response, and then for its next request. Only the client's progress extends the
+     * write deadline; further writes do not.
      */
     void awaitDrain(Future<Void> written, int bodyBytes) {
         if (written.isComplete()) {
@@ -106,17 +104,17 @@ final class ClientConnection {
         });
     }
 
-    /** Whether the client is so far behind in accepting answers that it is not to be given more. */
     boolean isCongested() {
         return unsentBytes > CONGESTED_BYTES;
     }
 
-    /** Runs the step when the client has accepted more. The server hands out one request at a time, so one waits. */
+    /**
+     * Runs the step once the congestion clears. The server delivers one request at a time, so at most one step waits.
+     */
     void onDrain(Runnable step) {
         waiting.add(step);
     }
 
-    /** Cuts the connection if its client was too slow. */
     void abortIfTimedOut(long nowNanos) {
         if (hasDeadline && nowNanos - deadlineNanos > 0) {
             abort.run();

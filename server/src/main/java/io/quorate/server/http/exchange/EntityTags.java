@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the header ETag says, and what If-Match and If-None-Match do. */
+/** ETag, If-Match and If-None-Match. */
 public final class EntityTags {
     private static final String ANY = "*";
     private static final String WEAK = "W/";
@@ -17,26 +17,25 @@ public final class EntityTags {
     private EntityTags() {}
 
     /**
-     * The tag of a version of a key in one of its forms: the revision for the stored form, and for the other one the
-     * revision with a zero before it. So a cache never takes one for the other, and both are read as the same revision.
+     * Returns the ETag of a record: the revision for the stored form, and the revision with a leading zero for the
+     * other form. Caches thus keep the two representations apart, while both tags parse to the same revision.
      */
     public static String of(Record record, ValueForm form) {
         return (form == record.value().form() ? "\"" : "\"0") + record.revision() + '"';
     }
 
-    /** Whether a header names the tag or is a star; weak tags match, too. */
+    /** Whether the header contains the tag or {@code *}, using weak comparison. */
     public static boolean match(Optional<String> header, String etag) {
         return header.filter(list -> tags(list).stream()
                         .anyMatch(tag -> tag.equals(ANY) || tag.equals(etag) || tag.equals(WEAK + etag)))
                 .isPresent();
     }
 
-    /** The condition of If-Match, if there is one. */
     public static Condition required(Optional<String> header) {
         return header.map(EntityTags::required).orElse(Condition.ALWAYS);
     }
 
-    /** The condition of If-Match. A weak tag never matches, nor does one that this server did not make. */
+    /** Returns the condition for If-Match. Weak tags and foreign tags never match. */
     public static Condition required(String header) {
         List<String> tags = tags(header);
         return tags.contains(ANY)
@@ -44,7 +43,7 @@ public final class EntityTags {
                 : new Condition.AnyOf(revisions(validated(tags, "If-Match").stream()));
     }
 
-    /** The condition of If-None-Match on a write. */
+    /** Returns the condition for If-None-Match on a write. */
     public static Condition excluded(String header) {
         List<String> tags = tags(header);
         return tags.contains(ANY)
@@ -55,10 +54,10 @@ public final class EntityTags {
 
     private static List<String> validated(List<String> tags, String header) {
         if (tags.isEmpty() || !tags.stream().allMatch(tag -> tag.matches("(W/)?\"[^\"]*\""))) {
-            throw ProblemException.badRequest(header + " is * or a list of tags in double quotes, as ETag gave them.");
+            throw ProblemException.badRequest(header + " must be * or a list of double-quoted ETag values.");
         }
         if (tags.size() > Condition.MAX_REVISIONS) {
-            throw ProblemException.badRequest(header + " names more than " + Condition.MAX_REVISIONS + " tags.");
+            throw ProblemException.badRequest(header + " lists more than " + Condition.MAX_REVISIONS + " tags.");
         }
         return tags;
     }

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
 
-/** One request and its answer; used on the event loop alone. */
+/** One HTTP request and its response. Confined to the event loop. */
 public final class Exchange {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
-    /** The cookie with which the page shows who uses it. */
+    /** The session cookie of the web page. */
     public static final String SESSION_COOKIE = "quorate-session";
 
     private static final String CHALLENGE = "Basic realm=\"quorate\", charset=\"UTF-8\"";
@@ -74,7 +74,7 @@ public final class Exchange {
         this.budget = budget;
         this.meter = meter;
         if (method().equals("GET") || method().equals("HEAD")) {
-            // Some caches keep what says nothing of them for minutes, and another cluster may have the same revisions.
+            // Some caches store responses without Cache-Control for minutes, and revisions repeat across clusters.
             response.putHeader(HttpHeaders.CACHE_CONTROL, NO_STORE);
         }
     }
@@ -88,34 +88,31 @@ public final class Exchange {
         access = service;
     }
 
-    /** Another process passes the request on. */
     void forwardedFor(Sender sender) {
         forwardedFor = Optional.of(sender);
     }
 
-    /** The headers by which another process finds out for whom this one asks. */
+    /** Returns the headers that identify the caller when this request is forwarded to another node. */
     public Map<String, String> forwardingHeaders() {
         Map<String, String> forwarded = headers(CREDENTIALS);
         forwarded.put(Sender.HEADER, new Sender(caller, isEncrypted()).text());
         return forwarded;
     }
 
-    /** Who sent the request. */
     public Caller caller() {
         return caller;
     }
 
-    /** What the sender may do at this moment. */
+    /** Returns the caller's current permissions. */
     public Permissions rights() {
         return access == null ? Permissions.NONE : access.of(caller);
     }
 
-    /** Notes in the audit log that the endpoint refuses the request for lack of a right. */
     public void auditForbidden() {
         Objects.requireNonNull(access).audit("refused", caller, description(), Problem.FORBIDDEN.type());
     }
 
-    /** Whether it came from the client by TLS. */
+    /** Whether the original client connected over TLS. */
     public boolean isEncrypted() {
         return forwardedFor.map(Sender::encrypted).orElseGet(() -> pipeline().get(SslHandler.class) != null);
     }
@@ -125,7 +122,7 @@ public final class Exchange {
         return target.path();
     }
 
-    /** Another path with the query as it was sent. */
+    /** Returns another path with this request's query string. */
     public String withQuery(String otherPath) {
         return target.query().isEmpty() ? otherPath : otherPath + "?" + target.query();
     }
@@ -139,7 +136,7 @@ public final class Exchange {
         return request.getHeader(name);
     }
 
-    /** Those of the named headers that the request has, to be sent on. */
+    /** Returns those of the named headers that are present, for forwarding. */
     public Map<String, String> headers(List<String> names) {
         Map<String, String> present = new TreeMap<>();
         for (String name : names) {
@@ -151,13 +148,12 @@ public final class Exchange {
         return present;
     }
 
-    /** A header that is a list, all its lines as one; empty when there is none. */
+    /** Returns all lines of a list-valued header, joined by commas. */
     public Optional<String> list(CharSequence name) {
         List<String> lines = request.headers().getAll(name);
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join(",", lines));
     }
 
-    /** The connection, which may show who is at its other end. */
     public ChannelPipeline pipeline() {
         return ((HttpServerConnection) request.connection())
                 .channelHandlerContext()
@@ -168,19 +164,19 @@ public final class Exchange {
         return budget;
     }
 
-    /** Names the endpoint for the metrics. */
+    /** Sets the route label for metrics. */
     public Exchange route(String endpoint) {
         route = endpoint;
         return this;
     }
 
-    /** The length that the request announces for its body; 0 when it announces none. */
+    /** Returns the Content-Length, or 0 if there is none. */
     long declaredBodyBytes() {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         return length != null && length.matches("\\d{1,18}") ? Long.parseLong(length) : 0;
     }
 
-    /** Reads the whole body and hands it on, or refuses the request when the body is longer than the limit. */
+    /** Buffers the whole body and passes it to the callback, or rejects the request if the body exceeds the limit. */
     public void readBody(int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> callback) {
         new BodyReader(this, limitBytes, tooLarge, body -> {
                     bodyArrived.run();
@@ -189,12 +185,11 @@ public final class Exchange {
                 .start();
     }
 
-    /** Reads the whole body in the same way; the refusal names the limit. */
     public void readBody(int limitBytes, Consumer<Bytes> callback) {
         readBody(
                 limitBytes,
                 () -> ProblemException.of(
-                        Problem.VALUE_TOO_LARGE, "The longest body here has " + limitBytes + " bytes."),
+                        Problem.VALUE_TOO_LARGE, "The request body exceeds the limit of " + limitBytes + " bytes."),
                 callback);
     }
 
@@ -212,7 +207,7 @@ public final class Exchange {
         }
     }
 
-    /** Wraps a consumer so that the client gets an answer when it throws: its problem, or that this server failed. */
+    /** Wraps a callback so that an exception becomes an error response. */
     public <T> Consumer<T> guarded(Consumer<T> consumer) {
         return value -> runGuarded(() -> consumer.accept(value));
     }
@@ -227,7 +222,7 @@ public final class Exchange {
         }
     }
 
-    /** Answers that something in this server failed; if the answer has begun, ends the connection. */
+    /** Responds with an internal error, or closes the connection if the response has already started. */
     public void failed(RuntimeException failure) {
         LOG.error("{} {} failed", method(), route, failure);
         if (response.headWritten()) {
@@ -235,8 +230,7 @@ public final class Exchange {
             return;
         }
         reject(
-                ProblemException.of(
-                        Problem.INTERNAL, "Something that should not happen did; the log of this process has more."),
+                ProblemException.of(Problem.INTERNAL, "An internal error occurred. See this node's log for details."),
                 Problems.UNKNOWN,
                 json -> {});
     }
@@ -246,7 +240,6 @@ public final class Exchange {
         return this;
     }
 
-    /** Answers with an object that has the members which are written to the generator. */
     public void json(int status, Consumer<JsonGenerator> members) {
         json(status, ResponseJson.object(members));
     }
@@ -259,7 +252,7 @@ public final class Exchange {
         end(status, contentType, Bytes.utf8(body));
     }
 
-    /** Answers without a body. */
+    /** Responds without a body. */
     public void empty(int status) {
         if (reportStatus(status)) {
             response.setStatusCode(status);
@@ -279,7 +272,7 @@ public final class Exchange {
             response.putHeader(RETRY_AFTER, ONE_SECOND);
         }
         if (refusal.status() == Problem.UNAUTHENTICATED.httpStatus()) {
-            // A browser that is offered Basic asks by itself, in front of the page.
+            // A Basic challenge would make the browser show its own login dialog over the web page.
             response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? WEB_PAGE_CHALLENGE : CHALLENGE);
         }
         end(refusal.status(), Problems.MEDIA_TYPE, Problems.body(refusal, outcome, more));
@@ -300,7 +293,7 @@ public final class Exchange {
         }
     }
 
-    /** Begins an answer that goes on. Its head is sent with the first bytes, and nginx is told not to buffer them. */
+    /** Starts a streaming response, which nginx is told not to buffer. The headers are sent with the first chunk. */
     public ResponseStream stream(String contentType) {
         response.setStatusCode(HttpResponseStatus.OK.code())
                 .setChunked(true)
@@ -311,17 +304,17 @@ public final class Exchange {
         return new ResponseStream(request, connection);
     }
 
-    /** Whether the client still waits for an answer. */
+    /** Whether the client is still waiting for a response. */
     public boolean isOpen() {
         return !response.ended() && !response.closed();
     }
 
-    /** Tells the audit log what is changed, without secrets. */
+    /** Describes the requested change for the audit log. The description must not contain secrets. */
     public void auditDetail(Object change) {
         auditDetail = " " + change;
     }
 
-    /** The request in words, for the audit log. */
+    /** Describes the request for the audit log. */
     String description() {
         return method() + " " + path() + auditDetail;
     }
@@ -331,12 +324,12 @@ public final class Exchange {
         bodyArrived = check;
     }
 
-    /** Reports the status of the answer once, even if the client has disconnected. */
+    /** Reports the response status once, even if the client has disconnected. */
     void onResponse(IntConsumer listener) {
         statusListener = listener;
     }
 
-    /** Reports the status to the listener, and returns whether the answer can still be sent. */
+    /** Reports the status to the listener, and returns whether the response can still be sent. */
     private boolean reportStatus(int status) {
         statusListener.accept(status);
         statusListener = _ -> {};

@@ -25,7 +25,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP server on one event loop: connections, their bounds, and what is refused before any endpoint sees it. */
+/**
+ * An HTTP server on one event loop, used by both workers and controllers.
+ *
+ * <p>A {@link ClientConnection} enforces timeouts and backpressure for each connection. Each request becomes an {@link
+ * Exchange}, passes the {@link OriginRules} and the {@link AuthFilter}, and is then routed.
+ */
 public final class HttpListener {
     private static final long TIMEOUT_CHECK_MILLIS = 2_000;
     private static final int ACCEPT_BACKLOG = 1_024;
@@ -43,7 +48,7 @@ public final class HttpListener {
     private @Nullable HttpServer server;
     private long timeoutTimer = -1;
 
-    /** @param permissions what somebody has to be allowed for a request */
+    /** @param permissions returns the permission that a request requires */
     public HttpListener(
             Vertx vertx,
             Context context,
@@ -61,7 +66,7 @@ public final class HttpListener {
         this.budget = new BodyBudget(settings.limits().maxBufferedBytes());
     }
 
-    /** Begins to listen. Gives the port, or fails with a message for the person who started the process. */
+    /** Starts listening. Completes with the port, or fails with a message for the operator. */
     public Future<Integer> start() {
         Promise<Integer> bound = Promise.promise();
         context.runOnContext(nothing -> {
@@ -82,7 +87,7 @@ public final class HttpListener {
         return bound.future();
     }
 
-    /** Takes no further requests, waits for those under way as long as the grace lasts, and closes. */
+    /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
         Promise<Void> closed = Promise.promise();
         context.runOnContext(nothing -> {
@@ -102,15 +107,15 @@ public final class HttpListener {
                 .setMaxHeaderSize(HttpSettings.Limit.MAX_HEADER_BYTES);
     }
 
-    /** Each transport throws its own exception when a port is taken; only the words of the system are the same. */
+    /** Each transport throws a different exception for a port in use; only the system's error text is common. */
     private String cannotListen(Throwable cause) {
         String where = settings.host() + ":" + settings.port();
         if (String.valueOf(cause.getMessage()).contains("in use")) {
-            return "Cannot listen on " + where + ": the port is taken. Stop the process that has it, or choose another"
-                    + " port.";
+            return "Cannot listen on " + where
+                    + ": the port is already in use. Stop the process that uses it, or choose another port.";
         }
         return "Cannot listen on " + where + " (" + cause.getMessage()
-                + "): choose a host and a port of this machine that this process may use.";
+                + "). Choose a local address and a port that this process is allowed to bind.";
     }
 
     private void connected(HttpConnection connection) {
@@ -132,7 +137,7 @@ public final class HttpListener {
         }
     }
 
-    /** Closes a connection at once; an orderly close would wait for a client that does not read. */
+    /** Closes immediately; a graceful close would wait for a client that does not read. */
     private static void abort(HttpConnection connection) {
         if (connection instanceof HttpServerConnection netty) {
             var _ = netty.channelHandlerContext().close();
@@ -183,13 +188,13 @@ public final class HttpListener {
         DecoderResult result = request.decoderResult();
         ProblemException refusal = switch (result.cause()) {
             case TooLongHttpLineException tooLong ->
-                ProblemException.of(Problem.KEY_TOO_LARGE, "The request line is longer than any key can make it.");
+                ProblemException.of(Problem.KEY_TOO_LARGE, "The request line is too long for any valid key.");
             case TooLongHttpHeaderException tooLong ->
                 new ProblemException(
                         Problem.BAD_REQUEST,
                         431,
-                        "The headers are longer than " + HttpSettings.Limit.MAX_HEADER_BYTES + " bytes.");
-            case null, default -> ProblemException.badRequest("This is not a well-formed HTTP/1.1 request.");
+                        "The request headers exceed the limit of " + HttpSettings.Limit.MAX_HEADER_BYTES + " bytes.");
+            case null, default -> ProblemException.badRequest("Malformed HTTP/1.1 request.");
         };
         byte[] body = Problems.body(refusal, Problems.NOT_APPLIED, json -> {}).toArray();
         HttpServerResponse response = request.response()

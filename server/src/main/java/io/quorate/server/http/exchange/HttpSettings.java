@@ -9,18 +9,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The settings of an HTTP front end.
+ * The settings of an HTTP server.
  *
- * @param host the address that it binds to, for example {@code 127.0.0.1}
- * @param port the port that it binds to; 0 takes a free one
- * @param allowedHosts the names, without port, under which clients may address it beside loopback names and IP
- *     addresses
- * @param requestTimeoutMillis how long a read or a write may take
- * @param maxValueBytes the longest value that is accepted
- * @param limits the bounds on what clients can hold
- * @param opened told of each new connection, before anything is read from it
- * @param access who may do what
- * @param certificates who is at the other end of a connection
+ * @param host the bind address, for example {@code 127.0.0.1}
+ * @param port 0 picks a free port
+ * @param allowedHosts the host names, without port, that are accepted in addition to loopback names and IP addresses
+ * @param requestTimeoutMillis the timeout of a read or write
+ * @param opened called for each new connection before anything is read from it
  */
 public record HttpSettings(
         String host,
@@ -32,7 +27,6 @@ public record HttpSettings(
         Consumer<ChannelPipeline> opened,
         AccessService access,
         Certificates certificates) {
-    /** How long a read or a write may take unless the settings say otherwise. */
     public static final long DEFAULT_REQUEST_TIMEOUT_MILLIS = 2_000;
 
     public HttpSettings {
@@ -41,7 +35,7 @@ public record HttpSettings(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The default settings, for an address. */
+    /** Returns the default settings for an address. */
     public static HttpSettings of(String host, int port) {
         return new HttpSettings(
                 host,
@@ -84,7 +78,7 @@ public record HttpSettings(
                 host, port, allowedHosts, requestTimeoutMillis, maxValueBytes, other, opened, access, certificates);
     }
 
-    /** Bounds the bytes of all bodies that are being received; the bound is raised so that the longest body fits. */
+    /** Sets the limit on buffered request bodies, raised if necessary to fit the largest valid body. */
     public HttpSettings withMaxBufferedBytes(long bytes) {
         Limit other = new Limit(
                 limits.maxConnections(),
@@ -95,29 +89,27 @@ public record HttpSettings(
         return withLimits(other);
     }
 
-    /** The longest JSON body that can hold the longest value: each of its bytes may be written as an escape. */
+    /** Returns the size of the largest valid JSON body: a maximum-size value with every byte escaped. */
     public int maxJsonBodyBytes() {
         return (int)
                 Math.min(Integer.MAX_VALUE, (long) maxValueBytes * Limit.JSON_ESCAPE_BYTES + Limit.JSON_FRAME_BYTES);
     }
 
     /**
-     * What all clients together, and each of them, can hold.
+     * Resource limits for clients.
      *
-     * @param maxConnections open at once; further ones are closed at once
-     * @param maxBufferedBytes of bodies that are being received at once; further ones are answered with 503
-     * @param idleMillis how long a connection may be without a request, one that has not arrived whole included
-     * @param bodyMillis how long a body may take to arrive
-     * @param writeMillis how long a client may take to accept an answer
+     * @param maxConnections further connections are closed immediately
+     * @param maxBufferedBytes the total size of bodies being received; further requests get 503
+     * @param idleMillis the timeout for receiving the headers of the next request
+     * @param bodyMillis the timeout for receiving a body
+     * @param writeMillis the timeout for the client to read a response
      */
     public record Limit(int maxConnections, long maxBufferedBytes, long idleMillis, long bodyMillis, long writeMillis) {
-        /** The limits unless the settings say otherwise. */
         public static final Limit DEFAULT = new Limit(10_000, 64L << 20, 75_000, 30_000, 60_000);
 
-        /** The longest request line: a key of the greatest length, percent-encoded, and parameters. */
+        /** Fits a percent-encoded key of the maximum size, plus parameters. */
         static final int MAX_REQUEST_LINE_BYTES = 3 * Limits.MAX_KEY_BYTES + 8_192;
 
-        /** The most bytes of all headers of a request. */
         static final int MAX_HEADER_BYTES = 16_384;
 
         private static final int JSON_ESCAPE_BYTES = 6;

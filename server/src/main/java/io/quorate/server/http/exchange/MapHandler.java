@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code GET /map}: which workers lead and keep a key, or the whole map. */
+/** {@code GET /map}: the leader and replicas of a key, or the whole partition map. */
 public final class MapHandler {
     private static final List<String> PARAMETERS = List.of("key");
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -62,7 +62,8 @@ public final class MapHandler {
     private PartitionRoute route(ClusterMap map, Bytes key) {
         if (map.partitions() == 0) {
             throw ProblemException.of(
-                    Problem.NOT_READY, "The cluster has no partitions yet: they are made when its workers register.");
+                    Problem.NOT_READY,
+                    "The cluster has no partitions yet. They are created when its workers register.");
         }
         int partition = partitioning(map.partitions()).of(key);
         return map.route(partition)

@@ -3,7 +3,7 @@ package io.quorate.server.http.exchange;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the headers Content-Type and Accept say. */
+/** Parses the Content-Type and Accept headers. */
 public final class MediaTypes {
     public static final String JSON = "application/json";
     public static final String OCTET_STREAM = "application/octet-stream";
@@ -11,13 +11,13 @@ public final class MediaTypes {
 
     private MediaTypes() {}
 
-    /** Whether the type is JSON, whatever its parameters. */
+    /** Whether the type is JSON, ignoring its parameters. */
     public static boolean isJson(@Nullable String contentType) {
         return contentType != null
                 && (contentType.equals(JSON) || essence(contentType).equals(JSON));
     }
 
-    /** Whether a type names an encoding of text other than UTF-8. */
+    /** Whether the type specifies a charset that is incompatible with UTF-8. */
     public static boolean hasUnsupportedCharset(String contentType) {
         String lower = contentType.toLowerCase(Locale.ROOT).replace("\"", "").replace(" ", "");
         int at = lower.indexOf(";charset=");
@@ -27,7 +27,7 @@ public final class MediaTypes {
                 && !lower.startsWith(";charset=us-ascii", at);
     }
 
-    /** The type to store with bytes: the one given, unless it is the one that curl sends by itself. */
+    /** Returns the type to store with a raw value. The form type that curl sends by default counts as unspecified. */
     public static String stored(@Nullable String contentType) {
         return contentType == null
                         || contentType.isBlank()
@@ -36,17 +36,17 @@ public final class MediaTypes {
                 : contentType.strip();
     }
 
-    /** Which form of a value a client wants. */
+    /** The representation of a value that a client prefers. */
     public enum Preference {
         /** The form in which the value was stored. */
         STORED,
         /** A JSON object with the value as a member. */
         JSON,
-        /** The bytes of the value. */
+        /** The raw bytes. */
         BYTES
     }
 
-    /** What an Accept header asks for: of JSON and bytes the one that it names with the greater weight. */
+    /** Returns JSON or raw bytes, whichever has the higher quality value in the Accept header. */
     public static Preference preference(@Nullable String accept) {
         if (accept == null || accept.equals("*/*")) {
             return Preference.STORED;

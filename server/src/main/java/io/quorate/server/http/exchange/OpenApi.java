@@ -9,11 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * {@code GET /openapi.json}: the description of one role's HTTP interface.
- *
- * <p>It is the file of the role in the build, together with the components that all roles have.
- */
+/** {@code GET /openapi.json}: the role's OpenAPI document, merged with the components in {@code shared.json}. */
 public final class OpenApi {
     private static final String DIRECTORY = "/openapi/";
     private static final String COMPONENTS = "components";
@@ -21,7 +17,7 @@ public final class OpenApi {
 
     private final Bytes document;
 
-    /** @param role the name of the role's file */
+    /** @param role the base name of the resource */
     public OpenApi(String role) {
         ObjectNode whole = read(role);
         ObjectNode components = (ObjectNode) whole.path(COMPONENTS);
@@ -40,7 +36,7 @@ public final class OpenApi {
         String file = DIRECTORY + name + ".json";
         try (@Nullable InputStream stream = OpenApi.class.getResourceAsStream(file)) {
             if (stream == null) {
-                throw new IllegalStateException("the build has no file " + file);
+                throw new IllegalStateException("missing resource " + file);
             }
             return (ObjectNode) MAPPER.readTree(stream);
         } catch (IOException broken) {

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps web pages of other sites from using a browser against this server: a request must address it by a name that is
- * its own, and a change that a browser sends must come from its own pages.
+ * Protects against DNS rebinding and cross-site request forgery: the Host header must name this server, and a browser
+ * may send changes only from this server's own pages.
  *
- * <p>An IP address is always its own: only a name can be pointed at this server by somebody else.
+ * <p>IP addresses are always accepted, because only a host name can be rebound to this server.
  */
 final class OriginRules {
     private static final Pattern AUTHORITY =
@@ -22,7 +22,7 @@ final class OriginRules {
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final int MAX_KNOWN_HOSTS = 64;
 
-    /** The header in which a browser says whose page sends a request, even if a proxy replaced Host; no page can set it. */
+    /** Set by browsers, never by scripts; it identifies same-origin requests even if a proxy has rewritten Host. */
     private static final String SITE = "Sec-Fetch-Site";
 
     private final Set<String> allowedNames;
@@ -32,7 +32,6 @@ final class OriginRules {
         this.allowedNames = allowedNames;
     }
 
-    /** Refuses a request that another site's page may have sent. */
     void check(HttpServerRequest request, RequestTarget target) {
         String host = request.getHeader(HttpHeaders.HOST);
         if (host == null ? request.version() != HttpVersion.HTTP_1_0 : !isOwn(host)) {
@@ -61,9 +60,8 @@ final class OriginRules {
         String origin = origins.getFirst().toLowerCase(Locale.ROOT);
         String own = host == null ? "" : host.toLowerCase(Locale.ROOT);
         if (origins.size() > 1 || !(origin.equals("http://" + own) || origin.equals("https://" + own))) {
-            throw ProblemException.badRequest(
-                    "The request comes from a page of another site ('" + ProblemException.abbreviate(origin)
-                            + "'), which may not change anything here. Nothing was done.");
+            throw ProblemException.badRequest("Cross-origin request from '" + ProblemException.abbreviate(origin)
+                    + "' rejected. Nothing was changed.");
         }
     }
 
@@ -96,8 +94,8 @@ final class OriginRules {
         return ProblemException.badRequest(
                 host == null
                         ? "The request has no Host header."
-                        : "The host '" + ProblemException.abbreviate(host)
-                                + "' is not a name of this server. Use its address or"
-                                + " localhost, or add the name to its allowed hosts.");
+                        : "Host '" + ProblemException.abbreviate(host)
+                                + "' is not an allowed host. Use the server's IP address or localhost, or add the"
+                                + " name to ALLOWED_HOSTS.");
     }
 }

@@ -2,15 +2,14 @@ package io.quorate.server.http.exchange;
 
 import io.quorate.core.access.Permissions;
 
-/** What somebody has to be allowed so that a path answers them. */
+/** The permission that a path requires. */
 public enum Permission {
-    /** The path is for everybody. */
     NONE,
-    /** The path looks by itself at the keys that are asked for. */
+    /** Any authenticated user; the handler authorizes the individual keys. */
     AUTHENTICATED,
     MONITOR,
     ADMIN,
-    /** The path is for other processes of the cluster. */
+    /** Only other nodes of the cluster. */
     NODE;
 
     boolean isGrantedBy(Permissions rights) {

@@ -18,9 +18,9 @@ public final class Probes {
     private final Supplier<String> scrape;
 
     /**
-     * @param checks by name whether each holds; ready when all do
-     * @param certificates tell of one that ends, which does not make the process unready
-     * @param scrape the metrics in the text format of Prometheus
+     * @param checks the result of each readiness check, by name
+     * @param certificates reports an expiring certificate, which does not affect readiness
+     * @param scrape returns the metrics in the Prometheus text format
      */
     public Probes(Supplier<SequencedMap<String, Boolean>> checks, Certificates certificates, Supplier<String> scrape) {
         this.checks = checks;
@@ -28,7 +28,6 @@ public final class Probes {
         this.scrape = scrape;
     }
 
-    /** A process that answers is alive. */
     public void live(Exchange exchange) {
         exchange.json(200, json -> json.writeStringProperty("status", "live"));
     }
@@ -37,7 +36,7 @@ public final class Probes {
         ready(exchange, checks.get());
     }
 
-    /** Answers 200 if all of these checks hold, and otherwise 503 with the names of those that do not. */
+    /** Responds with 200 if all checks pass, and otherwise with 503 and the names of the failed checks. */
     public void ready(Exchange exchange, SequencedMap<String, Boolean> results) {
         boolean verbose = exchange.query(PARAMETERS).flag("verbose");
         String failed = results.entrySet().stream()

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** The bodies of errors: RFC 9457 with the outcome, so that a client knows what became of its request. */
+/** Error bodies: RFC 9457 problem details, extended with the request's outcome. */
 public final class Problems {
     public static final String MEDIA_TYPE = "application/problem+json";
     public static final String TYPE_PREFIX = "urn:quorate:problem:";
@@ -14,15 +14,13 @@ public final class Problems {
     /** Nothing was changed. */
     public static final String NOT_APPLIED = "not_applied";
 
-    /** It may or may not have been applied. */
+    /** The request may or may not have been applied. */
     public static final String UNKNOWN = "unknown";
 
-    /** It was written. */
     public static final String APPLIED = "applied";
 
     private Problems() {}
 
-    /** The body of an answer that is a problem. */
     static Bytes body(ProblemException refusal, String outcome, Consumer<JsonGenerator> more) {
         return ResponseJson.object(json -> {
             write(json, refusal, outcome);
@@ -30,7 +28,10 @@ public final class Problems {
         });
     }
 
-    /** A whole answer in HTTP/1.1, after which the connection ends, for who is refused before a request is read. */
+    /**
+     * Returns a complete HTTP/1.1 response that closes the connection, for rejecting a client before any request is
+     * read.
+     */
     public static Bytes rawResponse(ProblemException refusal) {
         Bytes body = body(refusal, NOT_APPLIED, json -> {});
         return Bytes.utf8("HTTP/1.1 " + refusal.status() + " " + title(refusal.problem()) + "\r\nDate: "
@@ -39,7 +40,7 @@ public final class Problems {
                 + body.asUtf8().orElseThrow());
     }
 
-    /** Writes the members that every problem has. */
+    /** Writes the members common to all problems. */
     public static void write(JsonGenerator json, ProblemException refusal, String outcome) {
         Problem problem = refusal.problem();
         json.writeStringProperty("type", TYPE_PREFIX + problem.type());
@@ -50,8 +51,20 @@ public final class Problems {
         json.writeBooleanProperty("retryable", problem.retryable());
     }
 
-    private static String title(Problem problem) {
-        String words = problem.name().replace('_', ' ');
-        return words.charAt(0) + words.substring(1).toLowerCase(Locale.ROOT);
+    /** Returns the human-readable summary of a problem. Programs match on the type instead. */
+    public static String title(Problem problem) {
+        return switch (problem) {
+            case DEADLINE -> "Deadline exceeded";
+            case INTERNAL -> "Internal error";
+            case MISDIRECTED -> "Misdirected request";
+            case POSITION_GONE -> "Position no longer available";
+            case SESSION_ENDED -> "Session expired";
+            case IDEMPOTENCY_REUSED -> "Idempotency key reused";
+            case IDEMPOTENCY_FULL -> "Idempotency table full";
+            default -> {
+                String words = problem.name().replace('_', ' ');
+                yield words.charAt(0) + words.substring(1).toLowerCase(Locale.ROOT);
+            }
+        };
     }
 }

@@ -9,8 +9,8 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 
 /**
- * Marks a request of an unknown protocol version as malformed, so that it is answered like other malformed ones; the
- * server would answer 501 without a body.
+ * Marks requests with an unknown protocol version as malformed, so that they get a problem response instead of Vert.x's
+ * 501 without a body.
  */
 @ChannelHandler.Sharable
 final class ProtocolVersionGuard extends ChannelInboundHandlerAdapter {
@@ -22,7 +22,7 @@ final class ProtocolVersionGuard extends ChannelInboundHandlerAdapter {
         pipeline.addAfter("httpDecoder", "protocolVersionGuard", INSTANCE);
     }
 
-    /** The server knows these two by identity, so that an equal version of another spelling is unknown to it. */
+    /** Vert.x compares versions by identity, so it would not recognize an equal version with a different spelling. */
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void channelRead(ChannelHandlerContext context, Object message) {
@@ -33,7 +33,7 @@ final class ProtocolVersionGuard extends ChannelInboundHandlerAdapter {
                 request.setDecoderResult(DecoderResult.failure(
                         new IllegalArgumentException("protocol version " + request.protocolVersion())));
             }
-            // The answer takes the request's version, and is to be one that is known.
+            // The response inherits the request's version, which must be a supported one.
             request.setProtocolVersion(HttpVersion.HTTP_1_1);
         }
         context.fireChannelRead(message);

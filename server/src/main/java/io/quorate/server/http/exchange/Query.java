@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The parameters of a request, each known to its endpoint and given at most once. */
+/** The query parameters of a request. Unknown and duplicate parameters are rejected. */
 public final class Query {
     private static final Query EMPTY = new Query(Map.of());
 
@@ -18,10 +18,8 @@ public final class Query {
     }
 
     /**
-     * Reads a query.
-     *
-     * @param raw as sent, without the question mark
-     * @param known the parameters of the endpoint
+     * @param raw the encoded query string, without the question mark
+     * @param known the parameters that the endpoint supports
      */
     static Query parse(String raw, List<String> known) {
         if (raw.isEmpty()) {
@@ -36,16 +34,15 @@ public final class Query {
             Optional<Bytes> name = UriCoding.decode(equals < 0 ? part : part.substring(0, equals), true);
             Optional<Bytes> value = UriCoding.decode(equals < 0 ? "" : part.substring(equals + 1), true);
             if (name.isEmpty() || value.isEmpty()) {
-                throw ProblemException.badRequest(
-                        "The query has a percent sign that is not followed by two hexadecimal digits, or a"
-                                + " character that has to be percent-encoded.");
+                throw ProblemException.badRequest("Malformed percent-encoding in the query: '%' must be followed by two"
+                        + " hexadecimal digits, and special characters must be encoded.");
             }
             String text = text(name.get());
             if (!known.contains(text)) {
                 throw ProblemException.badRequest(unknown(text, known));
             }
             if (parameters.put(text, value.get()) != null) {
-                throw ProblemException.badRequest("The parameter " + text + " is given twice.");
+                throw ProblemException.badRequest("Parameter " + text + " is specified more than once.");
             }
         }
         return new Query(parameters);
@@ -54,31 +51,29 @@ public final class Query {
     private static String unknown(String name, List<String> known) {
         String shown = ProblemException.abbreviate(name);
         return known.isEmpty()
-                ? "There is no parameter '" + shown + "' here: this path takes none."
-                : "There is no parameter '" + shown + "' here in this version: known are " + String.join(", ", known)
-                        + ".";
+                ? "Unknown parameter '" + shown + "'. This path takes no parameters."
+                : "Unknown parameter '" + shown + "'. Supported parameters: " + String.join(", ", known) + ".";
     }
 
-    /** The parameter's bytes, if it is given. */
     public Optional<Bytes> bytes(String name) {
         return Optional.ofNullable(parameters.get(name));
     }
 
-    /** The parameter as text; bytes that are not UTF-8 are shown as replacement characters. */
+    /** Returns the parameter as text, with replacement characters for invalid UTF-8. */
     public Optional<String> text(String name) {
         return bytes(name).map(Query::text);
     }
 
-    /** A switch: absent is false, {@code ?name} and {@code ?name=true} are true. */
+    /** Returns a boolean parameter: false if absent, true for {@code ?name} and {@code ?name=true}. */
     public boolean flag(String name) {
         return switch (text(name).orElse("false")) {
             case "", "true" -> true;
             case "false" -> false;
-            default -> throw ProblemException.badRequest("The parameter " + name + " is true or false.");
+            default -> throw ProblemException.badRequest("Parameter " + name + " must be true or false.");
         };
     }
 
-    /** The parameter as a whole number in a range; {@code otherwise} when it is not given. */
+    /** Returns an integer parameter in the given inclusive range, or the default if it is absent. */
     public int number(String name, int min, int max, int defaultValue) {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
@@ -90,7 +85,7 @@ public final class Query {
                 return value;
             }
         }
-        throw ProblemException.badRequest("The parameter " + name + " is a whole number from " + min + " to " + max
+        throw ProblemException.badRequest("Parameter " + name + " must be an integer from " + min + " to " + max
                 + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
     }
 

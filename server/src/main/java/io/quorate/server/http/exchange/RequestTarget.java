@@ -3,14 +3,14 @@ package io.quorate.server.http.exchange;
 import java.util.Locale;
 
 /**
- * A request target taken apart, still encoded.
+ * The components of a request target, still percent-encoded.
  *
- * @param path from its first slash on
- * @param query after the first question mark; empty when there is none
- * @param authority of a target in absolute form; empty otherwise
+ * @param path includes the leading slash
+ * @param query follows the first question mark; may be empty
+ * @param authority empty unless the target is in absolute form
  */
 record RequestTarget(String path, String query, String authority) {
-    /** Takes a target apart. One that is neither a path nor an HTTP address has an empty path. */
+    /** Parses a target. The path is empty if the target is neither a path nor an HTTP URL. */
     static RequestTarget of(String raw) {
         if (raw.startsWith("/")) {
             return split(raw, "");

@@ -10,14 +10,14 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.ByteArrayBuilder;
 
-/** Writes the JSON of answers. */
+/** Writes JSON response bodies. */
 public final class ResponseJson {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final int INITIAL_BYTES = 256;
 
     private ResponseJson() {}
 
-    /** One object with the members that are written to the generator. */
+    /** Returns an object with the members that the consumer writes. */
     public static Bytes object(Consumer<JsonGenerator> members) {
         try (ByteArrayBuilder target = new ByteArrayBuilder(INITIAL_BYTES);
                 JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), target)) {
@@ -29,7 +29,7 @@ public final class ResponseJson {
         }
     }
 
-    /** Writes bytes as a text, or in Base64 as {@code <name>Base64} when they are not UTF-8. */
+    /** Writes bytes as a string, or in Base64 as {@code <name>Base64} if they are not UTF-8. */
     public static void bytes(JsonGenerator json, String name, Bytes bytes) {
         Optional<String> text = bytes.asUtf8();
         if (text.isPresent()) {
@@ -39,7 +39,7 @@ public final class ResponseJson {
         }
     }
 
-    /** Writes a value as a text, or null when there is none. */
+    /** Writes the value as a string, or null if it is absent. */
     public static void orNull(JsonGenerator json, String name, Optional<?> value) {
         if (value.isPresent()) {
             json.writeStringProperty(name, value.get().toString());
@@ -48,21 +48,18 @@ public final class ResponseJson {
         }
     }
 
-    /** Writes which release a process runs. */
     public static void software(JsonGenerator json, Software software) {
         json.writeStringProperty("version", software.version());
         json.writeNumberProperty("level", software.level());
         json.writeBooleanProperty("certified", software.certified());
     }
 
-    /** Writes an array of texts. */
     public static void strings(JsonGenerator json, String name, Iterable<String> values) {
         json.writeArrayPropertyStart(name);
         values.forEach(json::writeString);
         json.writeEndArray();
     }
 
-    /** Writes an array of objects. */
     public static <T> void objects(JsonGenerator json, String name, Iterable<T> values, Consumer<T> members) {
         json.writeArrayPropertyStart(name);
         for (T value : values) {

@@ -8,9 +8,8 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.internal.buffer.BufferInternal;
 
-/** An answer that goes on for as long as its client listens; used on the event loop alone. */
+/** A streaming response with backpressure. Confined to the event loop. */
 public final class ResponseStream {
-    /** When more bytes than this wait for the client to accept them, no more are to be written. */
     static final int MAX_UNSENT_BYTES = 256 << 10;
 
     private final HttpServerRequest request;
@@ -19,14 +18,13 @@ public final class ResponseStream {
     private Runnable onDrain = () -> {};
     private long unsentBytes;
 
-    /** @param request whose answer's head is written with the first bytes */
     ResponseStream(HttpServerRequest request, ClientConnection connection) {
         this.request = request;
         this.response = request.response();
         this.connection = connection;
     }
 
-    /** Sends further bytes. A client that does not accept them in time is cut off. */
+    /** Sends a chunk. A client that does not read it within the write timeout is disconnected. */
     public void write(Bytes bytes) {
         if (!isOpen()) {
             return;
@@ -47,17 +45,16 @@ public final class ResponseStream {
         }
     }
 
-    /** Whether the client is behind, so that nothing is to be written until {@link #onDrain}. */
+    /** Whether the writer must pause until {@link #onDrain} fires. */
     public boolean isFull() {
         return unsentBytes > MAX_UNSENT_BYTES;
     }
 
-    /** Runs the step whenever the client, who was behind, has accepted enough. */
+    /** Runs the step whenever the stream stops being full. */
     public void onDrain(Runnable step) {
         onDrain = step;
     }
 
-    /** Runs the step when the client is gone. */
     public void onClose(Runnable step) {
         response.closeHandler(_ -> step.run());
         response.exceptionHandler(_ -> step.run());
@@ -67,14 +64,14 @@ public final class ResponseStream {
         return !response.ended() && !response.closed();
     }
 
-    /** Ends the connection in the middle of the answer, so that the client sees that something is missing. */
+    /** Closes the connection mid-response, so that the client can detect the truncation. */
     public void abort() {
         if (isOpen()) {
             request.connection().close();
         }
     }
 
-    /** Ends the answer; a client of HTTP/1.0 sees the end only in that of the connection. */
+    /** Ends the response. HTTP/1.0 has no chunking, so there the connection is closed as well. */
     public void end() {
         if (!isOpen()) {
             return;

@@ -4,11 +4,11 @@ import io.quorate.api.Problem;
 import io.vertx.core.http.HttpHeaders;
 import java.util.function.Consumer;
 
-/** The checks of methods and paths that all endpoints share. */
+/** Method and path checks shared by all endpoints. */
 public final class Routes {
     private Routes() {}
 
-    /** Lets GET and HEAD through to the endpoint. */
+    /** Allows only GET and HEAD. */
     public static void get(Exchange exchange, Consumer<Exchange> endpoint) {
         exchange.route(exchange.path());
         switch (exchange.method()) {
@@ -17,7 +17,7 @@ public final class Routes {
         }
     }
 
-    /** Lets POST through to the endpoint. */
+    /** Allows only POST. */
     public static void post(Exchange exchange, String route, Consumer<Exchange> endpoint) {
         exchange.route(route);
         if (exchange.method().equals("POST")) {
@@ -31,21 +31,20 @@ public final class Routes {
         exchange.with(HttpHeaders.ALLOW, allowed);
         exchange.reject(ProblemException.of(
                 Problem.METHOD_NOT_ALLOWED,
-                "The method " + ProblemException.abbreviate(exchange.method()) + " does not fit this path: it takes "
-                        + allowed + "."));
+                "Method " + ProblemException.abbreviate(exchange.method())
+                        + " is not allowed for this path. Allowed methods: " + allowed + "."));
     }
 
     public static void notFound(Exchange exchange, String paths) {
         exchange.reject(ProblemException.of(
                 Problem.NO_SUCH_PATH,
-                "There is no path '" + ProblemException.abbreviate(exchange.path()) + "' here. There are " + paths
+                "Unknown path '" + ProblemException.abbreviate(exchange.path()) + "'. Available paths: " + paths
                         + "."));
     }
 
-    /** Refuses a request that does not say that its body is JSON. */
     public static void jsonOnly(Exchange exchange) {
         if (!MediaTypes.isJson(exchange.header(HttpHeaders.CONTENT_TYPE))) {
-            throw ProblemException.badRequest("This needs the header Content-Type: application/json.");
+            throw ProblemException.badRequest("This request requires the header Content-Type: application/json.");
         }
     }
 }

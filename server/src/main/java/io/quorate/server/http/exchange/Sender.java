@@ -4,17 +4,16 @@ import io.quorate.core.access.Caller;
 import java.util.Optional;
 
 /**
- * Who sent a request that a controller forwards to another node, as a header says it.
+ * The original sender of a request that a controller forwards. The header value is {@code tls|plain ADDRESS [USER]}.
  *
- * @param caller a user only if a certificate showed who it is; other credentials are passed on and looked at again
- * @param encrypted whether it came by TLS
+ * @param caller has a user only if a certificate identified it; other credentials are forwarded and verified again
+ * @param encrypted whether the client connected over TLS
  */
 record Sender(Caller caller, boolean encrypted) {
     static final String HEADER = "Quorate-Sender";
     private static final String TLS = "tls";
     private static final int PARTS = 3;
 
-    /** The header's value. */
     String text() {
         String user = caller.credentialHash().isEmpty() ? caller.user() : "";
         return (encrypted ? TLS : "plain") + ' ' + caller.source() + ' ' + user;

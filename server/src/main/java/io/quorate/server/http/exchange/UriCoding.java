@@ -14,10 +14,10 @@ public final class UriCoding {
     private UriCoding() {}
 
     /**
-     * Decodes once. Characters from 0x80 to 0xFF are the bytes that a client sent without encoding them.
+     * Decodes once. Characters from 0x80 to 0xFF represent bytes that the client sent unencoded.
      *
-     * @param plusIsSpace whether a plus is a space, as in queries
-     * @return empty when a percent sign is not followed by two hexadecimal digits, or a character cannot be in a target
+     * @param plusIsSpace whether to decode a plus sign as a space, as in queries
+     * @return empty if an escape is malformed or a character is not allowed in a request target
      */
     static Optional<Bytes> decode(String raw, boolean plusIsSpace) {
         byte[] decoded = new byte[raw.length()];

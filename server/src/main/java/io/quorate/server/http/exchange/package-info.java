@@ -1,12 +1,9 @@
 /**
- * How a request comes in and its answer goes out, at workers and controllers alike.
+ * The HTTP server infrastructure shared by workers and controllers.
  *
- * <p>{@code HttpListener} accepts connections and makes an {@code Exchange} of each request. An endpoint reads it with
- * {@code Exchange.query}, {@code Exchange.header} and {@code Exchange.readBody}, and answers with
- * {@code Exchange.json} or {@code Exchange.refuse}. Endpoints that every process has are here, too: the map, the
- * probes, and the description of the interface.
- *
- * <p>Uses no other room of {@code http}.
+ * <p>{@code HttpListener} accepts connections and creates an {@code Exchange} for each request. A handler reads it with
+ * {@code query}, {@code header} and {@code readBody}, and responds with {@code json} or {@code reject}. The package
+ * also has the endpoints common to all nodes: the partition map, the probes and the OpenAPI document.
  */
 @NullMarked
 package io.quorate.server.http.exchange;

@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** {@code POST /batch}: several writes and reads in one request, each for itself, or all of them or none. */
+/** {@code POST /batch}: several reads and writes in one request, executed independently or atomically. */
 public final class BatchHandler {
     private static final Set<String> MEMBERS = Set.of("atomic", "items");
     private static final String USAGE =
-            "The body is {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}, with"
-                    + " \"atomic\":true if all are to be done or none.";
+            "The body must be {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}; add"
+                    + " \"atomic\":true for an all-or-nothing batch.";
 
     private final WorkerService service;
     private final HttpSettings settings;
@@ -39,7 +39,8 @@ public final class BatchHandler {
         Routes.jsonOnly(exchange);
         WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
         if (!parameters.condition().equals(Condition.ALWAYS)) {
-            throw ProblemException.badRequest("Conditions of a batch stand in its items: ifMatch, ifNoneMatch.");
+            throw ProblemException.badRequest(
+                    "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
         }
         exchange.readBody(settings.maxJsonBodyBytes(), () -> ValueForms.tooLarge(settings.maxValueBytes()), body -> {
             JsonNode document = document(body);
@@ -76,7 +77,7 @@ public final class BatchHandler {
     private List<BatchOperation> items(JsonNode array) {
         if (array.isEmpty() || array.size() > WriteRequest.MAX_COMMANDS) {
             throw ProblemException.badRequest(
-                    "A batch has 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
+                    "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
         }
         List<BatchOperation> items = new ArrayList<>();
         for (JsonNode item : array) {
@@ -112,16 +113,17 @@ public final class BatchHandler {
 
     private static void validateIndependent(List<BatchOperation> items, Idempotency idempotency) {
         if (idempotency instanceof Idempotency.Sequenced) {
-            throw ProblemException.badRequest("A Quorate-Session names one write: make the batch atomic, or send its"
-                    + " items one by one, each with a number of its own. Nothing was written.");
+            throw ProblemException.badRequest(
+                    "Quorate-Session identifies a single write. Make the batch atomic, or send each item"
+                            + " separately with its own sequence number. Nothing was written.");
         }
         if (idempotency instanceof Idempotency.Keyed(String text) && text.length() > IdempotencyKey.MAX_CHARS - 4) {
-            throw ProblemException.badRequest("The Idempotency-Key of a batch has at most "
-                    + (IdempotencyKey.MAX_CHARS - 4) + " characters, as the number of each item is added to it.");
+            throw ProblemException.badRequest("The Idempotency-Key of a batch is limited to "
+                    + (IdempotencyKey.MAX_CHARS - 4) + " characters, because each item's index is appended to it.");
         }
         if (items.stream().anyMatch(BatchHandler::isConditionalGet)) {
-            throw ProblemException.badRequest("A get has a condition only in a batch that is atomic, where nothing is"
-                    + " done if it does not hold. Nothing was written.");
+            throw ProblemException.badRequest(
+                    "A get can have a condition only in an atomic batch. Nothing was written.");
         }
     }
 
@@ -165,9 +167,9 @@ public final class BatchHandler {
         Partitioning partitioning = new Partitioning(partitions);
         int first = partitioning.of(commands.getFirst().key());
         if (commands.stream().anyMatch(each -> partitioning.of(each.key()) != first)) {
-            throw ProblemException.badRequest("The keys of a batch that is atomic belong to one partition: write the"
-                    + " same tag in braces into each, for example {user:7}/name and {user:7}/mail. Nothing was"
-                    + " written.");
+            throw ProblemException.badRequest(
+                    "The keys of an atomic batch must belong to one partition. Give them the same hash tag, as"
+                            + " in {user:7}/name and {user:7}/mail. Nothing was written.");
         }
     }
 }

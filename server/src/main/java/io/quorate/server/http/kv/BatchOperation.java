@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** One item of a batch: something to write or a key to read. */
+/** One item of a batch: a write or a read. */
 sealed interface BatchOperation {
-    /** The members that each operation takes, beside those that all of them take. */
+    /** The members that each operation accepts in addition to {@link #ALWAYS}. */
     Map<String, Set<String>> MEMBERS = Map.of(
             "put", Set.of("value", "valueBase64", "contentType", "ttl", "expiresMillis", "ifMatch", "ifNoneMatch"),
             "get", Set.of("ifMatch", "ifNoneMatch"),
@@ -26,7 +26,6 @@ sealed interface BatchOperation {
 
     Bytes key();
 
-    /** A command that changes a key. */
     record Write(Command command) implements BatchOperation {
         @Override
         public Bytes key() {
@@ -37,16 +36,15 @@ sealed interface BatchOperation {
     /**
      * A linearizable read.
      *
-     * @param condition under which all of a batch that is atomic is done; of another batch none
+     * @param condition a precondition for the whole batch; allowed only if the batch is atomic
      */
     record Get(Bytes key, Condition condition) implements BatchOperation {}
 
-    /** Reads an item off its JSON. */
     static BatchOperation of(JsonNode object, int maxValueBytes) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {
-            throw ProblemException.badRequest("op is one of put, get, delete, add, expire.");
+            throw ProblemException.badRequest("op must be one of put, get, delete, add, expire.");
         }
         Bytes key = key(object, op, members);
         Condition condition = condition(object);
@@ -57,7 +55,7 @@ sealed interface BatchOperation {
             case "expire" ->
                 new Write(new Command.Retime(
                         key,
-                        lifetime(object).orElseThrow(() -> ProblemException.badRequest("expire needs a ttl.")),
+                        lifetime(object).orElseThrow(() -> ProblemException.badRequest("expire requires a ttl.")),
                         condition));
             default -> {
                 Lifetime lifetime = lifetime(object).orElse(Lifetime.FOREVER);
@@ -67,12 +65,12 @@ sealed interface BatchOperation {
         };
     }
 
-    /** The key of an object that has no other members than its operation takes. */
+    /** Returns the item's key, after rejecting members that its operation does not accept. */
     private static Bytes key(JsonNode object, String op, Set<String> members) {
         for (String name : object.propertyNames()) {
             if (!members.contains(name) && !ALWAYS.contains(name)) {
                 throw ProblemException.badRequest(
-                        "There is no member '" + ProblemException.abbreviate(name) + "' in " + op + ".");
+                        "Unknown member '" + ProblemException.abbreviate(name) + "' in " + op + ".");
             }
         }
         return ValueMembers.key(object);
@@ -85,12 +83,11 @@ sealed interface BatchOperation {
             return Condition.ALWAYS;
         }
         if (!match.isMissingNode() && !noneMatch.isMissingNode()) {
-            throw ProblemException.badRequest(
-                    "ifMatch and ifNoneMatch contradict or repeat each other: send one of them.");
+            throw ProblemException.badRequest("ifMatch and ifNoneMatch are mutually exclusive.");
         }
         JsonNode given = match.isMissingNode() ? noneMatch : match;
         if (!given.isString()) {
-            throw ProblemException.badRequest("ifMatch and ifNoneMatch are a revision, or *.");
+            throw ProblemException.badRequest("ifMatch and ifNoneMatch must be a revision or *.");
         }
         String tag = given.stringValue();
         String header = tag.equals("*") || tag.startsWith("\"") ? tag : '"' + tag + '"';
@@ -104,7 +101,7 @@ sealed interface BatchOperation {
             long millis = until.isIntegralNumber() && until.canConvertToLong() ? until.longValue() : -1;
             if (millis < 0 || millis == Long.MAX_VALUE || !ttl.isMissingNode()) {
                 throw ProblemException.badRequest(
-                        "expiresMillis is a whole number of milliseconds since 1970, in place of ttl.");
+                        "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
             }
             return Optional.of(new Lifetime.Until(millis));
         }
@@ -116,7 +113,7 @@ sealed interface BatchOperation {
     private static long amount(JsonNode object) {
         JsonNode amount = object.path("add");
         if (!amount.isIntegralNumber() || !amount.canConvertToLong()) {
-            throw ProblemException.badRequest("add is a whole number of 64 bits.");
+            throw ProblemException.badRequest("add must be a 64-bit integer.");
         }
         return amount.longValue();
     }

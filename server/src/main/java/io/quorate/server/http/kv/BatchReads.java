@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The reads of a batch that is not atomic: a few at a time, so that no more values arrive than an answer may have, and all
- * of them within the time that one would have.
+ * Executes the reads of a non-atomic batch under one shared deadline. Concurrency is limited so that the values in
+ * flight cannot exceed the response size limit.
  */
 final class BatchReads {
     private static final int MAX_IN_FLIGHT = 4;
 
     private static final ReadOutcome TIMED_OUT =
-            new ReadOutcome.NotServed(Problem.DEADLINE, "the reads before it in the batch took all the time");
+            new ReadOutcome.NotServed(Problem.DEADLINE, "earlier reads in the batch used up the request timeout");
 
     private final WorkerService service;
     private final Exchange exchange;
@@ -50,7 +50,7 @@ final class BatchReads {
         }
     }
 
-    /** Begins the next read, unless the client is gone. */
+    /** Starts the next read, unless the client has disconnected. */
     private void next() {
         while (!remaining.isEmpty() && exchange.isOpen()) {
             int item = remaining.removeFirst();

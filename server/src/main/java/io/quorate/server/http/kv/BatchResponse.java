@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** Gathers what became of the items of a batch and answers when all are known. */
+/** Collects the results of a batch's items and responds once all have completed. */
 final class BatchResponse {
-    /** The most bytes of values that a batch reads, as its answer is made as a whole. */
+    /** Limits the total size of the values read, because the response is built in memory. */
     private static final int MAX_VALUE_BYTES = 4 << 20;
 
     private final Exchange exchange;
@@ -45,7 +45,8 @@ final class BatchResponse {
                 item,
                 switch (outcome) {
                     case ReadOutcome.Found(Record record, ReadOutcome.Served _) -> found(key, record);
-                    case ReadOutcome.Missing _ -> problem(key, Problem.KEY_NOT_FOUND, "There is no key " + key + ".");
+                    case ReadOutcome.Missing _ ->
+                        problem(key, Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
                     case ReadOutcome.NotServed(Problem problem, String detail) -> problem(key, problem, detail);
                 });
     }
@@ -56,8 +57,8 @@ final class BatchResponse {
             return problem(
                     key,
                     Problem.VALUE_TOO_LARGE,
-                    "The values that a batch reads have together at most " + MAX_VALUE_BYTES
-                            + " bytes: read this key by itself.");
+                    "The values read by this batch exceed the limit of " + MAX_VALUE_BYTES
+                            + " bytes. Read this key separately.");
         }
         valueBytes += length;
         return json -> {
@@ -107,11 +108,11 @@ final class BatchResponse {
 
     private static Consumer<JsonGenerator> conditionFailed(Command command, Outcome.ConditionFailed failed) {
         if (command instanceof Command.Retime && WriteResponses.isMiss(command, failed)) {
-            return problem(command.key(), Problem.KEY_NOT_FOUND, "There is no key " + command.key() + ".");
+            return problem(command.key(), Problem.KEY_NOT_FOUND, "Key '" + command.key() + "' does not exist.");
         }
         return problem(
                 command.key(),
-                ProblemException.of(Problem.CONDITION_FAILED, "The condition did not hold; nothing was written."),
+                ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written."),
                 Problems.NOT_APPLIED,
                 json -> current(json, failed.current()));
     }
@@ -143,7 +144,6 @@ final class BatchResponse {
         }
     }
 
-    /** Answers an atomic batch. */
     static void respondAtomic(Exchange exchange, WriteRequest request, Outcome outcome) {
         List<Command> commands = request.commands();
         if (!(outcome instanceof Outcome.Applied applied)) {
@@ -162,7 +162,7 @@ final class BatchResponse {
         });
     }
 
-    /** Writes what the commands of an atomic batch came to. */
+    /** Writes the per-command results of an atomic batch. */
     static void items(JsonGenerator json, WriteRequest request, Outcome.Applied applied) {
         List<ItemResult> results = ItemResultsV1.of(request, applied);
         json.writeArrayPropertyStart("items");

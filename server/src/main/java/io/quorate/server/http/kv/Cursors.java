@@ -8,14 +8,14 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The cursors with which clients ask for the next page of a list, in Base64 that fits into a URL. */
+/** Pagination cursors, in URL-safe Base64. */
 final class Cursors {
     private static final byte VERSION = 1;
     private static final int MAX_BYTES = 1 + Limits.MAX_KEY_BYTES + 1;
 
     private Cursors() {}
 
-    /** The cursor of a list of all keys: a version, and the least key that the next page may have. */
+    /** Encodes a {@code /kv} cursor: a version byte, then the inclusive lower bound of the next page. */
     static String ofNext(Bytes next) {
         byte[] cursor = new byte[1 + next.length()];
         cursor[0] = VERSION;
@@ -23,19 +23,19 @@ final class Cursors {
         return text(Bytes.wrap(cursor));
     }
 
-    /** The least key that this page may have; empty for the first page. */
+    /** Returns the inclusive lower bound of the requested page; empty for the first page. */
     static Bytes next(Query query) {
         return read(query, cursor -> !cursor.isEmpty() && cursor.at(0) == VERSION && cursor.length() <= MAX_BYTES)
                 .map(cursor -> cursor.slice(1, cursor.length()))
                 .orElse(Bytes.EMPTY);
     }
 
-    /** The cursor of a list of a worker's keys: the last key of the page. */
+    /** Encodes a {@code /keys} cursor: the last key of the page. */
     static String ofLast(Bytes last) {
         return text(last);
     }
 
-    /** The last key of the page before; empty for the first page. */
+    /** Returns the last key of the previous page; empty for the first page. */
     static Optional<Bytes> last(Query query) {
         return read(query, cursor -> cursor.length() <= Limits.MAX_KEY_BYTES);
     }
@@ -53,8 +53,8 @@ final class Cursors {
                 return cursor;
             }
         } catch (IllegalArgumentException malformed) {
-            // Answered below.
+            // Rejected below.
         }
-        throw ProblemException.badRequest("The cursor is not one that was answered here: begin without one.");
+        throw ProblemException.badRequest("Invalid cursor. Restart the listing without a cursor.");
     }
 }

@@ -7,13 +7,13 @@ import io.quorate.server.http.exchange.ResponseJson;
 import java.util.OptionalLong;
 import tools.jackson.core.JsonGenerator;
 
-/** How a write went, as JSON. Times are in microseconds after the worker that took the write received it. */
+/** Writes the timing trace of a write as JSON. Times are in microseconds since the gateway received the write. */
 final class ExplanationJson {
     static final String MEMBER = "explanation";
 
     private ExplanationJson() {}
 
-    /** Writes the explanation, if the client asked for one. */
+    /** Writes the trace, if the client requested one. */
     static void write(JsonGenerator json, Outcome.Applied applied) {
         applied.explanation().ifPresent(explanation -> write(json, explanation));
     }
@@ -45,7 +45,6 @@ final class ExplanationJson {
         time(json, "committedWithoutItMicros", explanation.committedWithout(replica.worker()));
     }
 
-    /** Writes a time, or null when it is not known or would never have come. */
     private static void time(JsonGenerator json, String name, OptionalLong micros) {
         if (micros.isPresent()) {
             json.writeNumberProperty(name, micros.getAsLong());

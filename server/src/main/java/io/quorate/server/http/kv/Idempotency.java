@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a request names its write, so that sending it again does not write again. */
+/** How a request identifies its write so that retries are deduplicated. */
 sealed interface Idempotency {
     Idempotency NONE = new None();
 
-    /** The write has no name, so it is not to be sent again. */
+    /** The write is not idempotent. */
     record None() implements Idempotency {
         @Override
         public Optional<WriteName> of(List<Command> commands) {
@@ -25,7 +25,7 @@ sealed interface Idempotency {
         }
     }
 
-    /** The header {@code Idempotency-Key} names the write. */
+    /** The {@code Idempotency-Key} header. */
     record Keyed(String text) implements Idempotency {
         @Override
         public Optional<WriteName> of(List<Command> commands) {
@@ -33,7 +33,7 @@ sealed interface Idempotency {
         }
     }
 
-    /** The header {@code Quorate-Session} names the write by its number in a session. */
+    /** The {@code Quorate-Session} header. */
     record Sequenced(Session session, long sequence, long lowest) implements Idempotency {
         @Override
         public Optional<WriteName> of(List<Command> commands) {
@@ -41,21 +41,17 @@ sealed interface Idempotency {
         }
     }
 
-    /** The name of the write of these commands. */
     Optional<WriteName> of(List<Command> commands);
 
-    /** Reads the name off the headers. */
     static Idempotency of(Exchange exchange) {
         String key = exchange.header(KvHeaders.IDEMPOTENCY_KEY);
         Optional<String> session = exchange.list(KvHeaders.SESSION);
         if (key != null && session.isPresent()) {
-            throw ProblemException.badRequest(
-                    "The write is named twice: by Idempotency-Key and by Quorate-Session. Send one of them.");
+            throw ProblemException.badRequest("Idempotency-Key and Quorate-Session are mutually exclusive.");
         }
         return session.map(Parser::numbered).orElseGet(() -> key == null ? NONE : Parser.keyed(key));
     }
 
-    /** Reads the two headers. */
     final class Parser {
         private static final Pattern SESSION =
                 Pattern.compile("([\\d-]{1,64}) *; *sequence=(\\d{1,18}) *; *lowest=(\\d{1,18})");
@@ -67,8 +63,8 @@ sealed interface Idempotency {
                     && text.length() <= IdempotencyKey.MAX_CHARS
                     && text.chars().allMatch(character -> character >= ' ' && character <= '~');
             if (!fits) {
-                throw ProblemException.badRequest("An Idempotency-Key has 1 to " + IdempotencyKey.MAX_CHARS
-                        + " characters of printable ASCII, for example a UUID.");
+                throw ProblemException.badRequest("Idempotency-Key must be 1 to " + IdempotencyKey.MAX_CHARS
+                        + " printable ASCII characters, for example a UUID.");
             }
             return new Keyed(text);
         }
@@ -78,15 +74,15 @@ sealed interface Idempotency {
             Optional<Session> session = parts.matches() ? Session.parse(parts.group(1)) : Optional.empty();
             if (session.isEmpty()) {
                 throw ProblemException.badRequest(
-                        "A Quorate-Session is the session that POST /sessions has answered, with a number for"
-                                + " the write and the lowest number that is not answered: 5-3-118; sequence=7; lowest=5.");
+                        "Quorate-Session must contain a session from POST /sessions, the write's"
+                                + " sequence number and the lowest outstanding sequence number, as in: 5-3-118;"
+                                + " sequence=7; lowest=5.");
             }
             long sequence = Long.parseLong(parts.group(2));
             long lowest = Long.parseLong(parts.group(3));
             if (!SessionSequence.isValid(sequence, lowest)) {
-                throw ProblemException.badRequest(
-                        "The numbers of a session begin with 1, lowest is not above sequence, and sequence is at"
-                                + " most " + (SessionSequence.MAX_OPEN - 1) + " above lowest.");
+                throw ProblemException.badRequest("Sequence numbers start at 1, and sequence must be 0 to "
+                        + (SessionSequence.MAX_OPEN - 1) + " greater than lowest.");
             }
             return new Sequenced(session.get(), sequence, lowest);
         }

@@ -13,16 +13,17 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Takes the value out of a body {@code {"value": …}} without building a tree. */
+/** Extracts the value from a body {@code {"value": …}} without building a tree. */
 final class JsonValue {
-    private static final String NOT_AN_ENVELOPE = "A JSON body is an object with the member \"value\" and nothing else,"
-            + " for example {\"value\":\"hello\"}; to store a document itself add ?raw=true.";
+    private static final String NOT_AN_ENVELOPE =
+            "A JSON body must be an object whose only member is \"value\", for example {\"value\":\"hello\"}. To"
+                    + " store the document itself, add ?raw=true.";
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final int BYTE_ORDER_MARK_BYTES = 3;
 
     private JsonValue() {}
 
-    /** The bytes to store: of a string its UTF-8 form, of any other value its text as it stands in the body. */
+    /** Returns the bytes to store: the UTF-8 encoding of a string, or the verbatim JSON text of any other value. */
     static Bytes in(Bytes body) {
         byte[] text = withoutByteOrderMark(body);
         if (!isUtf8(text)) {
@@ -44,11 +45,11 @@ final class JsonValue {
         if (parser.nextToken() != JsonToken.END_OBJECT || parser.nextToken() != null) {
             throw ProblemException.badRequest(NOT_AN_ENVELOPE);
         }
-        return value.orElseThrow(() ->
-                ProblemException.badRequest("The value has half of a surrogate pair, which no UTF-8 text can have."));
+        return value.orElseThrow(() -> ProblemException.badRequest(
+                "The value contains an unpaired surrogate, which cannot be encoded as UTF-8."));
     }
 
-    /** Empty for a string that has no UTF-8 form. */
+    /** Returns empty for a string that cannot be encoded as UTF-8. */
     private static Optional<Bytes> content(JsonParser parser, byte[] text) {
         if (parser.nextToken() == JsonToken.VALUE_STRING) {
             String string = parser.getString();
@@ -69,7 +70,7 @@ final class JsonValue {
         return marked ? body.slice(BYTE_ORDER_MARK_BYTES, body.length()).toArray() : body.toArray();
     }
 
-    /** Also rules out UTF-16 and UTF-32, whose texts have zero bytes and which the parser would guess. */
+    /** Also rejects UTF-16 and UTF-32, which contain zero bytes and which the parser would auto-detect. */
     private static boolean isUtf8(byte[] text) {
         int bits = 0;
         for (byte b : text) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** {@code /keys}: lists of the keys that workers hold, as they are asked for and answered. */
+/** {@code /keys}: the parameters and responses for listing the keys stored on workers. */
 public final class KeyPages {
     public static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor");
     private static final int MAX_LIMIT = 10_000;
@@ -28,10 +28,9 @@ public final class KeyPages {
     }
 
     /**
-     * Answers a page, cut where it would be too long. A key that is not UTF-8 is an object with the member {@code
-     * keyBase64}.
+     * Responds with a page, truncated to the size limit. A non-UTF-8 key becomes an object with {@code keyBase64}.
      *
-     * @param more further members
+     * @param more writes additional members
      */
     public static void respond(Exchange exchange, KeyPage page, Consumer<JsonGenerator> more) {
         KeyPage truncated = truncated(page);
@@ -58,7 +57,6 @@ public final class KeyPages {
         return page.keys().isEmpty() ? new KeyPage(List.of(), false) : page;
     }
 
-    /** The cursor that asks for the keys after this one. */
     public static String cursorOf(Bytes last) {
         return Cursors.ofLast(last);
     }

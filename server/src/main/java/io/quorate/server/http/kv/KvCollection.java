@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
-/** {@code /kv}: the keys of the whole cluster that begin with a prefix, listed, counted or deleted. */
+/** {@code /kv}: lists, counts or deletes keys by prefix across the whole cluster. */
 public final class KvCollection {
-    /** The most requests that go through all partitions at once. */
+    /** The maximum number of concurrent cluster-wide scans. */
     private static final int MAX_SCANS = 4;
 
     public static final List<String> LIST_PARAMETERS = List.of("prefix", "limit", "cursor", "values", "count");
@@ -63,8 +63,7 @@ public final class KvCollection {
 
     private void count(Exchange exchange, Query query) {
         if (query.text("limit").isPresent() || query.text("cursor").isPresent()) {
-            throw ProblemException.badRequest(
-                    "count=true counts every key with the prefix: it takes no limit and no cursor.");
+            throw ProblemException.badRequest("count=true cannot be combined with limit or cursor.");
         }
         Bytes prefix = RequestKeys.prefix(query);
         CountScan scan = new CountScan(admitScan(), prefix);
@@ -75,7 +74,6 @@ public final class KvCollection {
         });
     }
 
-    /** The scan that a query asks for. */
     private MergedScan scan(Query query, ScanDetail detail) {
         Bytes prefix = RequestKeys.prefix(query);
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
@@ -107,8 +105,8 @@ public final class KvCollection {
         Query query = exchange.query(DELETE_PARAMETERS);
         if (!query.text("confirm").equals(Optional.of("yes"))) {
             throw ProblemException.badRequest(
-                    "This deletes every key that begins with the prefix: add confirm=yes to say"
-                            + " that it is meant. Nothing was deleted.");
+                    "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
+                            + " was deleted.");
         }
         MergedScan scan = scan(query, ScanDetail.KEYS);
         run(exchange, scan, () -> deleteAll(exchange, Cursors.next(query), scan));
@@ -143,7 +141,7 @@ public final class KvCollection {
                 .advance();
     }
 
-    /** The number of partitions. Refuses the request when it is not known, or too many scans are under way. */
+    /** Returns the number of partitions. Rejects the request if it is unknown or too many scans are in flight. */
     private int admitScan() {
         int partitions = service.map().partitions();
         if (partitions == 0) {
@@ -152,7 +150,7 @@ public final class KvCollection {
         if (inFlight >= MAX_SCANS) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
-                    "This worker goes through all keys " + MAX_SCANS + " times at once: try again.");
+                    "This worker is already running " + MAX_SCANS + " cluster-wide scans. Retry later.");
         }
         return partitions;
     }

@@ -17,7 +17,12 @@ import io.quorate.server.http.exchange.Routes;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** {@code /kv/{key}}: one key written, read, added to, given another lifetime, or deleted. */
+/**
+ * {@code /kv/{key}}: reads, writes, increments, expires or deletes one key.
+ *
+ * <p>A write's condition, TTL and idempotency key are parsed by {@link WriteParameters} and its value by {@link
+ * ValueForms}. {@link WriteResponses} maps the outcome to a response. {@link KvReads} handles reads.
+ */
 public final class KvHandler {
     public static final String PREFIX = "/kv/";
     private static final List<String> PUT_PARAMETERS =
@@ -91,7 +96,7 @@ public final class KvHandler {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException malformed) {
-            throw ProblemException.badRequest("POST to a key adds to its number: ?add=n, a whole number of 64 bits"
+            throw ProblemException.badRequest("POST increments a key and requires ?add=n, where n is a 64-bit integer"
                     + (text.isEmpty() ? "." : ", not '" + ProblemException.abbreviate(text) + "'."));
         }
     }
@@ -103,7 +108,8 @@ public final class KvHandler {
         Lifetime lifetime = parameters
                 .lifetime()
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "PATCH changes how long a key lives: ?ttl=30s, or ttl=none" + " so that it does not expire."));
+                        "PATCH changes a key's TTL and requires ?ttl=30s, for example, or ?ttl=none to"
+                                + " remove the TTL."));
         WriteRequest request = parameters.request(new Command.Retime(key, lifetime, parameters.condition()));
         write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome));
     }

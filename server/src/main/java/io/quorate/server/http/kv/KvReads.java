@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** {@code GET /kv/{key}} and {@code HEAD}: one key read. */
+/** {@code GET} and {@code HEAD} of {@code /kv/{key}}. */
 final class KvReads {
     private static final long NANOS_PER_MICRO = 1_000;
 
@@ -34,10 +34,8 @@ final class KvReads {
     private final HttpSettings settings;
 
     /**
-     * A read that a client asked for.
-     *
-     * @param condition under which the value is answered
-     * @param explain writes how it went, if that was asked for
+     * @param condition the If-Match precondition
+     * @param explain present if the client requested a trace
      */
     private record Read(Exchange exchange, ReadRequest request, Condition condition, Optional<ReadTrace> explain) {
         Consumer<JsonGenerator> explanation(Served served) {
@@ -45,7 +43,7 @@ final class KvReads {
         }
     }
 
-    /** How a read went: who took it and who answered it, and how long that took. */
+    /** The trace of a read: the gateway, the serving replica and the latency. */
     private record ReadTrace(String takenBy, int partition, long sinceNanos) {
         void write(JsonGenerator json, Served served) {
             json.writeObjectPropertyStart(ExplanationJson.MEMBER);
@@ -103,8 +101,7 @@ final class KvReads {
                 served(exchange, served);
                 exchange.reject(
                         ProblemException.of(
-                                Problem.KEY_NOT_FOUND,
-                                "There is no key " + read.request().key() + "."),
+                                Problem.KEY_NOT_FOUND, "Key '" + read.request().key() + "' does not exist."),
                         Problems.NOT_APPLIED,
                         read.explanation(served));
             }
@@ -113,7 +110,7 @@ final class KvReads {
         }
     }
 
-    /** An answer that explains the read is a JSON object, whatever form the value has, and it is never 304. */
+    /** A response with a trace is always JSON, regardless of the value's form, and never 304. */
     private static void found(Read read, Record record, Served served) {
         Exchange exchange = read.exchange();
         MediaTypes.Preference wanted = read.explain().isPresent()
@@ -148,7 +145,7 @@ final class KvReads {
         }
     }
 
-    /** How long a key still lives, at least {@code 1ms}, as what is answered has not expired. */
+    /** At least {@code 1ms}, because a record that is returned has not expired. */
     private static String remainingTtl(long expiresMillis) {
         return Math.max(1, expiresMillis - InjectedFaults.wallMillis()) + "ms";
     }

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes keys one by one, several at once. It is not atomic: what it answers are counts, and where to go on.
- *
- * <p>After the first key that was not deleted no further one is begun.
+ * Deletes one page of keys with concurrent single-key writes. It is not atomic, so the response has counts and a cursor
+ * from which to resume. No further deletes are started after the first failure.
  */
 final class PrefixDeletion {
     private static final int MAX_IN_FLIGHT = 64;
@@ -37,9 +36,9 @@ final class PrefixDeletion {
     private Optional<ProblemException> failure = Optional.empty();
 
     /**
-     * @param from where the keys were looked for
-     * @param keys to delete, ascending
-     * @param next where further ones are
+     * @param from the lower bound of this page
+     * @param keys in ascending order
+     * @param next the lower bound of the next page
      */
     PrefixDeletion(
             WorkerService service,
@@ -78,7 +77,8 @@ final class PrefixDeletion {
     private void count(Outcome outcome) {
         switch (outcome) {
             case Outcome.Applied applied -> deleted += applied.existed() ? 1 : 0;
-            case Outcome.ConditionFailed _ -> throw new IllegalStateException("a condition where there is none");
+            case Outcome.ConditionFailed _ ->
+                throw new IllegalStateException("an unconditional delete failed a condition");
             case Outcome.NotApplied(Problem problem, String detail) ->
                 failure = failure.or(() -> Optional.of(ProblemException.of(problem, detail)));
             case Outcome.Unknown(String detail, boolean _) -> {

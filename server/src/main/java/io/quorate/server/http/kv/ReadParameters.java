@@ -11,7 +11,7 @@ import io.quorate.server.http.exchange.Query;
 import java.util.List;
 import java.util.Optional;
 
-/** The parameters of a read: how consistent it is to be, how stale at most, and what it is to see at least. */
+/** Parses the parameters of a read: consistency level, maximum staleness and minimum revision. */
 final class ReadParameters {
     private static final String CONSISTENCY = "consistency";
     private static final String MAX_STALENESS = "maxStaleness";
@@ -21,7 +21,6 @@ final class ReadParameters {
 
     private ReadParameters() {}
 
-    /** The read of a key that the query asks for. */
     static ReadRequest of(Bytes key, Query query) {
         Consistency consistency = consistency(query);
         return new ReadRequest(key, consistency, stalenessMillis(query, consistency), minRevision(query));
@@ -34,8 +33,8 @@ final class ReadParameters {
             case "bounded" -> Consistency.BOUNDED;
             case "local" -> Consistency.LOCAL;
             default ->
-                throw ProblemException.badRequest("There is no consistency '" + ProblemException.abbreviate(wanted)
-                        + "' in this version: known are linearizable, bounded, local.");
+                throw ProblemException.badRequest("Unknown consistency level '" + ProblemException.abbreviate(wanted)
+                        + "'. Supported levels: linearizable, bounded, local.");
         };
     }
 
@@ -43,7 +42,7 @@ final class ReadParameters {
         Optional<String> text = query.text(MAX_STALENESS);
         if (consistency != Consistency.BOUNDED) {
             if (text.isPresent()) {
-                throw ProblemException.badRequest("maxStaleness has a meaning only with consistency=bounded.");
+                throw ProblemException.badRequest("maxStaleness requires consistency=bounded.");
             }
             return 0;
         }
@@ -54,8 +53,9 @@ final class ReadParameters {
                 && millis <= ReadRequest.MAX_STALENESS_MILLIS) {
             return millis;
         }
-        throw ProblemException.badRequest("maxStaleness is a whole number with ms, s, m or h, from 1ms to 1h, not '"
-                + ProblemException.abbreviate(text.get()) + "'. A bare number is in seconds.");
+        throw ProblemException.badRequest(
+                "maxStaleness must be an integer with the unit ms, s (default), m or h, from 1ms to 1h, not '"
+                        + ProblemException.abbreviate(text.get()) + "'.");
     }
 
     private static Revision minRevision(Query query) {
@@ -64,8 +64,7 @@ final class ReadParameters {
             return Revision.NONE;
         }
         return Revision.parse(text.get())
-                .orElseThrow(() ->
-                        ProblemException.badRequest("minRevision is a revision as answers give it, such as 7-41, not '"
-                                + ProblemException.abbreviate(text.get()) + "'."));
+                .orElseThrow(() -> ProblemException.badRequest("minRevision must be a revision such as 7-41, not '"
+                        + ProblemException.abbreviate(text.get()) + "'."));
     }
 }

@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** {@code POST /replicate/{key}}: a record that another cluster or an import already has. */
+/** {@code POST /replicate/{key}}: stores a record from another cluster or an import (last writer wins). */
 public final class ReplicateHandler {
     public static final String PREFIX = "/replicate/";
     private static final Set<String> MEMBERS =
             Set.of("value", "valueBase64", "contentType", "originTimeMillis", "origin");
     private static final int MAX_ORIGIN_CHARS = 256;
-    private static final String USAGE = "The body is {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"};"
-            + " bytes that are no text go under valueBase64, with their contentType.";
+    private static final String USAGE =
+            "The body must be {\"value\": \"…\", \"originTimeMillis\": …, \"origin\": \"…\"}; for binary data,"
+                    + " use valueBase64 and contentType.";
     private final WorkerService service;
     private final HttpSettings settings;
 
@@ -71,7 +72,8 @@ public final class ReplicateHandler {
                 && origin.stringValue().length() <= MAX_ORIGIN_CHARS
                 && !JsonValue.hasLoneSurrogate(origin.stringValue());
         if (!fits) {
-            throw ProblemException.badRequest("origin is a text of at most " + MAX_ORIGIN_CHARS + " characters.");
+            throw ProblemException.badRequest(
+                    "origin must be a string of at most " + MAX_ORIGIN_CHARS + " characters.");
         }
         return origin.stringValue();
     }
@@ -81,7 +83,7 @@ public final class ReplicateHandler {
             return Command.Replicate.ONLY_IF_ABSENT;
         }
         if (!time.isIntegralNumber() || !time.canConvertToLong() || time.longValue() < 0) {
-            throw ProblemException.badRequest("originTimeMillis is a whole number of milliseconds since 1970.");
+            throw ProblemException.badRequest("originTimeMillis must be a Unix time in milliseconds.");
         }
         return time.longValue();
     }

@@ -5,7 +5,7 @@ import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.server.http.exchange.Exchange;
 
-/** Scans partitions until the merged result is complete or given up. */
+/** Issues partition scans until the merged result is complete, a scan fails or the client disconnects. */
 final class ScanDriver {
     private final WorkerService service;
     private final long timeoutMillis;

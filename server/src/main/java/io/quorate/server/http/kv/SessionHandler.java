@@ -14,7 +14,7 @@ import io.quorate.server.http.exchange.Problems;
 import io.quorate.server.http.exchange.RequestKeys;
 import java.util.List;
 
-/** {@code POST /sessions?key={key}}: opens a session for the writes of a client to the key's partition. */
+/** {@code POST /sessions?key={key}}: opens a write session on the key's partition. */
 public final class SessionHandler {
     private static final String KEY = "key";
 
@@ -31,8 +31,9 @@ public final class SessionHandler {
                 .bytes(KEY)
                 .filter(given -> !given.isEmpty())
                 .map(RequestKeys::checked)
-                .orElseThrow(() -> ProblemException.badRequest(
-                        "A session belongs to a partition: name any key of it, for example /sessions?key=mykey."));
+                .orElseThrow(() ->
+                        ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
+                                + " /sessions?key=mykey."));
         int partitions = service.map().partitions();
         if (partitions == 0) {
             throw ProblemException.withoutMap();

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** A write that is applied, and that fewer replicas are known to have on disk than it asked for with {@code w}. */
+/** An applied write that fewer replicas acknowledged than its {@code w} parameter requested. */
 record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
-    /** Takes the outcome of a write; only one that asked for {@code w} is looked at before it is answered. */
+    /** Returns an outcome handler that checks the acknowledgements if the write specified {@code w}. */
     static Consumer<Outcome> checked(WriteRequest request, Consumer<TooFewAcks> onTooFew, Consumer<Outcome> respond) {
         return request.acks() == WriteRequest.AS_THE_CLUSTER
                 ? respond
                 : outcome -> of(request, outcome).ifPresentOrElse(onTooFew, () -> respond.accept(outcome));
     }
 
-    /** The outcome of a write, if it is such a one. */
+    /** Returns empty unless the write was applied with too few acknowledgements. */
     static Optional<TooFewAcks> of(WriteRequest request, Outcome outcome) {
         if (!(outcome instanceof Outcome.Applied applied)) {
             return Optional.empty();
@@ -32,11 +32,12 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
     ProblemException problem() {
         return ProblemException.of(
                 Problem.TOO_FEW_ACKS,
-                "The write is applied and %d replicas have it on disk; that %d have it was not confirmed in time. Do not send it again."
+                ("The write was applied, but only %d of the %d requested replicas acknowledged it in"
+                                + " time. Do not retry it.")
                         .formatted(applied.acks(), wanted));
     }
 
-    /** The members that the problem of a write of one command has beside the usual ones. */
+    /** Writes the additional problem members for a single-command write. */
     void write(JsonGenerator json) {
         writeShared(json);
         json.writeBooleanProperty("existed", applied.existed());
@@ -54,7 +55,6 @@ record TooFewAcks(WriteRequest request, Outcome.Applied applied, int wanted) {
         exchange.reject(problem(), Problems.APPLIED, this::write);
     }
 
-    /** Answers an atomic batch, with what its commands came to. */
     void respondAtomic(Exchange exchange) {
         WriteResponses.withOutcomeHeaders(exchange, applied);
         exchange.reject(problem(), Problems.APPLIED, json -> {

@@ -13,50 +13,45 @@ import io.quorate.server.http.exchange.ResponseJson;
 import io.vertx.core.http.HttpHeaders;
 import tools.jackson.core.JsonGenerator;
 
-/** How values travel: as a member of a JSON object or as the body itself. */
+/** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
 public final class ValueForms {
     private ValueForms() {}
 
-    /** How the body of a write is to be read. */
+    /** How to interpret the body of a write. */
     record Plan(ValueForm form, String contentType) {}
 
-    /**
-     * How the body of a write is to be taken.
-     *
-     * @param raw whether the client asked for the body to be stored as it is
-     */
+    /** @param raw whether the client asked to store the body verbatim */
     static Plan plan(Exchange exchange, boolean raw) {
         String contentType = exchange.header(HttpHeaders.CONTENT_TYPE);
         String contentEncoding = exchange.header(HttpHeaders.CONTENT_ENCODING);
         if (exchange.header(HttpHeaders.CONTENT_RANGE) != null) {
             throw ProblemException.badRequest(
-                    "Content-Range is not supported: a value is written as a whole. Nothing was written.");
+                    "Content-Range is not supported: values are written as a whole. Nothing was written.");
         }
         if (contentEncoding != null && !contentEncoding.equalsIgnoreCase("identity")) {
             throw ProblemException.badRequest("Content-Encoding " + ProblemException.abbreviate(contentEncoding)
-                    + " is not supported: send the body as it is to be stored.");
+                    + " is not supported. Send the body unencoded.");
         }
         if (!raw && contentType != null && MediaTypes.isJson(contentType)) {
             if (MediaTypes.hasUnsupportedCharset(contentType)) {
-                throw ProblemException.badRequest("JSON is UTF-8; another charset is not supported.");
+                throw ProblemException.badRequest("A JSON body must use the charset UTF-8.");
             }
             return new Plan(ValueForm.JSON, "");
         }
         String stored = MediaTypes.stored(contentType);
         if (!Value.isStorableType(stored)) {
-            throw ProblemException.badRequest("The Content-Type is longer than " + Limits.MAX_CONTENT_TYPE_BYTES
-                    + " characters or has some that are not printable ASCII.");
+            throw ProblemException.badRequest(
+                    "Content-Type must be at most " + Limits.MAX_CONTENT_TYPE_BYTES + " printable ASCII characters.");
         }
         return new Plan(ValueForm.RAW, stored);
     }
 
-    /** Reads the value off a body. */
     static Value value(Plan plan, Bytes body, int maxValueBytes) {
         Bytes content = plan.form() == ValueForm.RAW ? body : JsonValue.in(body);
         return checked(new Value(content, plan.contentType(), plan.form()), maxValueBytes);
     }
 
-    /** Returns the value, or refuses the request when it is too long. */
+    /** Returns the value, or rejects the request if the value is too large. */
     static Value checked(Value value, int maxValueBytes) {
         if (value.bytes().length() > maxValueBytes) {
             throw tooLarge(maxValueBytes);
@@ -66,10 +61,10 @@ public final class ValueForms {
 
     public static ProblemException tooLarge(int maxValueBytes) {
         return ProblemException.of(
-                Problem.VALUE_TOO_LARGE, "The longest value has " + maxValueBytes + " bytes (MAX_VALUE_BYTES).");
+                Problem.VALUE_TOO_LARGE,
+                "The value exceeds the limit of " + maxValueBytes + " bytes (MAX_VALUE_BYTES).");
     }
 
-    /** The form in which a client gets the value. */
     static ValueForm responseForm(Value value, MediaTypes.Preference wanted) {
         return switch (wanted) {
             case JSON -> ValueForm.JSON;
@@ -78,9 +73,8 @@ public final class ValueForms {
         };
     }
 
-    /** Answers with the bytes of the value. */
     static void respondWithBytes(Exchange exchange, Value value, MediaTypes.Preference wanted) {
-        // Whatever a client stored is not to run as a page of this server.
+        // A stored value must never execute as a page of this origin.
         exchange.with("Content-Security-Policy", "default-src 'none'; sandbox")
                 .end(200, rawType(value, wanted), value.bytes());
     }
@@ -98,20 +92,20 @@ public final class ValueForms {
         writeVersion(json, record);
     }
 
-    /** Writes all of a record that a client needs to store the same one again. */
+    /** Writes everything that a client needs to store the record again. */
     static void writeRecord(JsonGenerator json, Bytes key, Record record) {
         write(json, key, record);
         writeContentType(json, record.value());
     }
 
-    /** Writes the type of a value that was stored as bytes. */
+    /** Writes the content type, if the value is raw. */
     public static void writeContentType(JsonGenerator json, Value value) {
         if (value.form() == ValueForm.RAW) {
             json.writeStringProperty("contentType", value.contentType());
         }
     }
 
-    /** Writes what tells this version of a key from others. */
+    /** Writes the revision and the expiry time. */
     public static void writeVersion(JsonGenerator json, Record record) {
         json.writeStringProperty("revision", record.revision().toString());
         if (record.expiresMillis() != Record.NEVER) {

@@ -9,18 +9,18 @@ import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A key or a value among the members of a JSON object: {@code value} or {@code valueBase64}, and {@code contentType};
- * {@code key} or {@code keyBase64}.
+ * Parses the JSON members {@code key} or {@code keyBase64}, {@code value} or {@code valueBase64}, and {@code
+ * contentType}.
  */
 final class ValueMembers {
     private ValueMembers() {}
 
-    /** The value of an object that {@link io.quorate.server.text.JsonDocuments} read, so that it is a text. */
+    /** The object must come from {@link io.quorate.server.text.JsonDocuments}, which makes every value a string. */
     static Value value(JsonNode object, int maxValueBytes) {
         JsonNode text = object.path("value");
         JsonNode base64 = object.path("valueBase64");
         if (text.isMissingNode() == base64.isMissingNode()) {
-            throw ProblemException.badRequest("Exactly one of value and valueBase64 is needed.");
+            throw ProblemException.badRequest("Exactly one of value and valueBase64 is required.");
         }
         Value value = base64.isMissingNode()
                 ? textValue(object, text("The value", text))
@@ -34,19 +34,20 @@ final class ValueMembers {
 
     private static String text(String what, JsonNode text) {
         if (JsonValue.hasLoneSurrogate(text.stringValue())) {
-            throw ProblemException.badRequest(what + " has half of a surrogate pair, which no UTF-8 text can have.");
+            throw ProblemException.badRequest(
+                    what + " contains an unpaired surrogate, which cannot be encoded as UTF-8.");
         }
         return text.stringValue();
     }
 
     private static Bytes bytes(String name, JsonNode base64) {
         if (!base64.isString()) {
-            throw ProblemException.badRequest(name + " is a text in Base64.");
+            throw ProblemException.badRequest(name + " must be a Base64 string.");
         }
         try {
             return Bytes.wrap(Base64.getDecoder().decode(base64.stringValue()));
         } catch (IllegalArgumentException malformed) {
-            throw ProblemException.badRequest(name + " is not Base64.");
+            throw ProblemException.badRequest(name + " is not valid Base64.");
         }
     }
 
@@ -56,20 +57,19 @@ final class ValueMembers {
             return MediaTypes.OCTET_STREAM;
         }
         if (!type.isString() || !Value.isStorableType(type.stringValue())) {
-            throw ProblemException.badRequest("contentType is a text of printable ASCII.");
+            throw ProblemException.badRequest("contentType must be a string of printable ASCII.");
         }
         return MediaTypes.stored(type.stringValue());
     }
 
-    /** Reads the key of an object. */
     static Bytes key(JsonNode object) {
         JsonNode text = object.path("key");
         JsonNode base64 = object.path("keyBase64");
         if (text.isMissingNode() == base64.isMissingNode()) {
-            throw ProblemException.badRequest("Exactly one of key and keyBase64 is needed.");
+            throw ProblemException.badRequest("Exactly one of key and keyBase64 is required.");
         }
         if (base64.isMissingNode() && !text.isString()) {
-            throw ProblemException.badRequest("key is a text.");
+            throw ProblemException.badRequest("key must be a string.");
         }
         return RequestKeys.checked(
                 base64.isMissingNode() ? Bytes.utf8(text("The key", text)) : bytes("keyBase64", base64));

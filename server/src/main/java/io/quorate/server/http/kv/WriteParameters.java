@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Under which terms a write is asked for: its condition, how long the key is to live, and what makes it repeatable.
+ * The options of a write, parsed from its headers and query.
  *
- * @param lifetime empty when the request does not say
- * @param acks as {@link WriteRequest#acks}
- * @param explain whether the answer is to say how it went
+ * @param lifetime empty if the request specifies no TTL
+ * @param acks see {@link WriteRequest#acks}
+ * @param explain whether to return a timing trace
  */
 public record WriteParameters(
         Condition condition, Optional<Lifetime> lifetime, Idempotency idempotency, int acks, boolean explain) {
@@ -28,11 +28,6 @@ public record WriteParameters(
 
     private static final int MAX_ACKS = 99;
 
-    /**
-     * Reads the terms off the headers and the query.
-     *
-     * @param allowsTtl whether the request may say how long the key is to live
-     */
     static WriteParameters of(Exchange exchange, Query query, boolean allowsTtl) {
         return new WriteParameters(
                 condition(exchange),
@@ -42,7 +37,6 @@ public record WriteParameters(
                 query.flag(EXPLAIN));
     }
 
-    /** The write of commands that were made with these terms. */
     WriteRequest request(List<Command> commands) {
         return new WriteRequest(commands, idempotency.of(commands), acks, explain);
     }
@@ -51,7 +45,7 @@ public record WriteParameters(
         return request(List.of(command));
     }
 
-    /** How many replicas are to have the write: {@code w=3} or {@code w=all}. Its leader knows whether there are so many. */
+    /** Parses {@code w=3} or {@code w=all}. The leader validates the number against the partition's replicas. */
     private static int acks(Query query) {
         return query.text(W).filter("all"::equals).isPresent()
                 ? WriteRequest.ALL
@@ -62,8 +56,7 @@ public record WriteParameters(
         Optional<String> match = exchange.list(HttpHeaders.IF_MATCH);
         Optional<String> noneMatch = exchange.list(HttpHeaders.IF_NONE_MATCH);
         if (match.isPresent() && noneMatch.isPresent()) {
-            throw ProblemException.badRequest(
-                    "If-Match and If-None-Match contradict or repeat each other: send one of them.");
+            throw ProblemException.badRequest("If-Match and If-None-Match are mutually exclusive.");
         }
         return noneMatch.isPresent() ? EntityTags.excluded(noneMatch.get()) : EntityTags.required(match);
     }
@@ -72,19 +65,19 @@ public record WriteParameters(
         Optional<String> parameter = query.text(TTL);
         Optional<String> header = Optional.ofNullable(exchange.header(KvHeaders.TTL));
         if (!allowsTtl && header.isPresent()) {
-            throw ProblemException.badRequest("Quorate-TTL has no meaning on this request.");
+            throw ProblemException.badRequest("Quorate-TTL is not allowed on this request.");
         }
         if (parameter.isPresent() && header.isPresent()) {
-            throw ProblemException.badRequest("The time to live is given twice: as ttl and as Quorate-TTL.");
+            throw ProblemException.badRequest("ttl and Quorate-TTL are mutually exclusive.");
         }
         return parameter.or(() -> header).map(WriteParameters::lifetime);
     }
 
-    /** The lifetime that the text says; a bare number is in seconds. */
     static Lifetime lifetime(String text) {
         return LifetimeText.parse(text)
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "A time to live (ttl, Quorate-TTL) is a whole number with ms, s, m, h or d, from 1ms to 36525d, or none; not '"
-                                + ProblemException.abbreviate(text) + "'. A bare number is in seconds."));
+                        "A TTL (ttl, Quorate-TTL) must be none or an integer with the unit ms, s"
+                                + " (default), m, h or d, from 1ms to 36525d, not '" + ProblemException.abbreviate(text)
+                                + "'."));
     }
 }

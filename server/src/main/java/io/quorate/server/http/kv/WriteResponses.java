@@ -15,7 +15,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
-/** What clients are told of their writes. */
+/** Maps write outcomes to HTTP responses. */
 final class WriteResponses {
     private WriteResponses() {}
 
@@ -29,11 +29,11 @@ final class WriteResponses {
         }
     }
 
-    /** Answers a change of a lifetime. A key that does not exist is 404, or 412 when the client sent a condition. */
+    /** Responds to a TTL change. A missing key gives 404, or 412 if the client sent a condition. */
     static void expire(Exchange exchange, WriteRequest request, Outcome outcome) {
         if (outcome instanceof Outcome.ConditionFailed failed && isMiss(request.command(), failed)) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-            exchange.reject(ProblemException.of(Problem.KEY_NOT_FOUND, "There is no key " + request.key() + "."));
+            exchange.reject(ProblemException.of(Problem.KEY_NOT_FOUND, "Key '" + request.key() + "' does not exist."));
         } else {
             put(exchange, request.key(), outcome);
         }
@@ -56,7 +56,7 @@ final class WriteResponses {
         }
     }
 
-    /** Answers a record that another cluster or an import has. An older one is no error: what is stored here stays. */
+    /** Responds to {@code /replicate}. An outdated record is not an error; the local one is retained. */
     static void replicate(Exchange exchange, Bytes key, Outcome outcome) {
         if (outcome instanceof Outcome.ConditionFailed failed) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED).json(200, notWritten(key, failed.current()));
@@ -91,7 +91,7 @@ final class WriteResponses {
             ResponseJson.bytes(json, "key", key);
             json.writeStringProperty("revision", current.toString());
             json.writeBooleanProperty("written", false);
-            json.writeStringProperty("detail", "What is here is not older; it stays.");
+            json.writeStringProperty("detail", "The local record is at least as recent and was retained.");
         });
     }
 
@@ -99,18 +99,17 @@ final class WriteResponses {
         reject(exchange, outcome, _ -> {});
     }
 
-    /** @param more members of the problem beside the usual ones */
+    /** @param more writes additional members of the problem */
     static void reject(Exchange exchange, Outcome outcome, Consumer<JsonGenerator> more) {
         switch (outcome) {
-            case Outcome.Applied applied -> throw new IllegalStateException("applied is no refusal");
+            case Outcome.Applied applied -> throw new IllegalStateException("an applied write cannot be rejected");
             case Outcome.ConditionFailed(Revision current, int _) -> {
                 exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
                 if (!current.equals(Revision.NONE)) {
                     exchange.with(HttpHeaders.ETAG, '"' + current.toString() + '"');
                 }
                 exchange.reject(
-                        ProblemException.of(
-                                Problem.CONDITION_FAILED, "The condition did not hold; nothing was written."),
+                        ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written."),
                         Problems.NOT_APPLIED,
                         more);
             }
@@ -125,7 +124,6 @@ final class WriteResponses {
         }
     }
 
-    /** Why it is not known what became of a write. */
     static ProblemException unknown(Outcome.Unknown outcome) {
         return ProblemException.of(outcome.forgotten() ? Problem.SESSION_ENDED : Problem.DEADLINE, outcome.detail());
     }

@@ -14,7 +14,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the other controllers who they are and which release they run; used on one event loop. */
+/** Queries the identity and software version of other controllers. Confined to one event loop. */
 public final class ControllerHealth {
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -28,7 +28,7 @@ public final class ControllerHealth {
     }
 
     /**
-     * Asks all of them; one that does not answer runs {@link Software#UNKNOWN}.
+     * Queries all controllers; one that does not respond is reported as {@link Software#UNKNOWN}.
      *
      * @param others their HTTP addresses by id
      */
@@ -49,7 +49,7 @@ public final class ControllerHealth {
         }));
     }
 
-    /** Asks whoever is at an HTTP address; the answer is empty unless that is a controller. */
+    /** Queries an HTTP address; the result is empty unless a controller responds. */
     public void query(String address, Consumer<Optional<Identity>> callback) {
         upstream.send(
                 new NodeHttpClient.Request(
@@ -58,15 +58,15 @@ public final class ControllerHealth {
     }
 
     /**
-     * What a controller says of itself; texts that it does not tell are empty.
+     * A controller's self-description; strings that it does not report are empty.
      *
-     * @param address for HTTP
-     * @param peer host and port for the other controllers
-     * @param member whether it is in any group
+     * @param address its HTTP address
+     * @param peer its host and port for the other controllers
+     * @param member whether it belongs to a controller group
      */
     public record Identity(String id, Software software, String address, String peer, boolean member, String cluster) {}
 
-    /** Reads the answer to {@code GET /health}; empty unless a controller gave it. */
+    /** Parses a response to {@code GET /health}; empty unless it is from a controller. */
     public static Optional<Identity> read(NodeHttpClient.Result answer) {
         if (!(answer instanceof NodeHttpClient.Result.Response answered)) {
             return Optional.empty();
@@ -86,7 +86,7 @@ public final class ControllerHealth {
         }
     }
 
-    /** The first release tells neither its version nor its level. */
+    /** Release 0.1.0 reports neither its version nor its feature level. */
     private static Software software(JsonNode health) {
         return health.has("level")
                 ? new Software(

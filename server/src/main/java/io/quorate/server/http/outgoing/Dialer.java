@@ -9,23 +9,23 @@ import io.vertx.core.net.ClientSSLOptions;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How a connection to another process is opened: by TLS, in plain, or in plain after TLS was tried. */
+/** The policy for connecting to another node: TLS, plaintext, or TLS with a plaintext fallback. */
 @FunctionalInterface
 public interface Dialer {
-    /** For a process without certificates. */
+    /** For a node without certificates. */
     Dialer PLAINTEXT = (_, attempt) -> attempt.apply(Optional.empty());
 
     /**
-     * @param address of the process, as {@link HttpAddress} reads it; one with https is for TLS alone
-     * @param attempt opens it with these options for TLS, or in plain without any
+     * @param address the node's {@link HttpAddress}; https forbids the plaintext fallback
+     * @param attempt connects with the given TLS options, or in plaintext if they are empty
      */
     Future<HttpClientRequest> dial(
             String address, Function<Optional<ClientSSLOptions>, Future<HttpClientRequest>> attempt);
 
-    /** Begins a request, on a connection that is open or a new one. */
+    /** Starts a request on a pooled or new connection. */
     default Future<HttpClientRequest> request(HttpClient client, String address, RequestOptions options) {
         if (InjectedFaults.isPartitioned()) {
-            return Future.failedFuture("cut off");
+            return Future.failedFuture("network partitioned");
         }
         return dial(
                 address, tls -> client.request(options.setSsl(tls.isPresent()).setSslOptions(tls.orElse(null))));

@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Sends a worker's heartbeats to the active controller, one at a time over a kept connection; used on one event loop.
+ * Sends a worker's heartbeats to the active controller, one at a time over a persistent connection.
  *
- * <p>It remembers which controller answered last, tries the others when that one does not, and goes where a controller
- * that is not active points to.
+ * <p>It starts with the controller that responded last, follows redirects from standby controllers, and otherwise tries
+ * the others in order. Confined to one event loop.
  */
 public final class HeartbeatClient {
     private static final long MAX_RESPONSE_BYTES = 64L << 20;
 
-    /** How many reports give a heartbeat a millisecond more, as thousands of them take longer. */
+    /** The timeout grows by 1 ms per this many reports, because large heartbeats take longer. */
     private static final int REPORTS_PER_MILLI = 8;
 
     private final NodeHttpClient upstream;
@@ -33,8 +33,8 @@ public final class HeartbeatClient {
     private boolean inFlight;
 
     /**
-     * @param seeds HTTP addresses of controllers, at least one
-     * @param timeoutMillis how long one heartbeat of few reports may take, all controllers that are tried included
+     * @param seeds the HTTP addresses of one or more controllers
+     * @param timeoutMillis the base timeout of a heartbeat, across all controllers tried
      */
     public HeartbeatClient(Vertx vertx, Dialer dialer, List<String> seeds, long timeoutMillis) {
         this.seeds = List.copyOf(seeds);
@@ -44,28 +44,23 @@ public final class HeartbeatClient {
         this.upstream = new NodeHttpClient(vertx, dialer, timeoutMillis, MAX_RESPONSE_BYTES);
     }
 
-    /** What came of a heartbeat. */
     public sealed interface Reply {
         /**
-         * A controller answered; {@code NotActive} only when no active one was found.
+         * A controller responded; {@code NotActive} only if no active controller was found.
          *
          * @param controller its address
          */
         record Answered(String controller, HeartbeatResponse answer) implements Reply {}
 
         /**
-         * No controller answered.
+         * No controller responded.
          *
-         * @param detail for the log: what each of them did
+         * @param detail the failure of each attempt, for the log
          */
         record Unanswered(String detail) implements Reply {}
     }
 
-    /**
-     * Sends a heartbeat, unless one is still under way.
-     *
-     * @return whether it is sent and {@code whenDone} will be called
-     */
+    /** Sends a heartbeat. Returns false, and never calls the callback, if one is already in flight. */
     public boolean send(Heartbeat heartbeat, Consumer<Reply> callback) {
         if (inFlight) {
             return false;
@@ -76,8 +71,8 @@ public final class HeartbeatClient {
     }
 
     /**
-     * Remembers where the controllers are, the active one first. The first contacts are asked when none of them answers.
-     * If those must not be asked in plain, neither must the others.
+     * Sets the controller addresses, the active one first. The seeds remain as a fallback. If all seeds require TLS, so
+     * do the new addresses.
      */
     public void updateControllers(List<String> addresses) {
         boolean tls = seeds.stream().allMatch(HttpAddress::isTls);
@@ -89,12 +84,11 @@ public final class HeartbeatClient {
         current = controllers.getFirst();
     }
 
-    /** Closes the connections. */
     public Future<Void> close() {
         return upstream.close();
     }
 
-    /** One heartbeat, offered to one controller after the other until one takes it. */
+    /** One heartbeat, sent to each controller in turn until one accepts it. */
     private final class Round {
         private final io.quorate.api.Bytes body;
         private final Consumer<Reply> callback;
@@ -110,7 +104,7 @@ public final class HeartbeatClient {
             this.callback = callback;
         }
 
-        /** Asks a controller. The first is asked however little time is left, so that there is always a result. */
+        /** The first controller is tried even after the deadline, so that there is always a result. */
         void tryNext(String controller) {
             long remainingMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (remainingMillis <= 0 && !tried.isEmpty()) {
@@ -168,7 +162,7 @@ public final class HeartbeatClient {
             return untried().stream().findFirst();
         }
 
-        /** Ends the round. The next heartbeat begins with another controller than this one did. */
+        /** Ends the round and rotates the starting controller for the next heartbeat. */
         private void fail() {
             int at = controllers.indexOf(tried.isEmpty() ? current : tried.getFirst());
             current = controllers.get((at + 1) % controllers.size());

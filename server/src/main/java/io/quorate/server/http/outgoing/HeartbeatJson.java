@@ -17,14 +17,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Heartbeats and their answers as JSON, one object each; stateless and thread-safe.
+ * The JSON codec for heartbeats and their replies; stateless and thread-safe.
  *
- * <p>A heartbeat and an answer carry {@code "version":1}. Members that a reader does not know are ignored, and those that
- * came after the first release have a value for processes that do not send them, so that processes of different releases
- * understand each other. Another missing member, or a malformed one, makes the whole unreadable.
+ * <p>Each message is one object with {@code "version":1} and the components of its record; the member {@code answer}
+ * gives the type of a reply. For rolling upgrades, unknown members are ignored and members added after release 0.1.0
+ * have defaults. Any other missing or malformed member makes the message unreadable.
  */
 public final class HeartbeatJson {
-    /** The version of the format. */
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -37,7 +36,7 @@ public final class HeartbeatJson {
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .build();
 
-    /** What members mean that the first release does not send. */
+    /** Defaults for the members that release 0.1.0 does not send. */
     private static final ObjectNode DEFAULTS = MAPPER.createObjectNode()
             .put("stopped", 0)
             .put("diskLow", false)
@@ -47,10 +46,10 @@ public final class HeartbeatJson {
             .set("watermark", MAPPER.valueToTree(Watermark.NONE))
             .set("software", MAPPER.valueToTree(Software.FIRST_RELEASE));
 
-    /** A member of a replica's report that the first release does not send; it means false. */
+    /** An optional member of a replica report; defaults to false. */
     private static final String DAMAGED = "damaged";
 
-    /** A member of what a process runs that came later; its absence means false. */
+    /** An optional member of {@code software}; defaults to false. */
     private static final String CERTIFIED = "certified";
 
     private HeartbeatJson() {}
@@ -64,30 +63,28 @@ public final class HeartbeatJson {
     })
     private interface AnswerKinds {}
 
-    /** A heartbeat as the body of its request. */
     public static Bytes write(Heartbeat heartbeat) {
         return versioned(MAPPER.valueToTree(heartbeat));
     }
 
-    /** The heartbeat in a body, or empty when it is not one of this version. */
+    /** Returns empty unless the body is a valid heartbeat of this version. */
     public static Optional<Heartbeat> readHeartbeat(Bytes body) {
         return read(body, Heartbeat.class);
     }
 
-    /** An answer as the body of its response. */
     public static Bytes write(HeartbeatResponse answer) {
         return versioned(tree(answer));
     }
 
-    /** The answer in a body, whatever else is in it, or empty when there is none of this version. */
+    /** Returns empty unless the body contains a valid reply of this version. */
     public static Optional<HeartbeatResponse> readAnswer(Bytes body) {
         return read(body, HeartbeatResponse.class);
     }
 
     /**
-     * Adds the members of an answer to another object.
+     * Adds the members of a reply to an enclosing object.
      *
-     * @param present members that the object has already
+     * @param present the members that the object already has
      */
     public static void writeMembers(HeartbeatResponse answer, JsonGenerator json, List<String> present) {
         json.writeNumberProperty("version", VERSION);

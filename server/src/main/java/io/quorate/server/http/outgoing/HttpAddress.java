@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * A process's HTTP address.
+ * A node's HTTP address.
  *
  * @param host a name or an IP address, without brackets
  * @param port 1 to 65,535
@@ -15,7 +15,7 @@ public record HttpAddress(String host, int port) {
     private static final int DEFAULT_TLS_PORT = 443;
     private static final int MAX_PORT = 65_535;
 
-    /** Reads {@code http://host:port} or the same with https; empty when the text has another form. */
+    /** Parses {@code http[s]://host:port}; empty if the text is malformed. */
     public static Optional<HttpAddress> parse(String text) {
         try {
             URI uri = Urls.components(text);
@@ -36,7 +36,7 @@ public record HttpAddress(String host, int port) {
         }
     }
 
-    /** Whether the address may not be asked in plain. */
+    /** Whether the address requires TLS. */
     public static boolean isTls(String address) {
         return address.regionMatches(true, 0, "https:", 0, "https:".length());
     }

@@ -27,9 +27,9 @@ import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks other processes of the cluster over HTTP; used on one event loop, each request is answered exactly once. */
+/** The HTTP client for requests between nodes. Each request completes exactly once. Confined to one event loop. */
 public final class NodeHttpClient {
-    /** Tells a controller that the request was passed on once: what it does not know it does not ask another for. */
+    /** Marks a request as already forwarded, so that the receiving controller does not forward it again. */
     public static final String FORWARDED = "Quorate-Forwarded";
 
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -59,16 +59,14 @@ public final class NodeHttpClient {
                 .build();
     }
 
-    /** Each request tells what became of it: what happens to its connection is no error of this process. */
+    /** Suppresses the logging of connection errors, because each request reports its own failure. */
     public static void opened(HttpConnection connection) {
         connection.exceptionHandler(_ -> {});
     }
 
     /**
-     * A request to another process.
-     *
-     * @param address of the process, {@code http://host:port}, or with https where it must not be plain
-     * @param target path and query, encoded
+     * @param address {@code http://host:port}, or https if TLS is required
+     * @param target the encoded path and query
      */
     public record Request(
             String method,
@@ -78,11 +76,9 @@ public final class NodeHttpClient {
             Bytes body,
             long timeoutMillis) {}
 
-    /** What came of a request. */
     public sealed interface Result {
-        /** The process answered. */
         record Response(int status, MultiMap headers, Bytes body) implements Result {
-            /** What a problem says of itself, in a form that follows the status; empty if there is nothing to read. */
+            /** Returns the problem's detail as a suffix for the status, or an empty string if there is none. */
             String detail() {
                 try {
                     String text = MAPPER.readTree(body.toArray()).path("detail").asString("");
@@ -93,17 +89,17 @@ public final class NodeHttpClient {
             }
         }
 
-        /** The request was not sent, so nothing was done. */
+        /** The request was not sent, so it had no effect. */
         record NotSent(String detail) implements Result {}
 
-        /** The request was sent, and there is no answer. */
+        /** The request was sent, but no response arrived. */
         record Lost(String detail) implements Result {}
     }
 
     public void send(Request request, Consumer<Result> callback) {
         Optional<HttpAddress> address = HttpAddress.parse(request.address());
         if (closed || address.isEmpty()) {
-            callback.accept(closed ? new Result.NotSent("this process is stopping") : noAddress(request));
+            callback.accept(closed ? new Result.NotSent("this node is shutting down") : noAddress(request));
             return;
         }
         dialer.request(
@@ -126,10 +122,10 @@ public final class NodeHttpClient {
     }
 
     public static Result noAddress(Request request) {
-        return new Result.NotSent("'" + request.address() + "' is no HTTP address");
+        return new Result.NotSent("'" + request.address() + "' is not an HTTP address");
     }
 
-    /** The request in the form that the HTTP client takes, without its time-out. */
+    /** Converts the request to Vert.x options, without its timeout. */
     public static RequestOptions options(Request request, HttpAddress address) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.valueOf(request.method()))
@@ -153,7 +149,7 @@ public final class NodeHttpClient {
         });
     }
 
-    /** Collects a whole answer; fails when its body is longer than this. */
+    /** Buffers a whole response; fails if the body exceeds the limit. */
     public static Future<Result> readFully(HttpClientResponse response, long maxBytes) {
         Buffer body = Buffer.buffer();
         response.handler(chunk -> {
@@ -168,16 +164,16 @@ public final class NodeHttpClient {
                         new Result.Response(response.statusCode(), response.headers(), Bytes.wrap(body.getBytes())));
     }
 
-    /** Why there is no answer, in words that fit into a sentence. */
+    /** Describes a failure as a lowercase phrase for use in other messages. */
     public static String reason(Throwable cause) {
         return switch (cause) {
             case ConnectTimeoutException _, TimeoutException _ -> "timeout";
-            case ConnectException _ -> "nothing listens there";
+            case ConnectException _ -> "connection refused";
             case DecoderException refused
             when refused.getCause() instanceof SSLException ->
-                "it refuses the certificate of this process; its log says why";
+                "the peer rejected this node's certificate; see its log for the reason";
             case SSLException explained -> String.valueOf(explained.getMessage());
-            case HttpClosedException _, IOException _ -> "the connection was lost";
+            case HttpClosedException _, IOException _ -> "connection lost";
             default -> ProblemException.abbreviate(String.valueOf(cause.getMessage()));
         };
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks other workers for where a SCAN of a Redis client goes on; used on one event loop. */
+/** Fetches the position behind a Redis SCAN cursor from the worker that issued it. Confined to one event loop. */
 public final class ScanPositionClient {
     private static final long MAX_RESPONSE_BYTES = 16 << 10;
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
@@ -22,23 +22,21 @@ public final class ScanPositionClient {
     private final long timeoutMillis;
     private @Nullable NodeHttpClient upstream;
 
-    /** What came of a question. */
     public sealed interface Result {
-        /** The position as that worker wrote it; empty when it does not keep it. */
+        /** The encoded position; empty if the worker no longer has it. */
         record Known(Optional<Bytes> position) implements Result {}
 
-        /** It gave no answer that can be read. */
+        /** The worker sent no valid response. */
         record NotReached() implements Result {}
     }
 
-    /** @param timeoutMillis how long one question may take */
     public ScanPositionClient(Vertx vertx, Dialer dialer, long timeoutMillis) {
         this.vertx = vertx;
         this.dialer = dialer;
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** Asks the worker at that HTTP address, and calls back exactly once. */
+    /** Queries the worker at the HTTP address and calls back exactly once. */
     public void fetch(String address, long cursor, Consumer<Result> callback) {
         NodeHttpClient client = upstream;
         if (client == null) {
@@ -75,7 +73,6 @@ public final class ScanPositionClient {
         }
     }
 
-    /** Closes the connections. */
     public Future<Void> close() {
         NodeHttpClient client = upstream;
         return client == null ? Future.succeededFuture() : client.close();

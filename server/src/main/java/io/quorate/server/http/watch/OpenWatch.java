@@ -17,20 +17,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's watch: asks the partitions, and writes what they answer as fast as the client takes it. Begins once every
- * partition has said where it is, so that an answer's head means that nothing written from then on is missed.
+ * One client's watch. It long-polls the partitions and streams their changes as fast as the client reads them. The
+ * response headers are sent only after every partition has reported its position, so no later write can be missed.
  */
 final class OpenWatch {
-    /** About how many bytes of changes go to a client in one write. */
+    /** The target size of one write to the client. */
     private static final int CHUNK_BYTES = 64 << 10;
 
     private static final int HEARTBEAT_TICKS = 20;
 
     /**
-     * How a client wants its watch.
-     *
-     * @param durationMillis after which the watch ends
-     * @param allowed whether its client may still read the keys
+     * @param durationMillis the time after which the watch ends
+     * @param allowed whether the client is still authorized to read the keys
      */
     record Options(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
 
@@ -45,7 +43,7 @@ final class OpenWatch {
     private int quietTicks;
     private boolean ended;
 
-    /** @param timeoutMillis how long a partition may take to answer beyond what it was asked to wait */
+    /** @param timeoutMillis the request timeout, in addition to the long-poll wait */
     OpenWatch(
             WorkerService service,
             Exchange exchange,
@@ -61,7 +59,7 @@ final class OpenWatch {
         this.scheduler = scheduler;
     }
 
-    /** Asks the partitions that have no request under way. */
+    /** Polls the partitions that have no request in flight. */
     void advance() {
         if (ended) {
             return;
@@ -108,7 +106,7 @@ final class OpenWatch {
         heartbeat(started);
     }
 
-    /** Writes some of the changes that wait. Returns how many bytes that was: 0 when none wait, or the client is behind. */
+    /** Writes one chunk of buffered changes. Returns its size, or 0 if there are no changes or the stream is full. */
     int write() {
         ResponseStream to = stream;
         if (to == null || ended || to.isFull()) {
@@ -154,15 +152,14 @@ final class OpenWatch {
 
     private static ProblemException problem(WatchOutcome.NotServed failure) {
         String what = failure.problem() == Problem.POSITION_GONE
-                ? "Changes after this position are not kept any more: read the keys anew, and watch from there ("
+                ? "Changes after this position are no longer retained. Read the keys again and start a new" + " watch ("
                         + failure.detail() + ")."
                 : failure.detail();
         return ProblemException.of(failure.problem(), what);
     }
 
     /**
-     * Called a few times a second: asks those again that did not answer, and shows a quiet client that all is well. A run
-     * that fails ends, and no other with it.
+     * Called a few times a second to retry failed partitions and send heartbeats. An exception fails only this watch.
      */
     void tick() {
         exchange.guarded(OpenWatch::pollOrHeartbeat).accept(this);
@@ -170,7 +167,8 @@ final class OpenWatch {
 
     private void pollOrHeartbeat() {
         if (!options.allowed().getAsBoolean()) {
-            endWith(new WatchOutcome.NotServed(Problem.FORBIDDEN, "The right to read these keys has ended."));
+            endWith(new WatchOutcome.NotServed(
+                    Problem.FORBIDDEN, "Permission to read these keys has expired or was revoked."));
             return;
         }
         watch.retry();
@@ -198,7 +196,7 @@ final class OpenWatch {
         return watch.position().scope().count();
     }
 
-    /** Ends the watch after a failure of this server. */
+    /** Ends the watch after an internal error. */
     void failed(RuntimeException failure) {
         exchange.failed(failure);
         end();

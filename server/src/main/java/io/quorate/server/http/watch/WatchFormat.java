@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** How a watch is written: as server-sent events, or as one JSON object on each line. */
+/** The wire format of a watch. */
 enum WatchFormat {
-    /** Events of the HTML standard, each with the position as its id. */
+    /** Server-sent events, with the position as the event id. */
     EVENTS("text/event-stream"),
-    /** Lines of JSON, each with the position as a member. */
+    /** Newline-delimited JSON, with the position as a member. */
     LINES("application/x-ndjson");
 
     private final String mediaType;
@@ -27,7 +27,6 @@ enum WatchFormat {
         this.mediaType = mediaType;
     }
 
-    /** The format that an Accept header asks for. */
     static WatchFormat negotiate(@Nullable String accept) {
         return accept != null && accept.toLowerCase(Locale.ROOT).contains(LINES.mediaType) ? LINES : EVENTS;
     }
@@ -36,7 +35,6 @@ enum WatchFormat {
         return mediaType;
     }
 
-    /** A change as an event. */
     Bytes change(ClusterWatch.Delivery given, boolean withValue) {
         String type = switch (given.change()) {
             case KeyChange.Put _ -> "put";
@@ -63,9 +61,9 @@ enum WatchFormat {
     }
 
     /**
-     * Says that the watch is alive, and where it stands.
+     * Encodes a heartbeat with the current position.
      *
-     * @param notServed how many partitions cannot be asked at the moment
+     * @param notServed the number of partitions that are currently unavailable
      */
     Bytes heartbeat(String position, int notServed) {
         return switch (this) {
@@ -80,10 +78,10 @@ enum WatchFormat {
     }
 
     private static String unavailableSuffix(int notServed) {
-        return notServed == 0 ? "" : ", " + notServed + " partitions cannot be watched at the moment";
+        return notServed == 0 ? "" : ", " + notServed + " partitions are unavailable";
     }
 
-    /** Why the watch ends, as its last event. */
+    /** Encodes the error that terminates the watch. */
     Bytes problem(ProblemException refusal) {
         return encode("problem", Optional.empty(), json -> Problems.write(json, refusal, Problems.NOT_APPLIED));
     }

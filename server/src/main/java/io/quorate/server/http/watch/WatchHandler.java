@@ -21,12 +21,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** {@code /watch}: the changes of the keys that begin with a prefix, as they happen. */
+/** {@code /watch}: streams the changes to keys with a prefix. */
 public final class WatchHandler {
-    /** The most partitions of one watch: its position has to fit into a header. */
+    /** The partition limit of one watch, because its position must fit into a header. */
     static final int MAX_PARTITIONS = 1_024;
 
-    /** How long a partition waits for a change before it says that there was none. */
+    /** The long-poll timeout of a partition. */
     private static final int WAIT_MILLIS = 10_000;
 
     public static final List<String> PARAMETERS = List.of("prefix", "from", "values", "duration");
@@ -68,7 +68,7 @@ public final class WatchHandler {
         return allowed;
     }
 
-    /** How long the watch lasts; {@link Record#NEVER} when it has no end. */
+    /** Returns {@link Record#NEVER} for an unlimited watch. */
     private static long durationMillis(Query query) {
         Optional<String> text = query.text("duration");
         if (text.isEmpty()) {
@@ -77,11 +77,11 @@ public final class WatchHandler {
         if (LifetimeText.parse(text.get()).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
             return millis;
         }
-        throw ProblemException.badRequest("The duration is a whole number with ms, s, m, h or d, not '"
-                + ProblemException.abbreviate(text.get()) + "'. A bare number is in seconds.");
+        throw ProblemException.badRequest("duration must be an integer with the unit ms, s (default), m, h or d, not '"
+                + ProblemException.abbreviate(text.get()) + "'.");
     }
 
-    /** The partitions to watch. Refuses the request when there is no room for a watch of so many. */
+    /** Returns the partitions to watch, or rejects the request if they would exceed a limit. */
     private WatchScope scope(Bytes prefix) {
         int partitions = service.map().partitions();
         Optional<UUID> cluster = service.status().cluster();
@@ -90,20 +90,19 @@ public final class WatchHandler {
         }
         WatchScope scope = WatchScope.of(cluster.get(), partitions, prefix);
         if (scope.count() > MAX_PARTITIONS) {
-            throw ProblemException.badRequest("This cluster has " + scope.count() + " partitions and at most "
-                    + MAX_PARTITIONS + " can be watched at once: watch keys that share a tag, with a prefix such as"
-                    + " {tag}.");
+            throw ProblemException.badRequest(
+                    "This cluster has " + scope.count() + " partitions, but a watch can cover at most " + MAX_PARTITIONS
+                            + ". Use a prefix with a hash tag, such as {tag}.");
         }
         if (!scheduler.hasCapacityFor(scope.count())) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
-                    "This worker has " + scheduler.size()
-                            + " watches, which is as many as it can: ask another worker.");
+                    "This worker is at capacity with " + scheduler.size() + " watches. Try another worker.");
         }
         return scope;
     }
 
-    /** Where the watch goes on. A browser that connects again sends the id of the last event that it got. */
+    /** Returns the position from which to resume. A reconnecting browser sends it as Last-Event-ID. */
     private static Optional<WatchPosition> position(Exchange exchange, Query query, WatchScope scope) {
         Optional<String> text = Optional.ofNullable(exchange.header(LAST_EVENT_ID))
                 .filter(id -> !id.isEmpty())
@@ -113,16 +112,16 @@ public final class WatchHandler {
         }
         WatchPosition position = WatchPosition.parse(text.get())
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "The position is not one that was given out by a watch: take it whole, as it was."));
+                        "Invalid position. Pass the complete position from an earlier watch, unmodified."));
         if (!Objects.equals(position.scope().cluster(), scope.cluster())) {
             throw ProblemException.of(
                     Problem.POSITION_GONE,
-                    "The position is of another cluster, such as the one that this one was restored from: read the keys"
-                            + " again, and begin a watch without a position.");
+                    "The position belongs to another cluster, such as the one from which this cluster"
+                            + " was restored. Read the keys again and start a watch without a position.");
         }
         if (!position.scope().equals(scope)) {
             throw ProblemException.badRequest(
-                    "The position is of a watch of other partitions: go on with the prefix that it was given out for.");
+                    "The position belongs to a watch of other partitions. Resume with the original prefix.");
         }
         return Optional.of(position);
     }

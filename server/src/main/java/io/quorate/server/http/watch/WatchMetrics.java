@@ -2,7 +2,7 @@ package io.quorate.server.http.watch;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many watches there are, and what they were shown; written on the event loop, read from any thread. */
+/** Watch metrics; updated on the event loop and readable from any thread. */
 public final class WatchMetrics {
     private volatile int open;
     private final LongAdder changes = new LongAdder();
@@ -15,12 +15,12 @@ public final class WatchMetrics {
         changes.add(more);
     }
 
-    /** How many watches are open. */
+    /** The number of open watches. */
     public int open() {
         return open;
     }
 
-    /** How many changes were written to watches since the start. */
+    /** The number of changes sent to clients since startup. */
     public long changes() {
         return changes.sum();
     }

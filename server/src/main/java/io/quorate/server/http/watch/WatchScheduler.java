@@ -7,20 +7,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * All watches of a worker: lets them write in turns, so that neither many watches nor much that is watched holds the
- * event loop up, and bounds what they hold together. Used on the event loop alone.
+ * Schedules the writes of a worker's watches round-robin, so that neither many watches nor a busy one can stall the
+ * event loop, and limits their combined resources. Confined to the event loop.
  */
 public final class WatchScheduler {
-    /** The most watches that may be open at once. */
     static final int MAX_WATCHES = 256;
 
-    /** The most partitions of all watches together, as each of them always has a request under way. */
+    /** The partition limit across all watches; each watched partition always has a request in flight. */
     static final int MAX_PARTITIONS = 16_384;
 
-    /** The most bytes of changes that all watches together keep for their clients. */
+    /** The limit on undelivered changes across all watches. */
     private static final long MAX_BUFFERED_BYTES = 32L << 20;
 
-    /** About how many bytes are written in one turn of the event loop. */
     private static final int BYTES_PER_ITERATION = 256 << 10;
 
     private static final int TICK_MILLIS = 250;
@@ -42,7 +40,7 @@ public final class WatchScheduler {
         this.metrics = metrics;
     }
 
-    /** Whether a watch of so many partitions may begin. Requests still under way for watches that ended count, too. */
+    /** Requests still in flight for closed watches count against the limit too. */
     boolean hasCapacityFor(int more) {
         return watches.size() < MAX_WATCHES && Math.max(partitions, requestsInFlight) + more <= MAX_PARTITIONS;
     }
@@ -69,17 +67,15 @@ public final class WatchScheduler {
         }
     }
 
-    /** Counts requests that a watch sent, or with a negative number requests that were answered. */
+    /** Adjusts the count: positive when requests are sent, negative when they complete. */
     void requestsInFlight(int difference) {
         requestsInFlight += difference;
     }
 
-    /** Counts bytes that a watch keeps, or with a negative number bytes that it has let go. */
     void addBufferedBytes(long difference) {
         bufferedBytes += difference;
     }
 
-    /** Whether watches may keep further changes. */
     boolean canBuffer() {
         return bufferedBytes < MAX_BUFFERED_BYTES;
     }
@@ -88,7 +84,7 @@ public final class WatchScheduler {
         metrics.written(changes);
     }
 
-    /** Lets a watch write in the next turn, as it may have something to write. */
+    /** Schedules a watch that may have output for the next event loop iteration. */
     void scheduleWrite(OpenWatch watch) {
         writable.add(watch);
         if (!isScheduled) {

@@ -1,11 +1,8 @@
 /**
- * {@code /watch}: the changes of keys as they happen.
+ * {@code /watch}: change streams.
  *
- * <p>{@code WatchHandler} reads the request and begins an {@code OpenWatch}, which asks the partitions again and again
- * and keeps what they answer. {@code WatchScheduler} lets all watches write in turns with {@code OpenWatch.write}, and
- * bounds what they hold together.
- *
- * <p>Uses {@code exchange} and {@code kv}.
+ * <p>{@code WatchHandler} parses the request and creates an {@code OpenWatch}, which long-polls the partitions and
+ * buffers their changes. {@code WatchScheduler} shares the event loop and the buffer memory among all watches.
  */
 @NullMarked
 package io.quorate.server.http.watch;

@@ -38,11 +38,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/**
- * The HTTP front end of a worker, on the worker's own event loop.
- *
- * <p>It calls the service on that loop and expects to be answered on it.
- */
+/** A worker's HTTP server. It calls the service on the worker's event loop and expects callbacks on that loop. */
 public final class WorkerHttp {
     private static final String PATHS =
             "/kv, /kv/{key}, /batch, /sessions, /watch, /keys, /replicate/{key}, /scan-position, /pull, /map, /health,"
@@ -65,8 +61,8 @@ public final class WorkerHttp {
 
     /**
      * @param context the worker's event loop
-     * @param scrape the metrics in the text format of Prometheus
-     * @param scanPositions what the cursors of SCAN stand for that Redis clients got here
+     * @param scrape returns the metrics in the Prometheus text format
+     * @param scanPositions resolves the Redis SCAN cursors that this worker issued
      */
     public WorkerHttp(
             Vertx vertx,
@@ -90,22 +86,22 @@ public final class WorkerHttp {
         this.listener = new HttpListener(vertx, context, settings, WorkerHttp::permission, this::route, meter);
     }
 
-    /** Begins to listen. Gives the port, or fails with a message for the person who started the process. */
+    /** Starts listening. Completes with the port, or fails with a message for the operator. */
     public Future<Integer> start() {
         return listener.start();
     }
 
-    /** Takes no further requests, waits for those under way as long as the grace lasts, and closes. */
+    /** Stops accepting requests, waits up to the grace period for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
         return listener.close(grace);
     }
 
-    /** The figures of the watches; may be called from any thread. */
+    /** May be called from any thread. */
     public WatchMetrics watches() {
         return watchMetrics;
     }
 
-    /** A path that is not named here is for those who run the cluster. */
+    /** Paths that are not listed here require the admin permission. */
     static Permission permission(Exchange exchange) {
         String path = exchange.path();
         if (path.startsWith(KvHandler.PREFIX) || path.startsWith(ReplicateHandler.PREFIX)) {
@@ -165,7 +161,7 @@ public final class WorkerHttp {
         });
     }
 
-    /** The keys that this worker holds, page by page. */
+    /** Returns one page of the keys stored on this worker. */
     private void keys(Exchange exchange) {
         KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
         if (!exchange.rights().canRead(query.prefix())) {
@@ -178,16 +174,16 @@ public final class WorkerHttp {
         service.keys(query, exchange.guarded(page -> KeyPages.respond(exchange, page, _ -> {})));
     }
 
-    /** Tells another worker where the SCAN of a Redis client goes on that began at this worker. */
+    /** Resolves one of this worker's Redis SCAN cursors for another worker. */
     private void scanPosition(Exchange exchange) {
         String cursor = exchange.query(List.of("cursor")).text("cursor").orElse("");
         if (!cursor.matches("\\d{1,18}")) {
-            throw ProblemException.badRequest("?cursor= takes the number that SCAN answered.");
+            throw ProblemException.badRequest("cursor must be a number returned by SCAN.");
         }
         Bytes position = scanPositions
                 .apply(Long.parseLong(cursor))
                 .orElseThrow(() -> ProblemException.of(
-                        Problem.POSITION_GONE, "This worker does not keep that cursor: begin the SCAN again with 0."));
+                        Problem.POSITION_GONE, "This worker no longer has that cursor. Restart the SCAN from 0."));
         exchange.json(
                 200,
                 json -> json.writeStringProperty(

@@ -1,8 +1,4 @@
-/**
- * The front end of a worker: {@code WorkerHttp.route} shows which path is answered by what.
- *
- * <p>Uses {@code exchange}, {@code kv} and {@code watch}.
- */
+/** The worker's HTTP server; {@code WorkerHttp.route} maps paths to handlers. */
 @NullMarked
 package io.quorate.server.http.worker;
 

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * WAIT: counts the replicas beside the leader that have this connection's writes on disk, and answers the least over
- * its partitions. Where too few are known to have them, it writes an entry that changes nothing and waits for that: a
- * replica that has it has everything before it.
+ * WAIT: replies with the number of followers that have persisted this connection's writes, as the minimum over its
+ * partitions. Where too few have acknowledged, it writes a no-op entry and waits for that, because a replica that has
+ * an entry has all earlier ones.
  */
 final class AckWait {
     private static final int MAX_IN_FLIGHT = 16;
@@ -33,8 +33,8 @@ final class AckWait {
     private int inFlight;
 
     /**
-     * @param wanted replicas beside the leader
-     * @param timeoutMillis 0 for as long as it takes
+     * @param wanted the number of replicas, excluding the leader
+     * @param timeoutMillis 0 to wait indefinitely
      */
     AckWait(Cluster cluster, AckTracker ackTracker, long wanted, long timeoutMillis, Consumer<Reply> callback) {
         this.cluster = cluster;
@@ -55,7 +55,7 @@ final class AckWait {
         }
     }
 
-    /** Whether fewer replicas have the write than were asked for, or than there are. */
+    /** The requested number is capped at the number of replicas. */
     private boolean needsMoreAcks(AckTracker.LastWrite write) {
         return write.acks() < Math.min(wanted + 1, write.replicas());
     }
@@ -102,7 +102,7 @@ final class AckWait {
         });
     }
 
-    /** A key of the same partition that is unlikely to exist, so that no value has to be sent. */
+    /** Returns a key in the same partition that is unlikely to exist, so that no value is transferred. */
     private static Bytes probeKey(Bytes key) {
         Optional<String> text = key.asUtf8().filter(name -> name.indexOf('{') < 0 && name.indexOf('}') < 0);
         return text.filter(_ -> key.length() < Limits.MAX_KEY_BYTES - 8)

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** AUTH, and who has signed in. */
+/** AUTH and ACL WHOAMI. */
 final class AuthCommands {
     private static final Reply.Failure WRONG =
             Errors.failure("WRONGPASS invalid username-password pair or user is disabled.");
@@ -27,15 +27,14 @@ final class AuthCommands {
 
     private static final Reply.Failure NOT_READY = Errors.of(Denial.NO_RULES);
 
-    /** The user that Redis has unless others are configured. */
     private static final Bytes DEFAULT_USER = Bytes.utf8("default");
 
     private AuthCommands() {}
 
     static List<CommandSpec> all() {
         return List.of(
-                CONNECTION.keyless("AUTH", -2, "Signs in with a password or a token.", AuthCommands::auth),
-                CONNECTION.keyless("ACL", -2, "Tells who has signed in.", AuthCommands::acl));
+                CONNECTION.keyless("AUTH", -2, "Authenticates with a password or a token.", AuthCommands::auth),
+                CONNECTION.keyless("ACL", -2, "Returns the authenticated user (ACL WHOAMI).", AuthCommands::acl));
     }
 
     private static Prepared auth(Arguments arguments, ClientState client) throws CommandException {
@@ -50,11 +49,8 @@ final class AuthCommands {
     }
 
     /**
-     * Looks at what the client shows.
-     *
-     * @param protocol the version in which it is answered
-     * @param credentials name and secret
-     * @param onSuccess makes the answer
+     * @param protocol the RESP version of the reply
+     * @param credentials the user name and the secret
      */
     static Prepared authenticate(ClientState client, int protocol, List<Bytes> credentials, Supplier<Reply> onSuccess) {
         boolean isDefault = credentials.getFirst().equals(DEFAULT_USER);
@@ -66,7 +62,7 @@ final class AuthCommands {
                 isDefault ? onSuccess : () -> WRONG);
     }
 
-    /** @param onAnonymous makes the answer while anybody may do anything without signing in */
+    /** @param onAnonymous supplies the reply if the credentials were not needed */
     private static Prepared authenticate(
             ClientState client,
             int protocol,

@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** COMMAND: what commands there are. */
+/** COMMAND: introspection of the command table. */
 final class CatalogCommands {
     private CatalogCommands() {}
 
     static List<CommandSpec> all() {
-        return List.of(SERVER.keyless("COMMAND", -1, "Tells what commands there are.", CatalogCommands::command));
+        return List.of(SERVER.keyless("COMMAND", -1, "Returns information about commands.", CatalogCommands::command));
     }
 
     private static Prepared command(Arguments arguments, ClientState client) throws CommandException {
@@ -61,7 +61,7 @@ final class CatalogCommands {
         };
     }
 
-    /** The categories that Redis has for the subject of a command, and for whether it reads or writes. */
+    /** Returns the Redis ACL categories of a command. */
     private static List<String> categories(CommandSpec spec) {
         String access = spec.flags().contains("write") ? "write" : "read";
         return switch (spec.family()) {

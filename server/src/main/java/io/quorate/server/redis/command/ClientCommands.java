@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** CLIENT: what clients say about themselves and ask about each other. */
+/** CLIENT: connection metadata and introspection. */
 final class ClientCommands {
-    /** The type of every client here. */
+    /** The only client type in Quorate. */
     private static final String NORMAL = "NORMAL";
 
     private static final Set<String> TYPES = Set.of(NORMAL, "MASTER", "REPLICA", "SLAVE", "PUBSUB");
@@ -24,7 +24,7 @@ final class ClientCommands {
 
     static List<CommandSpec> all() {
         return List.of(CONNECTION.keyless(
-                "CLIENT", -2, "Names a connection, or tells about connections.", ClientCommands::client));
+                "CLIENT", -2, "Sets or returns information about connections.", ClientCommands::client));
     }
 
     private static Prepared client(Arguments arguments, ClientState client) throws CommandException {

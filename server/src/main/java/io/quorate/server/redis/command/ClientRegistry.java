@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The clients of a worker, and the work that they share. Used on the event loop only. */
+/** The clients of a worker and their shared state. Confined to the event loop. */
 public final class ClientRegistry {
-    /** Commands that go through all partitions at once. */
+    /** The maximum number of concurrent cluster-wide scans. */
     static final int MAX_LISTINGS = 4;
 
     private final Map<Long, ClientState> clients = new TreeMap<>();
@@ -15,7 +15,7 @@ public final class ClientRegistry {
     private long opened;
     private long commands;
 
-    /** The number of a connection that is about to be opened. */
+    /** Allocates a connection id. */
     public long next() {
         return ++opened;
     }
@@ -36,7 +36,7 @@ public final class ClientRegistry {
         commands++;
     }
 
-    /** Whether one more command may go through all partitions; {@link #listingEnded} has to follow. */
+    /** Tries to admit a cluster-wide scan. On success, the caller must later call {@link #listingEnded}. */
     boolean beginListing() {
         if (listings >= MAX_LISTINGS) {
             return false;

@@ -18,12 +18,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a client has said about itself on one connection, and the transaction that it has begun. Used on the event loop
- * only.
- */
+/** The state of one connection: identity, client metadata and the open transaction. Confined to the event loop. */
 public final class ClientState {
-    /** Keys that are watched, until the transaction after it ends. */
+    /** The keys watched for the next transaction. */
     public static final class Watched {
         private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
         private OptionalInt partition = OptionalInt.empty();
@@ -37,7 +34,7 @@ public final class ClientState {
             partition = OptionalInt.of(wanted);
         }
 
-        /** Notes that a key could not be read, so that nothing can depend on its not having changed. */
+        /** Records that a watched key could not be read, so the transaction must abort. */
         public void fail() {
             failed = true;
         }
@@ -69,7 +66,7 @@ public final class ClientState {
             aborted = true;
         }
 
-        /** Takes a command in, if there is room for it. */
+        /** Queues a command; returns false if the transaction would exceed its limits. */
         public boolean add(Prepared command, int commandBytes) {
             bytes += commandBytes;
             boolean fits = commands.size() < RedisLimits.MAX_QUEUED && bytes <= RedisLimits.MAX_QUEUED_BYTES;
@@ -114,24 +111,22 @@ public final class ClientState {
         this.caller = Caller.anonymous(address());
     }
 
-    /** Who has signed in. */
     public Caller caller() {
         return caller;
     }
 
-    /** Whether it has sent nothing yet. */
+    /** Whether the client has not sent a command yet. */
     public boolean isNew() {
         return lastCommand.isEmpty();
     }
 
-    /** Takes the client for the user whose certificate it has shown. */
+    /** Authenticates the connection as the user in its client certificate. */
     public void certified(String user) {
         if (caller.isAnonymous()) {
             caller = settings.access().authenticateByCertificate(user, address());
         }
     }
 
-    /** Notes in the audit log that the client may not run the command. */
     void auditDenial(String command) {
         settings.access().deny(caller, command);
     }
@@ -140,7 +135,7 @@ public final class ClientState {
         caller = now;
     }
 
-    /** What the client may do at this moment. */
+    /** Returns the client's current permissions. */
     public Permissions rights() {
         return settings.access().of(caller);
     }
@@ -150,7 +145,7 @@ public final class ClientState {
         return caller.isAnonymous() ? "default" : caller.user();
     }
 
-    /** The address that the client has, without its port. */
+    /** The client's address, without the port. */
     String address() {
         return remote.substring(0, Math.max(0, remote.lastIndexOf(':')));
     }
@@ -199,7 +194,7 @@ public final class ClientState {
         libraryVersion = wanted;
     }
 
-    /** Whether the client has asked for a database that there is not, and for no other since. */
+    /** Whether the last SELECT requested a database that does not exist. */
     public boolean hasInvalidDatabase() {
         return invalidDatabase;
     }
@@ -220,7 +215,7 @@ public final class ClientState {
         transaction = new Transaction();
     }
 
-    /** Ends the transaction and what was watched for it. */
+    /** Ends the transaction, and clears and returns its watched keys. */
     public Watched end() {
         transaction = null;
         Watched ended = watched;
@@ -232,7 +227,7 @@ public final class ClientState {
         return watched;
     }
 
-    /** Makes everything as it was when the connection was opened. */
+    /** Restores the state of a new connection. */
     public void reset() {
         end();
         protocol = ReplyWriter.RESP2;
@@ -241,7 +236,7 @@ public final class ClientState {
         caller = Caller.anonymous(address());
     }
 
-    /** One line about it, as CLIENT LIST has it. */
+    /** Returns this connection's line in CLIENT LIST. */
     String line() {
         int queued = transaction == null ? -1 : transaction.commands().size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name=" + Errors.abbreviate(name) + " age="

@@ -3,7 +3,7 @@ package io.quorate.server.redis.command;
 import java.util.List;
 import java.util.Locale;
 
-/** The subject of a command, by which it is measured. */
+/** The group of a command, used as a metric label. */
 public enum CommandFamily {
     CONNECTION,
     SERVER,
@@ -18,7 +18,6 @@ public enum CommandFamily {
 
     private final String label = name().toLowerCase(Locale.ROOT);
 
-    /** Whether keys are read or changed. */
     public boolean accessesKeys() {
         return this != CONNECTION && this != SERVER && this != OTHER;
     }
@@ -38,12 +37,12 @@ public enum CommandFamily {
         return ofKeys(name, arity, "write", 1, 1, summary, byKey.ofFirst());
     }
 
-    /** A command that reads several keys, which are its arguments. */
+    /** A command that reads several keys, which are all of its arguments. */
     CommandSpec readsAll(String name, int arity, String summary, CommandSpec.MultiKey overKeys) {
         return ofKeys(name, arity, "readonly", -1, 1, summary, overKeys);
     }
 
-    /** A command that may change several keys, one at each {@code step} of its arguments. */
+    /** A command that may change several keys, one every {@code step} arguments. */
     CommandSpec writesAll(String name, int arity, int step, String summary, CommandSpec.MultiKey overKeys) {
         return ofKeys(name, arity, "write", -1, step, summary, overKeys);
     }
@@ -62,7 +61,6 @@ public enum CommandFamily {
                 (arguments, client) -> new Prepared.Keyed(overKeys.of(arguments, client)));
     }
 
-    /** A command without keys. */
     CommandSpec keyless(String name, int arity, String summary, CommandSpec.Preparation preparation) {
         return new CommandSpec(name, arity, this, List.of("fast", "loading", "stale"), 0, 0, 0, summary, preparation);
     }

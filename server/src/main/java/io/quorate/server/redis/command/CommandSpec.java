@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One row of the table of commands.
+ * One row of the command table.
  *
- * @param name in capitals
- * @param arity how many words it has, its name among them; negative for at least so many
- * @param flags as COMMAND tells them: {@code write} or {@code readonly}, and more
- * @param firstKey the place of the first key, 0 for none
- * @param lastKey the place of the last one, counted from the end when negative
- * @param step from one key to the next
- * @param summary one sentence
+ * @param name in upper case
+ * @param arity the number of arguments, including the name; a negative number is a minimum
+ * @param flags as reported by COMMAND, such as {@code write} or {@code readonly}
+ * @param firstKey the index of the first key, or 0 if there is none
+ * @param lastKey the index of the last key; negative to count from the end
+ * @param step the distance between keys
+ * @param summary the text for COMMAND DOCS
  */
 public record CommandSpec(
         String name,
@@ -28,35 +28,30 @@ public record CommandSpec(
         int step,
         String summary,
         Preparation preparation) {
-    /** Checks the arguments of a command. */
+    /** Validates a command's arguments and returns the work to do. */
     public interface Preparation {
-        /** Answers what there is to do. */
         Prepared of(Arguments arguments, ClientState client) throws CommandException;
     }
 
-    /** Checks the arguments of a command over one key. */
+    /** Validates the arguments of a single-key command and returns its operation. */
     interface SingleKey {
-        /** Answers what the command does. */
         KeyOperation of(Arguments arguments, Bytes key, ClientState client) throws CommandException;
 
-        /** Checks the arguments with the first of them as the key. */
+        /** Uses the first argument as the key. */
         default MultiKey ofFirst() {
             return (arguments, client) -> of(arguments, arguments.at(1), client);
         }
     }
 
-    /** Checks the arguments of a command over several keys. */
+    /** Validates the arguments of a multi-key command and returns its operation. */
     interface MultiKey {
-        /** Answers what the command does. */
         KeyOperation of(Arguments arguments, ClientState client) throws CommandException;
     }
 
-    /** Whether it can have so many words. */
     public boolean acceptsArity(int words) {
         return arity >= 0 ? words == arity : words >= -arity;
     }
 
-    /** The keys among the words. */
     public List<Bytes> keys(Arguments arguments) {
         if (firstKey > 0 && firstKey == lastKey && firstKey < arguments.count()) {
             return List.of(arguments.at(firstKey));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Every command that there is, by name. */
+/** All supported commands, by name. */
 public final class CommandTable {
     private static final Map<String, CommandSpec> BY_NAME = byName();
 
@@ -34,7 +34,7 @@ public final class CommandTable {
         return Map.copyOf(byName);
     }
 
-    /** @param name in capitals */
+    /** @param name in upper case */
     public static Optional<CommandSpec> find(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Commands about the connection itself. */
+/** Connection management commands. */
 final class ConnectionCommands {
     private static final Reply NOT_AUTHENTICATED = Errors.failure(
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto>"
@@ -24,14 +24,15 @@ final class ConnectionCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                CONNECTION.keyless("PING", -1, "Answers PONG, or its argument.", ConnectionCommands::ping),
+                CONNECTION.keyless("PING", -1, "Returns PONG, or the given message.", ConnectionCommands::ping),
                 CONNECTION.keyless(
                         "ECHO",
                         2,
-                        "Answers its argument.",
+                        "Returns the given message.",
                         (arguments, client) -> Prepared.known(new Reply.Bulk(arguments.at(1)))),
-                CONNECTION.keyless("HELLO", -1, "Chooses a version of the protocol.", ConnectionCommands::hello),
-                CONNECTION.keyless("SELECT", 2, "Chooses database 0, the only one.", ConnectionCommands::select),
+                CONNECTION.keyless("HELLO", -1, "Negotiates the protocol version.", ConnectionCommands::hello),
+                CONNECTION.keyless(
+                        "SELECT", 2, "Selects a database; only database 0 exists.", ConnectionCommands::select),
                 CONNECTION.keyless(
                         "QUIT",
                         -1,
@@ -40,7 +41,7 @@ final class ConnectionCommands {
                 CONNECTION.keyless(
                         "RESET",
                         1,
-                        "Makes the connection as it was when it was opened.",
+                        "Resets the connection state.",
                         (arguments, client) -> new Prepared.Control(Prepared.Action.RESET)));
     }
 
@@ -51,9 +52,7 @@ final class ConnectionCommands {
         return Prepared.known(arguments.count() == 1 ? new Reply.Simple("PONG") : new Reply.Bulk(arguments.at(1)));
     }
 
-    /**
-     * Notes that another database was asked for: a client that ignores the refusal would change the keys of database 0.
-     */
+    /** Records an invalid SELECT, because a client that ignored the error would go on to modify database 0. */
     private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
         boolean exists = arguments.integer(1) == 0;
         client.invalidDatabase(!exists);
@@ -123,7 +122,7 @@ final class ConnectionCommands {
         return Map.entry(Reply.bulk(name), value);
     }
 
-    /** Checks a name, which has to stand in lists with spaces between their members. */
+    /** Validates a client name, which appears in the space-separated output of CLIENT LIST. */
     static Bytes checkedName(Bytes given) throws CommandException {
         boolean plain = given.length() <= Limits.MAX_CONTENT_TYPE_BYTES;
         for (int at = 0; plain && at < given.length(); at++) {

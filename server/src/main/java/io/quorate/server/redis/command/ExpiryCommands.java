@@ -15,7 +15,7 @@ import io.quorate.server.redis.protocol.Errors;
 import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 
-/** Commands about when keys expire. */
+/** Commands that read or change TTLs. */
 final class ExpiryCommands {
     private static final long MILLIS = 1_000;
     private static final long NO_KEY = -2;
@@ -28,7 +28,7 @@ final class ExpiryCommands {
             return nx || xx || gt || lt;
         }
 
-        /** Whether a key that expires then may get another expiry; one that never does counts as the latest. */
+        /** Whether the expiry may be changed. A key without a TTL counts as expiring last. */
         boolean hold(long currentMillis, long wantedMillis) {
             boolean expires = currentMillis != Record.NEVER;
             return !(nx && expires)
@@ -40,18 +40,18 @@ final class ExpiryCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                expire("EXPIRE", ExpiryOption.Form.EX, "Lets a key expire in so many seconds."),
-                expire("PEXPIRE", ExpiryOption.Form.PX, "Lets a key expire in so many milliseconds."),
-                expire("EXPIREAT", ExpiryOption.Form.EXAT, "Lets a key expire at a moment in seconds."),
-                expire("PEXPIREAT", ExpiryOption.Form.PXAT, "Lets a key expire at a moment in milliseconds."),
-                ttl("TTL", MILLIS, false, "Returns the seconds until a key expires."),
-                ttl("PTTL", 1, false, "Returns the milliseconds until a key expires."),
-                ttl("EXPIRETIME", MILLIS, true, "Returns the moment in seconds at which a key expires."),
-                ttl("PEXPIRETIME", 1, true, "Returns the moment in milliseconds at which a key expires."),
+                expire("EXPIRE", ExpiryOption.Form.EX, "Sets the TTL of a key in seconds."),
+                expire("PEXPIRE", ExpiryOption.Form.PX, "Sets the TTL of a key in milliseconds."),
+                expire("EXPIREAT", ExpiryOption.Form.EXAT, "Sets the expiry of a key as a Unix time in seconds."),
+                expire("PEXPIREAT", ExpiryOption.Form.PXAT, "Sets the expiry of a key as a Unix time in milliseconds."),
+                ttl("TTL", MILLIS, false, "Returns the remaining TTL of a key in seconds."),
+                ttl("PTTL", 1, false, "Returns the remaining TTL of a key in milliseconds."),
+                ttl("EXPIRETIME", MILLIS, true, "Returns the expiry of a key as a Unix time in seconds."),
+                ttl("PEXPIRETIME", 1, true, "Returns the expiry of a key as a Unix time in milliseconds."),
                 EXPIRY.writes(
                         "PERSIST",
                         2,
-                        "Lets a key exist until it is deleted.",
+                        "Removes the TTL of a key.",
                         (arguments, key, client) -> KeyOperation.evaluated(key, buffer -> persist(buffer, key))));
     }
 

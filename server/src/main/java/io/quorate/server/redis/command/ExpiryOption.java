@@ -7,14 +7,13 @@ import io.quorate.server.redis.protocol.CommandException;
 import io.quorate.server.redis.protocol.Errors;
 import java.util.Optional;
 
-/** Times to live as Redis clients give them. */
+/** Converts Redis expiry arguments to TTLs. */
 final class ExpiryOption {
-    /** The latest moment at which a key can expire. The greatest number means it too, or it would mean never. */
+    /** The latest expiry time. {@code Long.MAX_VALUE} is clamped to it, because it would otherwise mean no expiry. */
     static final long MAX_TIMESTAMP = Record.NEVER - 1;
 
     private static final long MILLIS = 1_000;
 
-    /** The forms in which a number says when a key expires. */
     enum Form {
         EX(MILLIS, false),
         PX(1, false),
@@ -46,7 +45,7 @@ final class ExpiryOption {
 
     private ExpiryOption() {}
 
-    /** The number in milliseconds; refused when that is more than there can be. */
+    /** Converts the number to milliseconds, rejecting overflow. */
     static long millis(String command, Form form, long number) throws CommandException {
         try {
             long millis = Math.multiplyExact(number, form.unitMillis);
@@ -59,7 +58,7 @@ final class ExpiryOption {
         }
     }
 
-    /** The lifetime of that many milliseconds, or until that moment; more than 0. */
+    /** @param millis a positive duration or Unix time, depending on the form */
     static Lifetime lifetime(Form form, long millis) {
         if (!form.isAbsolute && millis <= Lifetime.MAX_MILLIS) {
             return new Lifetime.For(millis);
@@ -68,7 +67,7 @@ final class ExpiryOption {
         return new Lifetime.Until(Math.min(timestamp, MAX_TIMESTAMP));
     }
 
-    /** The lifetime that an option of a command gives; 0 and less is refused. */
+    /** Converts a command option, rejecting zero and negative numbers. */
     static Lifetime option(String command, Form form, long number) throws CommandException {
         if (number <= 0) {
             throw Errors.expireTime(command);

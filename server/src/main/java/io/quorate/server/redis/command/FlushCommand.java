@@ -17,15 +17,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * FLUSHALL and FLUSHDB: one entry in its log empties each partition, some partitions at a time.
+ * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time.
  *
- * <p>After the first failure no further partition is begun, and what was deleted stays deleted.
+ * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
 public final class FlushCommand {
-    /** Partitions that are emptied at the same time. */
     public static final int MAX_IN_FLIGHT = 64;
 
-    /** Either way the answer comes when all is deleted: a client must not find what it was told is gone. */
+    /** Both modes reply only after everything is deleted, so that a client never reads a flushed key. */
     private static final Set<String> MODES = Set.of("ASYNC", "SYNC");
 
     private final Cluster cluster;
@@ -52,7 +51,7 @@ public final class FlushCommand {
             throw Errors.syntax();
         }
         if (!client.settings().allowFlush()) {
-            // Not thrown: a transaction would take that in, and do the rest without it.
+            // Not thrown, because a transaction would queue the error and execute its other commands.
             Reply off = Errors.failure(
                     "ERR " + arguments.word(0) + " is off: a worker does it when it is started with ALLOW_FLUSH=yes");
             return new Prepared.Exclusive((cluster, ackTracker, callback) -> callback.accept(off));
@@ -72,7 +71,7 @@ public final class FlushCommand {
         }
     }
 
-    /** Begins another partition, and answers some key that belongs to it, whether it exists or not. */
+    /** Marks another partition as started and returns a key that hashes to it. */
     private Bytes keyOfNext() {
         while (true) {
             Bytes candidate = Bytes.utf8(Long.toString(++lastCandidate));
@@ -91,7 +90,8 @@ public final class FlushCommand {
                 case Outcome.Applied applied -> ackTracker.applied(partitioning.of(key), key, applied);
                 case Outcome.NotApplied not -> failed(Errors.of(not.problem(), not.detail()));
                 case Outcome.Unknown unknown -> failed(Errors.of(unknown));
-                case Outcome.ConditionFailed _ -> throw new IllegalStateException("it has no condition");
+                case Outcome.ConditionFailed _ ->
+                    throw new IllegalStateException("an unconditional clear failed a condition");
             }
             advance();
         });

@@ -3,15 +3,15 @@ package io.quorate.server.redis.command;
 import io.quorate.api.Bytes;
 
 /**
- * A pattern for keys: {@code *} for any bytes, {@code ?} for one, {@code [abc]}, {@code [a-z]} and {@code [^a]} for one
- * of some, a backslash before a byte that stands for itself.
+ * A Redis glob pattern: {@code *} matches any bytes, {@code ?} one byte, and {@code [abc]}, {@code [a-z]} and {@code
+ * [^a]} one byte of a class. A backslash escapes the next byte.
  *
- * <p>The time is proportional to pattern times key at most: it only ever goes back to the last {@code *}.
+ * <p>Matching takes O(pattern length × key length) time, because it backtracks only to the last {@code *}.
  */
 record Glob(Bytes pattern) {
     private static final int NONE = -1;
 
-    /** What every key that fits begins with. */
+    /** Returns the literal prefix shared by all matching keys. */
     Bytes prefix() {
         int length = 0;
         while (length < pattern.length() && "*?[\\".indexOf(pattern.at(length)) < 0) {
@@ -20,7 +20,6 @@ record Glob(Bytes pattern) {
         return pattern.slice(0, length);
     }
 
-    /** Whether the key fits. */
     boolean matches(Bytes key) {
         int at = 0;
         int in = 0;
@@ -47,7 +46,7 @@ record Glob(Bytes pattern) {
         return in == pattern.length();
     }
 
-    /** The place after the part of the pattern that the byte fits, or {@link #NONE}. */
+    /** Returns the index after the pattern element if the byte matches it, otherwise {@link #NONE}. */
     private int step(byte found, int in) {
         return switch (pattern.at(in)) {
             case '?' -> in + 1;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** INFO: the state of this worker and of the cluster, in the sections and under the names of Redis. */
+/** INFO: worker and cluster statistics, using Redis's section and field names. */
 final class InfoCommand {
     private static final List<String> ALL = List.of("all", "default", "everything");
     private static final String KEYSPACE = "keyspace";
@@ -28,7 +28,7 @@ final class InfoCommand {
     private final List<String> wanted;
     private final StringBuilder text = new StringBuilder();
 
-    /** @param wanted sections in small letters; none means all */
+    /** @param wanted the sections in lower case; empty for all */
     private InfoCommand(List<String> wanted) {
         this.wanted = wanted;
     }
@@ -111,7 +111,7 @@ final class InfoCommand {
         section("CPU", cpu());
     }
 
-    /** The memory of the whole process, which under {@code quorate up} has other parts in it. */
+    /** Reports the whole process, which under {@code quorate up} includes other nodes. */
     private static String memory() {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         long bytes = memory.getHeapMemoryUsage().getUsed()

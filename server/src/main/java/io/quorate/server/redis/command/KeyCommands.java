@@ -12,7 +12,7 @@ import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands about whether keys exist. */
+/** Generic key commands. */
 final class KeyCommands {
     private KeyCommands() {}
 
@@ -34,7 +34,7 @@ final class KeyCommands {
         return deletion(arguments.from(1));
     }
 
-    /** Deletes keys; answers how many of them were there. */
+    /** Deletes keys and replies with the number that existed. */
     private static KeyOperation deletion(List<Bytes> keys) {
         Optional<KeyOperation.Direct> direct = keys.size() > WriteRequest.MAX_COMMANDS
                 ? Optional.empty()
@@ -75,7 +75,7 @@ final class KeyCommands {
         KeyOperation of(List<Bytes> keys);
     }
 
-    /** A command whose answer is the sum of those of its parts. */
+    /** Splits a command whose reply is the sum of its parts' replies. */
     private record Sum(List<Bytes> keys, OfKeys kind) implements KeyOperation.Split {
         @Override
         public KeyOperation of(List<Integer> indexes) {

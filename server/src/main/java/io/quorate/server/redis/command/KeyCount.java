@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * How many keys the cluster has. Some clients ask on every connection and make nothing of the answer. So a slow count
- * runs at most a tenth of the time, and only the first client waits for it. Used on the event loop only.
+ * Caches the cluster's key count. Some clients request it on every connection and then ignore it, so a slow count runs
+ * at most a tenth of the time, and only the first client waits for it. Confined to the event loop.
  */
 public final class KeyCount {
     public static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int IDLE_FACTOR = 10;
 
-    /** @param expiring those of them that do not exist until they are deleted */
+    /** @param expiring the number of keys with a TTL */
     public record Count(long keys, long expiring) {}
 
     private final LongSupplier nanos;
@@ -33,7 +33,7 @@ public final class KeyCount {
         this.nanos = nanos;
     }
 
-    /** Counts them, however long it takes; answers the last number if that fails, empty when there is none. */
+    /** Counts the keys without a time limit. On failure, returns the previous count, if any. */
     public void count(Cluster cluster, Consumer<Optional<Count>> callback) {
         long startNanos = nanos.getAsLong();
         CountScan scan = new CountScan(cluster.map().partitions(), Bytes.EMPTY, ScanDetail.KEYS);
@@ -47,7 +47,7 @@ public final class KeyCount {
         });
     }
 
-    /** Answers a number that may be of a while ago; empty when none was found within the time of a request. */
+    /** Returns a possibly stale count; empty if none is available within the request timeout. */
     public void recent(Cluster cluster, Consumer<Optional<Count>> callback) {
         boolean isSlow = tookNanos > QUICK_NANOS;
         if (!isCounting && (!isSlow || nanos.getAsLong() - endedNanos >= IDLE_FACTOR * tookNanos)) {

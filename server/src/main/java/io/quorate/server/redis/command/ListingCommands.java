@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-/** Commands about all keys of the cluster. */
+/** Commands on the whole keyspace. */
 final class ListingCommands {
-    /** The most keys that KEYS answers, and their bytes. */
+    /** Limits on the reply to KEYS. */
     static final int MAX_KEYS = 100_000;
 
     private static final long MAX_KEYS_BYTES = 16L << 20;
@@ -36,18 +36,18 @@ final class ListingCommands {
                 LISTING.keyless(
                         "SCAN",
                         -2,
-                        "Returns some keys, and a cursor for the next ones.",
+                        "Iterates over keys with a cursor.",
                         (arguments, client) -> ScanCommand.of(arguments, client)),
-                LISTING.keyless("KEYS", 2, "Returns the keys that fit a pattern.", ListingCommands::keys),
+                LISTING.keyless("KEYS", 2, "Returns the keys that match a pattern.", ListingCommands::keys),
                 LISTING.keyless("DBSIZE", 1, "Counts all keys.", (arguments, client) -> count(client)),
                 LISTING.keyless(
                         "RANDOMKEY",
                         1,
-                        "Returns some key.",
+                        "Returns a random key.",
                         (arguments, client) -> new Prepared.Exclusive(
                                 (cluster, ackTracker, callback) -> RandomKey.find(cluster, callback))),
                 flush("FLUSHALL", "Deletes all keys."),
-                flush("FLUSHDB", "Deletes all keys of the database, which is the only one."));
+                flush("FLUSHDB", "Deletes all keys of database 0, the only database."));
     }
 
     private static CommandSpec flush(String name, String summary) {
@@ -70,7 +70,7 @@ final class ListingCommands {
                 client, (cluster, ackTracker, callback) -> new KeysScan(cluster, glob, callback).page(Bytes.EMPTY));
     }
 
-    /** A command that goes through all partitions; few of them do at once. */
+    /** Wraps a cluster-wide scan in the limit on concurrent scans. */
     static Prepared listing(ClientState client, Prepared.Task task) {
         return new Prepared.Exclusive((cluster, ackTracker, callback) -> {
             if (client.registry().beginListing()) {
@@ -84,7 +84,7 @@ final class ListingCommands {
         });
     }
 
-    /** Collects what KEYS answers, page by page. */
+    /** Collects the reply to KEYS page by page. */
     private static final class KeysScan {
         private final Cluster cluster;
         private final Glob glob;
@@ -129,7 +129,7 @@ final class ListingCommands {
         }
     }
 
-    /** Finds some key: one of the first of a partition that is picked at random, or of the next one that has any. */
+    /** Picks one of the first keys of a random partition, or of the next non-empty partition. */
     private static final class RandomKey {
         private static final int SAMPLE_SIZE = 100;
 

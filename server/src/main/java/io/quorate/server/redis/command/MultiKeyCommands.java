@@ -38,7 +38,7 @@ final class MultiKeyCommands {
                         "MSETNX",
                         -3,
                         2,
-                        "Sets the values of keys of which none exists.",
+                        "Sets the values of keys only if none of them exists.",
                         (arguments, client) -> setIfAbsent(pairs(arguments, client))));
     }
 
@@ -125,7 +125,7 @@ final class MultiKeyCommands {
         }
     }
 
-    /** A key that is named twice has a condition once, as the first of its values would break it. */
+    /** Duplicate keys rule out the direct form, because the first put would fail the condition of the second. */
     private static KeyOperation setIfAbsent(List<Pair> pairs) {
         List<Bytes> keys = keys(pairs);
         boolean isDirect = pairs.size() <= WriteRequest.MAX_COMMANDS

@@ -18,13 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands that add to a number. */
+/** Increment and decrement commands. */
 final class NumberCommands {
     private static final int MAX_NUMBER_BYTES = 400;
     /** The most digits before the point, as many as a double can have. */
     private static final int MAX_DIGITS = 309;
 
-    /** The digits after the point, as many as Redis writes. */
+    /** The number of decimal places, as in Redis. */
     private static final int DECIMALS = 17;
 
     private static final String INFINITE = "ERR increment would produce NaN or Infinity";
@@ -33,19 +33,20 @@ final class NumberCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                NUMBER.writes("INCR", 2, "Adds 1 to a whole number.", (arguments, key, client) -> add(key, 1)),
-                NUMBER.writes("DECR", 2, "Takes 1 from a whole number.", (arguments, key, client) -> add(key, -1)),
+                NUMBER.writes("INCR", 2, "Increments an integer by 1.", (arguments, key, client) -> add(key, 1)),
+                NUMBER.writes("DECR", 2, "Decrements an integer by 1.", (arguments, key, client) -> add(key, -1)),
                 NUMBER.writes(
                         "INCRBY",
                         3,
-                        "Adds to a whole number.",
+                        "Increments an integer by the given amount.",
                         (arguments, key, client) -> add(key, arguments.integer(2))),
                 NUMBER.writes(
                         "DECRBY",
                         3,
-                        "Takes from a whole number.",
+                        "Decrements an integer by the given amount.",
                         (arguments, key, client) -> add(key, negated(arguments.integer(2)))),
-                NUMBER.writes("INCRBYFLOAT", 3, "Adds to a number.", NumberCommands::addDecimal));
+                NUMBER.writes(
+                        "INCRBYFLOAT", 3, "Increments a number by a decimal amount.", NumberCommands::addDecimal));
     }
 
     private static long negated(long amount) throws CommandException {
@@ -114,7 +115,7 @@ final class NumberCommands {
         return sum.signum() == 0 ? "0" : sum.stripTrailingZeros().toPlainString();
     }
 
-    /** The number that is written; empty when it is none or has too many digits. */
+    /** Parses a decimal; empty if it is malformed or has too many digits. */
     private static Optional<BigDecimal> decimal(Bytes given) {
         if (given.isEmpty() || given.length() > MAX_NUMBER_BYTES) {
             return Optional.empty();

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A command whose arguments are in order: what there is to do. */
+/** A validated command, classified by how it is executed. */
 public sealed interface Prepared {
-    /** What this process answers by itself; within a transaction at its end. */
+    /** Served locally; inside a transaction, evaluated at EXEC. */
     record Immediate(Supplier<Reply> reply) implements Prepared {}
 
     /** An operation on keys. */
     record Keyed(KeyOperation operation) implements Prepared {}
 
-    /** A task over the whole cluster, or about the connection's earlier commands: it runs alone. */
+    /** Runs with no other command of the connection, because it spans the cluster or depends on earlier commands. */
     record Exclusive(Task task) implements Prepared {}
 
     /**
-     * A sign-in, which may take a while: it runs alone, also when nothing is known of the cluster yet.
+     * Runs exclusively because it may be slow, but does not need the partition map.
      *
-     * @param protocol the version in which it is answered
+     * @param protocol the RESP version of the reply
      */
     record Authentication(int protocol, Consumer<Consumer<Reply>> work) implements Prepared {}
 
@@ -34,10 +34,9 @@ public sealed interface Prepared {
         }
     }
 
-    /** A change of the conversation itself. */
+    /** Changes the state of the connection. */
     record Control(Action action) implements Prepared {}
 
-    /** The changes of a conversation. */
     enum Action {
         MULTI,
         EXEC,
@@ -47,13 +46,11 @@ public sealed interface Prepared {
         QUIT
     }
 
-    /** Work that takes a while. */
+    /** Asynchronous work that must call back exactly once. */
     interface Task {
-        /** Does the work and answers exactly once. */
         void run(Cluster cluster, AckTracker ackTracker, Consumer<Reply> callback);
     }
 
-    /** Answers a reply that is known already. */
     static Prepared known(Reply reply) {
         return new Immediate(() -> reply);
     }

@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * SCAN: goes through the partitions one after the other, in each through its keys in order. A key that is there all the
- * time is found once.
+ * SCAN: iterates over the partitions in sequence, and over each partition in key order. A key that exists throughout
+ * the iteration is returned exactly once.
  */
 final class ScanCommand {
     private static final int DEFAULT_COUNT = 10;
 
-    /** Partitions that one call looks into, so that it is answered soon when they are empty. */
+    /** Limits the partitions per call, so that a scan of empty partitions returns promptly. */
     private static final int MAX_PARTITIONS = 64;
 
     private static final Reply.Failure CURSOR_EXPIRED =
@@ -129,7 +129,7 @@ final class ScanCommand {
         });
     }
 
-    /** Begins with the first partition, or with the only one if the prefix contains a whole tag. */
+    /** Starts at the first partition, or at the only matching one if the prefix contains a complete hash tag. */
     private void start() {
         var only = cluster.partitioning().orElseThrow().ofAll(options.glob().prefix());
         scanPartition(new ScanPositions.Position(only.orElse(0), Bytes.EMPTY));
@@ -151,7 +151,7 @@ final class ScanCommand {
         });
     }
 
-    /** Answers what was found before the failure, if there is anything. */
+    /** Returns the keys found before the failure, if there are any. */
     private void notServed(ScanPositions.Position position, ScanOutcome.NotServed failure) {
         if (found.isEmpty()) {
             callback.accept(Errors.of(failure));

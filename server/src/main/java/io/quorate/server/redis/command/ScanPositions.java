@@ -12,17 +12,15 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * The positions at which SCANs continue, in a bounded table. A cursor that a client gets names a place in it.
+ * A fixed-size table that maps SCAN cursors to positions. Confined to the event loop.
  *
- * <p>A cursor is a number below 2^53, so that it survives in every language: which worker keeps the position, the place
- * in its table, and a mark by which a place that was used again is told from the one that was meant. Used on the event
- * loop alone.
+ * <p>A cursor is below 2^53, so that every language represents it exactly. From the top, it has 24 bits of the worker
+ * id's hash, a 16-bit nonce that detects a reused slot, and the 13-bit slot number.
  */
 public final class ScanPositions {
-    /** Positions that are kept at once; then the oldest is given up. */
+    /** When the table is full, the oldest position is evicted. */
     static final int SLOTS = 8_192;
 
-    /** How long a position is kept. */
     static final long TTL_MINUTES = 10;
 
     private static final int SLOT_BITS = 13;
@@ -48,7 +46,7 @@ public final class ScanPositions {
         return source;
     }
 
-    /** Keeps a position; answers its cursor, more than 0. */
+    /** Stores a position and returns its cursor, which is greater than 0. */
     public long store(String worker, Position position) {
         int slot = next;
         next = (next + 1) % SLOTS;
@@ -57,7 +55,7 @@ public final class ScanPositions {
         return (long) hash(worker) << WORKER_SHIFT | (long) nonce << SLOT_BITS | slot;
     }
 
-    /** The position behind a cursor of this worker, if it is still kept. */
+    /** Resolves one of this worker's cursors; empty if it has expired or was evicted. */
     public Optional<Position> find(long cursor) {
         int nonce = (int) (cursor >>> SLOT_BITS) & ((1 << NONCE_BITS) - 1);
         return slots.get((int) (cursor & (SLOTS - 1)))
@@ -66,7 +64,7 @@ public final class ScanPositions {
                 .map(Entry::position);
     }
 
-    /** Whether the cursor may be one of that worker. */
+    /** Whether the worker may have issued the cursor; hashes can collide. */
     static boolean belongsTo(String worker, long cursor) {
         return hash(worker) == cursor >>> WORKER_SHIFT;
     }
@@ -78,14 +76,14 @@ public final class ScanPositions {
     }
 
     /**
-     * Where a SCAN goes on: at a key of a partition, and then in the partitions after it.
+     * The partition and key at which a SCAN resumes.
      *
-     * @param from keys are not less than it
+     * @param from the inclusive lower bound
      */
     public record Position(int partition, Bytes from) {
         public static final Position BEGIN = new Position(0, Bytes.EMPTY);
 
-        /** The form in which another worker gets it: the partition in four bytes, then the key. */
+        /** Encodes the position for another worker: the partition in four bytes, then the key. */
         public Bytes encoded() {
             ByteBuffer buffer = ByteBuffer.allocate(Integer.BYTES + from.length());
             buffer.putInt(partition);
@@ -93,7 +91,6 @@ public final class ScanPositions {
             return Bytes.wrap(buffer.array());
         }
 
-        /** What {@link #encoded} has written. */
         static Position decoded(Bytes encoded) {
             return new Position(encoded.asBuffer().getInt(), encoded.slice(Integer.BYTES, encoded.length()));
         }

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Commands about the server. */
+/** Server management commands. */
 final class ServerCommands {
-    /** The Redis of which clients find the commands here, as far as they are there. */
+    /** The Redis version whose behaviour the supported commands follow. */
     static final String REDIS_VERSION = "7.4.0";
 
     private static final long MICROS = 1_000;
@@ -26,8 +26,8 @@ final class ServerCommands {
 
     static List<CommandSpec> all() {
         return List.of(
-                SERVER.keyless("INFO", -1, "Tells about this worker.", InfoCommand::of),
-                SERVER.keyless("CONFIG", -2, "Tells some settings.", ServerCommands::config),
+                SERVER.keyless("INFO", -1, "Returns information about this worker.", InfoCommand::of),
+                SERVER.keyless("CONFIG", -2, "Returns configuration parameters.", ServerCommands::config),
                 SERVER.keyless(
                         "TIME",
                         1,

@@ -15,7 +15,7 @@ import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
 
-/** SET and the commands that are short for one of its forms. */
+/** SET and its shorthand forms. */
 final class SetCommands {
     private SetCommands() {}
 
@@ -28,12 +28,12 @@ final class SetCommands {
                 STRING.writes(
                         "SETEX",
                         4,
-                        "Sets a value for so many seconds.",
+                        "Sets a value with a TTL in seconds.",
                         (arguments, key, client) -> setFor(arguments, key, client, ExpiryOption.Form.EX)),
                 STRING.writes(
                         "PSETEX",
                         4,
-                        "Sets a value for so many milliseconds.",
+                        "Sets a value with a TTL in milliseconds.",
                         (arguments, key, client) -> setFor(arguments, key, client, ExpiryOption.Form.PX)));
     }
 

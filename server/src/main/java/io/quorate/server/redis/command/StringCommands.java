@@ -15,7 +15,7 @@ import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands that read or change one value, or a part of it; SET has a file of its own. */
+/** String commands on a single key, except for those in {@link SetCommands}. */
 final class StringCommands {
     private StringCommands() {}
 
@@ -23,13 +23,13 @@ final class StringCommands {
         return List.of(
                 STRING.reads("GET", 2, "Returns the value of a key.", StringCommands::get),
                 STRING.reads("STRLEN", 2, "Returns the length of a value.", StringCommands::length),
-                STRING.writes("GETSET", 3, "Sets a value and returns the one before.", StringCommands::getSet),
+                STRING.writes("GETSET", 3, "Sets a value and returns the previous one.", StringCommands::getSet),
                 STRING.writes("GETDEL", 2, "Deletes a key and returns its value.", StringCommands::getDel),
-                STRING.writes("GETEX", -2, "Returns a value and changes when the key expires.", StringCommands::getEx),
+                STRING.writes("GETEX", -2, "Returns a value and changes its TTL.", StringCommands::getEx),
                 STRING.writes("APPEND", 3, "Appends to a value.", StringCommands::append),
-                STRING.reads("GETRANGE", 4, "Returns a part of a value.", StringCommands::getRange),
+                STRING.reads("GETRANGE", 4, "Returns a substring of a value.", StringCommands::getRange),
                 STRING.writes(
-                        "SETRANGE", 4, "Overwrites a part of a value from an offset on.", StringCommands::setRange));
+                        "SETRANGE", 4, "Overwrites part of a value, starting at an offset.", StringCommands::setRange));
     }
 
     private static KeyOperation get(Arguments arguments, Bytes key, ClientState client) {
@@ -83,7 +83,7 @@ final class StringCommands {
         try {
             return getAndExpire(key, ExpiryOption.option("getex", form.get(), arguments.integer(3)));
         } catch (CommandException refused) {
-            // As in Redis, which looks at the time only when there is a key.
+            // Like Redis, validate the expiry time only if the key exists.
             return KeyOperation.evaluated(
                     key,
                     buffer -> buffer.value(key).<Reply>map(_ -> refused.reply()).orElse(Reply.NULL));
@@ -130,7 +130,7 @@ final class StringCommands {
                         getRange(buffer.value(key).map(Value::bytes).orElse(Bytes.EMPTY), first, last)));
     }
 
-    /** The bytes from one place to another, both included; negative places count from the end. */
+    /** Both indexes are inclusive; negative indexes count from the end. */
     private static Bytes getRange(Bytes bytes, long first, long last) {
         int length = bytes.length();
         if (first < 0 && last < 0 && first > last) {

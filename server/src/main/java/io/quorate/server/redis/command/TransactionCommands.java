@@ -5,16 +5,16 @@ import static io.quorate.server.redis.command.CommandFamily.TRANSACTION;
 import io.quorate.server.redis.protocol.CommandException;
 import java.util.List;
 
-/** MULTI and what belongs to it, and WAIT. */
+/** MULTI, EXEC, DISCARD, WATCH, UNWATCH and WAIT. */
 final class TransactionCommands {
     private TransactionCommands() {}
 
     static List<CommandSpec> all() {
         return List.of(
-                control("MULTI", Prepared.Action.MULTI, "Begins a transaction."),
+                control("MULTI", Prepared.Action.MULTI, "Starts a transaction."),
                 control("EXEC", Prepared.Action.EXEC, "Executes a transaction."),
-                control("DISCARD", Prepared.Action.DISCARD, "Gives a transaction up."),
-                control("UNWATCH", Prepared.Action.UNWATCH, "Watches no key any more."),
+                control("DISCARD", Prepared.Action.DISCARD, "Discards a transaction."),
+                control("UNWATCH", Prepared.Action.UNWATCH, "Stops watching all keys."),
                 new CommandSpec(
                         "WATCH",
                         -2,
@@ -23,12 +23,12 @@ final class TransactionCommands {
                         1,
                         -1,
                         1,
-                        "Lets the next transaction fail if a key changes.",
+                        "Aborts the next transaction if one of the keys changes.",
                         (arguments, client) -> new Prepared.Watch(arguments.from(1))),
                 TRANSACTION.keyless(
                         "WAIT",
                         3,
-                        "Waits until replicas have this connection's writes on disk.",
+                        "Waits until replicas have persisted this connection's writes.",
                         (arguments, client) -> {
                             long replicas = arguments.integer(1);
                             long timeoutMillis = arguments.integer(2);

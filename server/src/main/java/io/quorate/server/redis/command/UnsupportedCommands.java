@@ -5,7 +5,7 @@ import io.quorate.server.redis.protocol.Errors;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What clients are told of commands that Redis has and Quorate does not, and of those that nobody has. */
+/** Error messages for unsupported Redis commands and for unknown commands. */
 public final class UnsupportedCommands {
     private static final Set<String> OTHER_DATA_TYPES =
             Set.of(("BITCOUNT BITFIELD BITFIELD_RO BITOP BITPOS GETBIT SETBIT PFADD PFCOUNT PFMERGE"
@@ -35,7 +35,6 @@ public final class UnsupportedCommands {
 
     private UnsupportedCommands() {}
 
-    /** What is told of a command that is not in the table. */
     public static String errorFor(Arguments arguments) {
         String name = arguments.word(0);
         if (OTHER_DATA_TYPES.contains(name)) {

@@ -9,11 +9,10 @@ import io.quorate.server.redis.protocol.Reply;
 import java.util.List;
 import java.util.Optional;
 
-/** Values as Redis clients give and get them. */
+/** Converts between stored values and Redis arguments and replies. */
 final class Values {
     private Values() {}
 
-    /** A value that a client gave. */
     static Value parse(Bytes bytes, ClientState client) throws CommandException {
         int max = client.settings().maxValueBytes();
         if (bytes.length() > max) {
@@ -22,23 +21,23 @@ final class Values {
         return Value.raw(bytes, Value.OCTET_STREAM);
     }
 
-    /** A value with other bytes, in the form that the key's value had before. */
+    /** Returns a value with new bytes that preserves the previous form and content type. */
     static Value changed(Optional<Value> before, Bytes bytes) {
         return before.map(value -> new Value(bytes, value.contentType(), value.form()))
                 .orElseGet(() -> Value.raw(bytes, Value.OCTET_STREAM));
     }
 
-    /** The reply with a value's bytes, or that there is none. */
+    /** Returns a bulk reply, or null if the value is absent. */
     static Reply reply(Optional<Value> value) {
         return value.<Reply>map(found -> new Reply.Bulk(found.bytes())).orElse(Reply.NULL);
     }
 
-    /** What the first command of a write has found. */
+    /** Replies with the value that the first command of a write read. */
     static Reply found(List<ItemResult> results) {
         return reply(results.getFirst().found().map(Record::value));
     }
 
-    /** Whether the first command of a write has found something. */
+    /** Replies with whether the key of the first command existed. */
     static Reply existed(List<ItemResult> results) {
         return Reply.flag(results.getFirst().existed());
     }

@@ -1,10 +1,9 @@
 /**
- * Every Redis command that Quorate has.
+ * The supported Redis commands.
  *
- * <p>{@link io.quorate.server.redis.command.CommandTable#find} gives the row of a command, whose preparation checks the
- * arguments and answers what there is to do: a {@link io.quorate.server.redis.command.Prepared}. The classes named
- * {@code …Commands} hold the rows, by subject; {@link io.quorate.server.redis.command.ClientState} is what a connection
- * has told about itself.
+ * <p>{@code CommandTable} maps a name to its {@code CommandSpec}, which validates the arguments and returns a {@code
+ * Prepared} command. The {@code …Commands} classes define the specs by group. {@code ClientState} holds the state of a
+ * connection.
  */
 @NullMarked
 package io.quorate.server.redis.command;

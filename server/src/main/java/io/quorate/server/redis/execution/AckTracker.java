@@ -7,16 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many replicas are known to have the writes of one connection. It keeps the last write to each partition: a
- * replica that has that one has all before it. Not thread-safe.
+ * Tracks the acknowledgements of one connection's writes, for WAIT. Only the last write to each partition is needed,
+ * because a replica that has it has all earlier ones. Not thread-safe.
  */
 public final class AckTracker {
-    /**
-     * The last write to a partition.
-     *
-     * @param key that it changed
-     * @param acks replicas that have it on disk, the leader among them
-     */
+    /** @param acks the number of replicas that have persisted the write, including the leader */
     public record LastWrite(int partition, Bytes key, int acks, int replicas, int quorum) {}
 
     private final Map<Integer, LastWrite> byPartition = new HashMap<>();

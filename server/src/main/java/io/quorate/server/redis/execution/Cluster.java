@@ -18,11 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as the commands of one connection see it: every request gets the time that one may take. */
+/** One connection's view of the cluster. It adds the caller and the request timeout to every request. */
 public final class Cluster {
-    /** Runs steps later. */
     public interface Timer {
-        /** Runs the step on the event loop after so many milliseconds, at least 1. */
+        /** Runs the step on the event loop after a delay of at least 1 ms. */
         void after(long millis, Runnable step);
     }
 
@@ -33,10 +32,7 @@ public final class Cluster {
     private final Consumer<RuntimeException> onFailure;
     private @Nullable Partitioning partitioning;
 
-    /**
-     * @param caller for whom it is
-     * @param onFailure told when something here fails that should not
-     */
+    /** @param onFailure receives unexpected exceptions from callbacks */
     public Cluster(
             WorkerService service,
             RedisSettings settings,
@@ -62,7 +58,7 @@ public final class Cluster {
         return service.status();
     }
 
-    /** How keys are shared out; empty before the map is known. */
+    /** Returns empty until the partition map has been received. */
     public Optional<Partitioning> partitioning() {
         if (partitioning == null && service.map().partitions() > 0) {
             partitioning = new Partitioning(service.map().partitions());
@@ -70,7 +66,7 @@ public final class Cluster {
         return Optional.ofNullable(partitioning);
     }
 
-    /** The time by this worker's clock, in milliseconds since 1970. */
+    /** This worker's wall clock, in Unix milliseconds. */
     long nowMillis() {
         return InjectedFaults.wallMillis();
     }
@@ -107,7 +103,7 @@ public final class Cluster {
         service.as(caller.get()).scan(request, settings.requestTimeoutMillis(), guarded(callback));
     }
 
-    /** Asks partitions until the scan has ended. */
+    /** Issues partition scans until the whole scan has ended. */
     public void scan(PartitionScans scans, Runnable onEnd) {
         boolean[] hasEnded = new boolean[1];
         advance(scans, hasEnded, onEnd);

@@ -21,10 +21,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
- * Does operations on keys of one partition as one: all of them in one entry of the log, or none.
+ * Executes operations on one partition atomically, in a single log entry.
  *
- * <p>The leader gets what it can do by itself. For the rest the keys are read, the operations evaluated here, and the
- * result written if no key has changed since; after {@link #MAX_ATTEMPTS} attempts it is given up.
+ * <p>If every operation has a direct form, the leader evaluates them in one write. Otherwise optimistic concurrency
+ * control applies: the keys are read, the operations are evaluated locally on a {@link WriteBuffer}, and the result is
+ * written if no key has changed. Conflicts are retried with backoff, for up to {@link #MAX_ATTEMPTS} attempts.
  */
 public final class Execution {
     public static final int MAX_ATTEMPTS = 24;
@@ -32,22 +33,20 @@ public final class Execution {
     private static final int IMMEDIATE_ATTEMPTS = 2;
     private static final int MAX_BACKOFF_MILLIS = 32;
 
-    /** The result of an execution. */
     public sealed interface Result {
-        /** Everything was done; has the answer to each operation. */
+        /** All operations were executed; has one reply for each. */
         record Done(List<Reply> replies) implements Result {}
 
-        /** A watched key has changed; nothing was done. */
+        /** A watched key changed, so nothing was executed. */
         record WatchedKeyChanged() implements Result {}
 
-        /** Nothing was done, or it is unknown whether it was. */
+        /** Nothing was executed, or the outcome is unknown. */
         record Failed(Reply.Failure why) implements Result {}
     }
 
     /** The operations to execute, and what they depend on. */
     public record Plan(
             List<KeyOperation> operations, Map<Bytes, Revision> watched, ReadBudget budget, AckTracker ackTracker) {
-        /** A single operation. */
         static Plan of(KeyOperation operation, ReadBudget budget, AckTracker ackTracker) {
             return new Plan(List.of(operation), Map.of(), budget, ackTracker);
         }
@@ -76,7 +75,7 @@ public final class Execution {
         }
     }
 
-    /** Conditions of one operation must not undo the others, so only a lone one has them. */
+    /** A failed condition aborts the whole write, so a conditional operation is sent directly only if it is alone. */
     private Optional<WriteRequest> direct() {
         List<KeyOperation> operations = plan.operations();
         List<Command> commands = new ArrayList<>();
@@ -176,7 +175,7 @@ public final class Execution {
         }
     }
 
-    /** Whether a watched key is not as it was. */
+    /** Whether a watched key has changed. */
     private boolean hasChanged(WriteBuffer buffer) {
         return !plan.watched().isEmpty()
                 && plan.watched().entrySet().stream()

@@ -14,20 +14,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads keys of one partition, several at once, and tells whether what they have was there at one moment. */
+/** Reads keys of one partition concurrently and reports whether the results form a consistent snapshot. */
 public final class KeyReads {
     private static final int MAX_IN_FLIGHT = 8;
 
-    /** The outcome of the reads. */
     public sealed interface Result {
-        /**
-         * What each key has.
-         *
-         * @param isSnapshot whether there surely was a moment at which they had it all
-         */
+        /** @param isSnapshot whether the records are known to have coexisted at one revision */
         record Seen(Map<Bytes, Optional<Record>> records, boolean isSnapshot) implements Result {}
 
-        /** Some key could not be read. */
+        /** A key could not be read. */
         record Failed(Reply.Failure why) implements Result {}
     }
 
@@ -36,9 +31,9 @@ public final class KeyReads {
     private final ReadBudget budget;
     private final Consumer<Result> callback;
     private final Map<Bytes, Optional<Record>> records = new LinkedHashMap<>();
-    /** The moment that the first answer told. */
+    /** The applied revision reported by the previous read. */
     private @Nullable Revision appliedRevision;
-    /** Whether an answer told another moment, or a value newer than its moment. */
+    /** Whether the reads reported different applied revisions, or a record newer than its applied revision. */
     private boolean sawConcurrentWrite;
 
     private int started;
@@ -46,7 +41,7 @@ public final class KeyReads {
     private Optional<Reply.Failure> failure = Optional.empty();
     private boolean ended;
 
-    /** @param keys each once */
+    /** @param keys must be distinct */
     public KeyReads(Cluster cluster, List<Bytes> keys, ReadBudget budget, Consumer<Result> callback) {
         this.cluster = cluster;
         this.keys = keys;

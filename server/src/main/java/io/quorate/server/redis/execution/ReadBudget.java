@@ -10,14 +10,13 @@ public final class ReadBudget {
 
     private long left = MAX_BYTES;
 
-    /** Takes so many bytes; false when there was nothing left before. */
+    /** Returns false if the budget was already exhausted. */
     boolean consume(long bytes) {
         boolean there = left > 0;
         left -= bytes;
         return there;
     }
 
-    /** What was read is not needed any more. */
     void release(long bytes) {
         left += bytes;
     }

@@ -1,17 +1,17 @@
 package io.quorate.server.redis.execution;
 
 /**
- * Limits for each client and for all of them together.
+ * Per-client and per-worker limits.
  *
- * @param connections open at once; further ones are told so and closed
- * @param frameBytes of one command, all its arguments together; a longer one ends its connection
- * @param receivingBytes of the commands that are being received by all connections; what exceeds it ends its connection
- * @param commands of all connections that are not answered; sockets with further ones are paused and come in turn
- * @param waitingCommands of one connection that are not answered; its socket is paused meanwhile
- * @param waitingBytes of the arguments of these
- * @param runningCommands of one connection that are under way at the same time, in different partitions
- * @param replyBytes of one connection that its client has not taken; nothing more is begun meanwhile
- * @param stalledMillis how long a client may leave a command unfinished or an answer untaken
+ * @param connections further connections get an error and are closed
+ * @param frameBytes the size of one command; a larger one closes its connection
+ * @param receivingBytes partially received commands across all connections; the connection that exceeds it is closed
+ * @param commands pending commands across all connections; beyond it, sockets are paused and served in FIFO order
+ * @param waitingCommands pending commands of one connection; beyond it, the socket is paused
+ * @param waitingBytes the size of the arguments of those commands
+ * @param runningCommands concurrent commands of one connection, on different partitions
+ * @param replyBytes unsent replies of one connection; beyond it, no command is started
+ * @param stalledMillis how long a client may stall while sending a command or reading a reply
  */
 public record RedisLimits(
         int connections,
@@ -23,19 +23,18 @@ public record RedisLimits(
         int runningCommands,
         long replyBytes,
         long stalledMillis) {
-    /** The most commands between MULTI and EXEC, and the bytes of their arguments. */
+    /** Limits on the commands between MULTI and EXEC. */
     public static final int MAX_QUEUED = 1_024;
 
     public static final int MAX_QUEUED_BYTES = 4 << 20;
 
-    /** The most keys that a connection watches. */
+    /** The maximum number of watched keys per connection. */
     public static final int MAX_WATCHED = 64;
 
-    /** The limits that a worker uses. */
     public static final RedisLimits DEFAULT =
             new RedisLimits(10_000, 8 << 20, 64L << 20, 4_096, 1_024, 8L << 20, 32, 1L << 20, 60_000);
 
-    /** These limits with so many bytes for unfinished commands, at least enough for the longest one. */
+    /** Sets {@code receivingBytes}, raised if necessary to fit the largest command. */
     public RedisLimits withReceivingBytes(long bytes) {
         return new RedisLimits(
                 connections,

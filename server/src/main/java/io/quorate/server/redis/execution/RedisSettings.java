@@ -7,18 +7,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the Redis front end is told by its surroundings.
+ * The settings of the Redis server.
  *
- * @param host the address that it binds to
- * @param port the port that it binds to; 0 takes a free one
- * @param requestTimeoutMillis how long one request to the cluster may take; a command may need several
- * @param maxValueBytes the longest value
- * @param strictMultikey whether a command over keys of several partitions is refused
- * @param allowFlush whether clients may delete all keys of the cluster at once
- * @param receivingBytes of the commands that are being received by all connections
- * @param opened told of each new connection, before anything is read from it
- * @param access who may do what
- * @param user whose certificate was shown on a connection
+ * @param host the bind address
+ * @param port 0 picks a free port
+ * @param requestTimeoutMillis the timeout of one cluster request; a command may need several
+ * @param strictMultikey whether commands that span partitions are rejected
+ * @param allowFlush whether FLUSHALL and FLUSHDB are enabled
+ * @param receivingBytes see {@link RedisLimits#receivingBytes}
+ * @param opened called for each new connection before anything is read from it
+ * @param user returns the user in a connection's client certificate
  */
 public record RedisSettings(
         String host,

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Does one command over keys, in as many parts as its keys have partitions. */
+/**
+ * Executes a multi-key command by splitting it by partition and merging the replies. It is not atomic across slices.
+ */
 public final class ScatterGather {
     private static final int MAX_IN_FLIGHT = 8;
 
-    /** A part with more is cut, so that it goes into one entry. */
+    /** Larger slices are split further, so that each fits into one log entry. */
     private static final long PART_BYTES = 1L << 20;
 
     private record Slice(int partition, List<Integer> indexes) {}
@@ -26,7 +28,7 @@ public final class ScatterGather {
     private final KeyOperation.Split split;
     private final AckTracker ackTracker;
     private final Consumer<Reply> callback;
-    /** The shares of each partition, which are done one after the other. */
+    /** The slices of each partition, which run sequentially. */
     private final Deque<Deque<Slice>> remaining;
 
     private final List<KeyOperation.Part> done = new ArrayList<>();
@@ -48,7 +50,7 @@ public final class ScatterGather {
         this.remaining = new ArrayDeque<>(slices);
     }
 
-    /** Does the operation. The keys of one that cannot be split belong to one partition. */
+    /** Executes the operation. If it cannot be split, its keys must belong to one partition. */
     public static void run(
             Cluster cluster,
             Partitioning partitioning,

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys as they were read, and as commands are about to leave them. What was drafted is written if no key has changed
- * since. Not thread-safe.
+ * The read set of an optimistic transaction together with its buffered writes, which are committed only if no key has
+ * changed since it was read. Not thread-safe.
  */
 public final class WriteBuffer {
     private static final class Cell {
@@ -36,8 +36,8 @@ public final class WriteBuffer {
     private final long nowMillis;
 
     /**
-     * @param read every key that the commands may ask for, and what it has
-     * @param nowMillis by the clock of this worker
+     * @param read the record of every key that the commands may access
+     * @param nowMillis this worker's wall clock
      */
     WriteBuffer(Map<Bytes, Optional<Record>> read, long nowMillis) {
         read.forEach((key, record) -> cells.put(key, new Cell(record)));
@@ -49,18 +49,17 @@ public final class WriteBuffer {
         return nowMillis;
     }
 
-    /** The value that the key has in the draft. */
+    /** Returns the key's value, including buffered writes. */
     public Optional<Value> value(Bytes key) {
         return Optional.ofNullable(cell(key).value);
     }
 
-    /** When the key expires according to the draft, {@link Record#NEVER} if it does not. */
+    /** Returns the key's expiry time, including buffered writes, or {@link Record#NEVER}. */
     public long expiresMillis(Bytes key) {
         Cell cell = cell(key);
         return cell.lifetime.expiresMillis(nowMillis, cell.read);
     }
 
-    /** Gives the key a value. */
     public void put(Bytes key, Value value, Lifetime lifetime) {
         Cell cell = cell(key);
         boolean keeps = lifetime instanceof Lifetime.Keep;
@@ -73,7 +72,6 @@ public final class WriteBuffer {
         cell.valueChanged = true;
     }
 
-    /** Deletes the key. */
     public void delete(Bytes key) {
         Cell cell = cell(key);
         cell.value = null;
@@ -81,7 +79,7 @@ public final class WriteBuffer {
         cell.lifetime = Lifetime.FOREVER;
     }
 
-    /** Gives a key that is there another lifetime. */
+    /** Changes the TTL of an existing key. */
     public void expire(Bytes key, Lifetime lifetime) {
         Cell cell = cell(key);
         cell.lifetime = lifetime;
@@ -101,7 +99,6 @@ public final class WriteBuffer {
         return sum;
     }
 
-    /** Whether there is something to write. */
     boolean isChanged() {
         for (Cell cell : cells.values()) {
             if (isChanged(cell)) {
@@ -116,10 +113,7 @@ public final class WriteBuffer {
                 || (!cell.valueChanged && cell.lifetimeChanged);
     }
 
-    /**
-     * The commands that write the draft, in the order of the keys, each on the condition that its key is as it was
-     * read.
-     */
+    /** Returns the commands that commit the buffer, in key order, each conditional on the revision that was read. */
     List<Command> commands() {
         return cells.entrySet().stream()
                 .map(each -> command(each.getKey(), each.getValue()))

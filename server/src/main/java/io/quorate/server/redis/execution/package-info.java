@@ -1,10 +1,8 @@
 /**
- * How a command over keys is carried out on the cluster.
+ * Executes Redis key commands on the cluster.
  *
- * <p>A command is a {@link io.quorate.server.redis.execution.KeyOperation}.
- * {@link io.quorate.server.redis.execution.ScatterGather#run} splits it by partition, and an
- * {@link io.quorate.server.redis.execution.Execution} does each part: as one write where the leader can do it by itself,
- * otherwise by reading the keys, evaluating the command here, and writing on the condition that nothing has changed.
+ * <p>A command is a {@code KeyOperation}. {@code ScatterGather} splits it by partition, and an {@code Execution} runs
+ * each part, either as one write that the leader evaluates or as an optimistic read-modify-write.
  */
 @NullMarked
 package io.quorate.server.redis.execution;

@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The words of a command.
- *
- * @param words its name first
- */
+/** The arguments of a command; index 0 is the command name. */
 public record Arguments(List<Bytes> words) {
     private static final int MAX_NUMBER_BYTES = 20;
 
@@ -22,17 +18,16 @@ public record Arguments(List<Bytes> words) {
         return words.get(index);
     }
 
-    /** The words from a place on. */
     public List<Bytes> from(int index) {
         return words.subList(index, words.size());
     }
 
-    /** The name of the command, as Redis writes it in sentences. */
+    /** Returns the command name in lower case, as in Redis error messages. */
     public String name() {
         return words.getFirst().toString().toLowerCase(Locale.ROOT);
     }
 
-    /** A word of the command's language, in capitals. */
+    /** Returns an argument as an upper-case keyword. */
     public String word(int index) {
         return word(at(index));
     }
@@ -41,7 +36,7 @@ public record Arguments(List<Bytes> words) {
         return new String(given.toArray(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 
-    /** A whole number of 64 bits, without a plus sign or leading zeros. */
+    /** Parses a 64-bit integer without a plus sign or leading zeros. */
     public long integer(int index) throws CommandException {
         return number(at(index)).orElseThrow(Errors::notAnInteger);
     }

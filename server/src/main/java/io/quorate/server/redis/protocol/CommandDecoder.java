@@ -8,31 +8,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds commands in what a client sends, however it is cut into pieces: lists of arguments as clients send them, and
- * lines as people type them. After {@link Decoded.Malformed} there is nothing more to be found. Not thread-safe.
+ * An incremental decoder for RESP requests, which are either arrays of bulk strings ({@code
+ * *2\r\n$3\r\nGET\r\n$1\r\nk\r\n}) or inline commands ({@code GET k\r\n}). Input may be split at any byte. {@link
+ * Decoded.Malformed} is permanent. Not thread-safe.
  */
 public final class CommandDecoder {
-    /** What was found. */
     public sealed interface Decoded {
         /**
-         * A command.
-         *
-         * @param words its name and its arguments, at least one
-         * @param bytes of them together
+         * @param words the command name and its arguments
+         * @param bytes their total size
          */
         record Complete(List<Bytes> words, int bytes) implements Decoded {}
 
         /** The rest of a command has not arrived yet. */
         record NeedsMore() implements Decoded {}
 
-        /** The bytes are not the protocol, or a command is too long. */
+        /** The input violates the protocol, or a command is too large. */
         record Malformed(String reason) implements Decoded {}
     }
 
-    /** The most arguments of a command, its name among them. */
+    /** Includes the command name. */
     static final int MAX_ARGUMENTS = 65_536;
 
-    /** The longest inline command, and the longest line before an argument. */
+    /** The maximum size of an inline command or a length header. */
     static final int MAX_LINE_BYTES = 64 << 10;
 
     private static final Decoded NEEDS_MORE = new Decoded.NeedsMore();
@@ -56,12 +54,11 @@ public final class CommandDecoder {
         this.maxFrameBytes = maxFrameBytes;
     }
 
-    /** Changes the most bytes of a command. */
+    /** Sets the maximum command size. */
     public void limit(int bytes) {
         maxFrameBytes = bytes;
     }
 
-    /** Adds the next piece. */
     public void add(byte[] chunk) {
         if (end + chunk.length > buffer.length) {
             makeRoom(chunk.length);
@@ -82,17 +79,15 @@ public final class CommandDecoder {
         end = buffered;
     }
 
-    /** Bytes that are kept for a command that is not complete. */
+    /** Returns the number of bytes buffered for commands that have not been returned yet. */
     public int bufferedBytes() {
         return end - start + frameBytes;
     }
 
-    /** Whether part of a command has come. */
     public boolean hasPartialCommand() {
         return end > start || argumentsLeft > 0;
     }
 
-    /** The next command, as far as it has come. */
     public Decoded next() {
         if (bad.isPresent()) {
             return bad.get();
@@ -121,7 +116,7 @@ public final class CommandDecoder {
         }
     }
 
-    /** The first line of a command; empty when there is one more step to take. */
+    /** Decodes the first line of a command; empty if decoding should continue. */
     private Optional<Decoded> begin() {
         if (start == end) {
             return Optional.of(NEEDS_MORE);
@@ -164,7 +159,7 @@ public final class CommandDecoder {
                 : Optional.of(new Decoded.Complete(List.copyOf(split.get()), to - from));
     }
 
-    /** The next argument of a list; empty when there is one more step to take. */
+    /** Decodes the next array element; empty if decoding should continue. */
     private Optional<Decoded> argument() {
         if (bulkBytes == NO_LINE) {
             Optional<Decoded> notYet = argumentLength();
@@ -217,7 +212,7 @@ public final class CommandDecoder {
         return complete;
     }
 
-    /** The end of the line that begins at {@link #start}. No byte is looked at twice. */
+    /** Finds the end of the line that starts at {@link #start}, without rescanning any byte. */
     private int lineEnd() {
         for (int at = Math.max(scanned, start); at < end; at++) {
             if (buffer[at] == '\n') {

@@ -1,6 +1,6 @@
 package io.quorate.server.redis.protocol;
 
-/** A command is not done, for a reason that lies in its arguments; the message is what the client is told. */
+/** Rejects a command during validation. The message is the error reply. */
 public final class CommandException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -8,7 +8,6 @@ public final class CommandException extends Exception {
         super(message, null, false, false);
     }
 
-    /** What the client is told. */
     public Reply.Failure reply() {
         return new Reply.Failure(String.valueOf(getMessage()));
     }

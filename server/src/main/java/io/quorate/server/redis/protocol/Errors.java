@@ -7,7 +7,7 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Denial;
 import java.util.Locale;
 
-/** What clients are told when something is not done, in the words of Redis where it has some. */
+/** Error replies, using Redis's wording where it has an equivalent. */
 public final class Errors {
     static final String SYNTAX = "ERR syntax error";
     public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
@@ -41,7 +41,6 @@ public final class Errors {
                 "ERR wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
-    /** Refuses a command that the roles of the user do not allow. */
     public static CommandException notAllowed(String name) {
         return new CommandException(
                 "NOPERM this user has no permissions to run the '" + name.toLowerCase(Locale.ROOT) + "' command");
@@ -56,23 +55,21 @@ public final class Errors {
                 + "'. Quorate does not support this of " + name + "; docs/redis.md has what it does.");
     }
 
-    /** A word of a client in a sentence: short, and without what would end a line. */
+    /** Truncates an argument for quoting in an error, and hex-encodes it if it is not printable. */
     public static String abbreviate(Bytes given) {
         String text = given.toString();
         return text.length() > 128 ? text.substring(0, 128) : text;
     }
 
-    /** Why the cluster did not do what was asked. */
     public static Reply.Failure of(Problem problem, String detail) {
         return failure(problem.redisError() + " " + detail);
     }
 
-    /** Why somebody may not do what they ask for. */
     public static Reply.Failure of(Denial refusal) {
         return of(refusal.problem(), refusal.detail());
     }
 
-    /** Why a read was not answered. Unlike a write it has changed nothing, whatever went wrong. */
+    /** A timed-out read has no side effects, so it is reported as retryable instead of unknown. */
     public static Reply.Failure ofRead(Problem problem, String detail) {
         return problem == Problem.DEADLINE ? failure(DEADLINE) : of(problem, detail);
     }
@@ -81,7 +78,6 @@ public final class Errors {
         return ofRead(failure.problem(), failure.detail());
     }
 
-    /** Says that the outcome of a write is unknown. */
     public static Reply.Failure of(Outcome.Unknown unknown) {
         return failure(Problem.DEADLINE.redisError() + " the write may or may not have been applied"
                 + (unknown.forgotten() ? ", and nobody will tell" : ""));

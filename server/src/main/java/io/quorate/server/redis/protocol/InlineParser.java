@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Splits a command that somebody typed into its words. Words that contain spaces stand in quotes.
+ * Splits an inline command into arguments. Arguments that contain spaces are quoted.
  *
- * <p>Between double quotes a backslash begins an escape: {@code \n \r \t \b \a \xHH}, and any other byte stands for
- * itself. Between single quotes only {@code \'} is one. Not thread-safe.
+ * <p>Double quotes support the escapes {@code \n \r \t \b \a \xHH}; any other escaped byte is literal. Single quotes
+ * support only {@code \'}. Not thread-safe.
  */
 public final class InlineParser {
     private final Bytes line;
@@ -20,7 +20,7 @@ public final class InlineParser {
         this.line = line;
     }
 
-    /** The words; empty when a quote is not closed, or something follows it at once. */
+    /** Returns empty if a quote is unclosed or a closing quote is not followed by a space. */
     public static Optional<List<Bytes>> split(Bytes line) {
         return new InlineParser(line).words();
     }

@@ -5,12 +5,11 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Writes replies as version 2 or 3 of the Redis protocol has them. */
+/** Encodes replies as RESP2 or RESP3. */
 public final class ReplyWriter {
-    /** The version that every client understands. */
     public static final int RESP2 = 2;
 
-    /** The version with maps and a null of its own, for clients that ask for it. */
+    /** Adds maps and a null type; clients opt in with HELLO. */
     public static final int RESP3 = 3;
 
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -18,7 +17,6 @@ public final class ReplyWriter {
 
     private ReplyWriter() {}
 
-    /** Appends the reply. */
     public static void write(Reply reply, int version, ByteBuf out) {
         switch (reply) {
             case Reply.Simple(String text) -> line(out, '+', text);

@@ -1,9 +1,6 @@
 /**
- * The Redis protocol: commands as they come from a socket, replies as they go back.
- *
- * <p>{@link io.quorate.server.redis.protocol.CommandDecoder} finds commands in what was received; {@link
- * io.quorate.server.redis.protocol.ReplyWriter} writes a {@link io.quorate.server.redis.protocol.Reply} in version 2 or
- * 3 of the protocol. {@link io.quorate.server.redis.protocol.Errors} has the sentences that clients are told.
+ * The Redis serialization protocol (RESP): {@code CommandDecoder} parses requests, {@code ReplyWriter} encodes a {@code
+ * Reply}, and {@code Errors} contains the error messages.
  */
 @NullMarked
 package io.quorate.server.redis.protocol;

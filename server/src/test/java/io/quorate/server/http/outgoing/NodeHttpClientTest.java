@@ -9,7 +9,6 @@ import java.net.ConnectException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** How the lack of an answer is put into words. */
 class NodeHttpClientTest {
     @Test
     void failureReasonsAreHumanReadable() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands are found however what clients send is cut, and what is no command or too long ends the search. */
+/** Decoding is independent of fragmentation and stops at malformed or oversized input. */
 class CommandDecoderTest {
     private static final int FRAME_BYTES = 1_024;
     private static final String PIPELINE = String.join(

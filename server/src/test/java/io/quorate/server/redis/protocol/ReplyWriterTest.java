@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every kind of reply as both versions of the protocol have it, byte by byte. */
+/** The exact encoding of every reply type in RESP2 and RESP3. */
 class ReplyWriterTest {
     @Test
     void mostTypesAreIdenticalInBothVersions() {
