@@ -89,11 +89,6 @@ public final class PartitionIndex {
         return load(worker).primaries;
     }
 
-    /** The number of replicas on all workers together. */
-    int allReplicas() {
-        return loads.values().stream().mapToInt(share -> share.replicas).sum();
-    }
-
     /** The partitions whose greatest term is not established. */
     public BitSet unestablished() {
         return unestablished;
