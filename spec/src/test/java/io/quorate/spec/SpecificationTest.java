@@ -108,7 +108,7 @@ class SpecificationTest {
     }
 
     @Test
-    void everyRuleIsLeftOutOnce() throws IOException {
+    void everyRuleIsDisabledByOneModel() throws IOException {
         List<String> rules = new ArrayList<>(Model.rules(SPECIFICATIONS.resolve("Replication.tla")));
         rules.addAll(Model.rules(SPECIFICATIONS.resolve("Lease.tla")));
         assertThat(models.stream().flatMap(model -> model.broken().stream()))
@@ -116,7 +116,7 @@ class SpecificationTest {
     }
 
     @Test
-    void aModelLeavesOutOneRuleAndFailsOrNoneAndHolds() {
+    void aModelEitherDisablesOneRuleAndFailsOrDisablesNoneAndHolds() {
         assertThat(models).allSatisfy(model -> assertThat(model.broken()).hasSizeLessThanOrEqualTo(1));
     }
 }

@@ -56,7 +56,7 @@ class AdmissionTest {
     }
 
     @Test
-    void afterAnOrderlyStopItIsTakenAtOnce() {
+    void afterAGracefulShutdownItIsRegisteredAtOnce() {
         assertThat(judge(before.incarnation()))
                 .isInstanceOfSatisfying(
                         Verdict.Register.class,
@@ -64,7 +64,7 @@ class AdmissionTest {
     }
 
     @Test
-    void afterAKillTheOneBeforeMustHaveBeenSilentForLong() {
+    void afterACrashThePreviousIncarnationMustTimeOutFirst() {
         assertThat(judge(0)).isInstanceOf(Verdict.Wait.class);
         assertThat(judge(before.incarnation() - 1)).isInstanceOf(Verdict.Wait.class);
     }

@@ -21,7 +21,7 @@ class ControllerLoggingTest {
     }
 
     @Test
-    void decisionsOfOneReasonAreGathered() {
+    void changesWithTheSameReasonAreAggregated() {
         ChangeReasonLogger notes = new ChangeReasonLogger();
         for (int second = 0; second < 12; second++) {
             notes.add(Map.of("replicas are spread", 2));
@@ -37,7 +37,7 @@ class ControllerLoggingTest {
     }
 
     @Test
-    void aStarvedControllerSaysItOnceAMinute() {
+    void aPausedControllerWarnsOnceAMinute() {
         PauseLogger notes = new PauseLogger();
         for (int second = 0; second <= 60; second++) {
             notes.paused((300 + second) * Now.NANOS_PER_MILLI, at(second * 1_000L), this::record);

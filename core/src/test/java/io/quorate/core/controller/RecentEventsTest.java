@@ -20,7 +20,7 @@ class RecentEventsTest {
     }
 
     @Test
-    void aLostWorkerIsToldInAFewEventsThatCountEveryPartition() {
+    void aWorkerFailureYieldsAFewEventsThatCountEveryPartition() {
         TestCluster stage = TestCluster.of(64, 4, 3, 2).run(10_000);
         ControllerService.WorkerView lost =
                 stage.controller.workers(stage.now()).getFirst();
@@ -45,7 +45,7 @@ class RecentEventsTest {
     }
 
     @Test
-    void aDecisionIsNoEventUntilItIsCommitted() {
+    void aProposalBecomesAnEventOnlyWhenCommitted() {
         TestCluster stage = TestCluster.of(4, 3, 2).run(10_000);
         stage.logHangs = true;
         stage.worker("w1").running = false;
@@ -54,7 +54,7 @@ class RecentEventsTest {
     }
 
     @Test
-    void theOldestEventsMakeRoom() {
+    void theOldestEventsAreEvicted() {
         Now now = new Now(0, 0);
         RecentEvents events = new RecentEvents("c1", new ClusterState(), now);
         for (int worker = 0; worker <= ClusterEvent.MAX_RETAINED; worker++) {

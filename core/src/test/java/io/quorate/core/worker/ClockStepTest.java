@@ -109,7 +109,7 @@ final class ClockStepTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-HOUR, HOUR})
-    void anAbsoluteExpiryIsTakenByTheCorrectedClock(long errorMillis) {
+    void anAbsoluteExpiryUsesTheCorrectedClock(long errorMillis) {
         startAndCorrect(errorMillis);
         long until = now() + 600_000;
         run("put a=1 at w1 until " + until, "settle");
@@ -167,7 +167,7 @@ final class ClockStepTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-HOUR, HOUR})
-    void aBriefWrongStepExpiresNothingEvenIfATermBeginsDuringIt(long errorMillis) {
+    void aBriefWrongStepExpiresNothingEvenIfATermStartsDuringIt(long errorMillis) {
         startWith(0);
         long written = now();
         run("put a=1 at w1 ttl 600s", "settle");

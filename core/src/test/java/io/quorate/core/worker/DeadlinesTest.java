@@ -20,7 +20,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void theFirstIsTheOneWhoseTimeIsUpFirstWhoeverHasLeft() {
+    void theEarliestDeadlineIsFirstAfterArbitraryRemovals() {
         Random random = new Random(3);
         TreeMap<Long, Deadlines.Slot> there = new TreeMap<>();
         for (long requestId = 0; requestId < 20_000; requestId++) {
@@ -42,7 +42,7 @@ class DeadlinesTest {
     }
 
     @Test
-    void ofTwoWithTheSameTimeTheOlderIsFirst() {
+    void equalDeadlinesAreOrderedByRequestId() {
         deadlines.add(request(2, 5));
         Deadlines.Slot older = deadlines.add(request(1, 5));
         assertThat(deadlines.first()).extracting(first -> first.requestId).isEqualTo(1L);

@@ -45,7 +45,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void aDeletionIsNewsThatOnlyAFullReportTells() {
+    void aDropRequiresAFullReport() {
         send(new Directive.Drop(0, 1));
 
         assertThat(core.hasReports()).isTrue();
@@ -57,7 +57,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void anOrderThatDeletesNothingIsNoNews() {
+    void aDropThatRemovesNothingTriggersNoReport() {
         send(new Directive.Drop(2, 1));
         send(new Directive.Drop(0, 0));
 
@@ -65,7 +65,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void whatIsHeldAndOrderedAgainIsReportedAgain() {
+    void aRedundantDirectiveTriggersAReport() {
         Directive.Lead lead = new Directive.Lead(0, 1, new Configuration(List.of(self), 1), List.of(), 1);
         send(lead);
         core.fullReport();
@@ -80,7 +80,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void progressAloneIsReportedOnceInAWhile() {
+    void progressOnlyReportsAreRateLimited() {
         send(new Directive.Lead(0, 1, new Configuration(List.of(self), 1), List.of(), 1));
         core.endIteration(NOW);
         core.durable(100, NOW);
@@ -99,7 +99,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void whatWasLostIsReportedAgainAndNothingElse() {
+    void onlyLostReportsAreResent() {
         send(new Directive.Create(1, 1, self));
         assertThat(core.takeReports(10)).hasSize(1);
 
@@ -130,7 +130,7 @@ class DirectiveReportTest {
     }
 
     @Test
-    void anOrderForAnotherDiskIsNoNews() {
+    void aDirectiveForAnotherDiskTriggersNoReport() {
         send(new Directive.Create(1, 1, new Member("w1", new UUID(1, 2))));
 
         assertThat(core.hasReports()).isFalse();

@@ -20,7 +20,7 @@ final class GatewayRequestTest {
     }
 
     @Test
-    void onlyWhatEveryLeaderWouldSayIsFinalForAWriteThatOneMayHaveTaken() {
+    void onlyDeterministicOutcomesAreFinalForAWriteThatMayBeLogged() {
         GatewayRequest mayBeInLog = request();
         mayBeInLog.mayBeInLog = true;
         assertThat(EnumSet.allOf(Problem.class).stream()
@@ -30,7 +30,7 @@ final class GatewayRequestTest {
     }
 
     @Test
-    void everyRefusalIsFinalForAWriteThatNobodyElseHas() {
+    void everyRejectionIsFinalForAWriteThatIsInNoLog() {
         assertThat(EnumSet.allOf(Problem.class))
                 .noneMatch(problem -> request().isUnresolvedBy(new Outcome.NotApplied(problem, "-")));
     }

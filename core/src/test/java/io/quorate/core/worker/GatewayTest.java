@@ -33,7 +33,7 @@ class GatewayTest {
     private final Gateway gateway = new Gateway(context, new Replicas());
 
     @Test
-    void anAnsweredRequestIsNotKeptUntilItsDeadline() {
+    void aCompletedRequestIsNotRetainedUntilItsDeadline() {
         gateway.submit(1, read("a"), 10 * SECOND);
         gateway.submit(2, read("b"), 20 * SECOND);
 
@@ -46,7 +46,7 @@ class GatewayTest {
     }
 
     @Test
-    void requestsThatAreDueTogetherAreAnsweredInTheOrderInWhichTheyCame() {
+    void requestsWithTheSameDeadlineTimeOutInArrivalOrder() {
         List<Long> requestIds = LongStream.rangeClosed(1, 20).boxed().toList();
         requestIds.forEach(requestId -> gateway.submit(requestId, read("k" + requestId), SECOND));
 
@@ -58,7 +58,7 @@ class GatewayTest {
     }
 
     @Test
-    void watchesThatWaitForNewsTakeNoPlaceFromOtherRequests() {
+    void waitingWatchesDoNotCountTowardsTheRequestLimit() {
         long watches = 2 * InFlightLimiter.MAX_REQUESTS;
         for (long requestId = 1; requestId <= watches; requestId++) {
             gateway.submit(requestId, WATCH, 10 * SECOND);
@@ -86,7 +86,7 @@ class GatewayTest {
     }
 
     @Test
-    void writesUnderWayAreBoundedInBytesButOneIsAlwaysTaken() {
+    void inFlightWritesAreLimitedInBytesButOneIsAlwaysAdmitted() {
         long limit = context.settings.requestBytes();
         byte[] half = new byte[(int) (limit / 2)];
 

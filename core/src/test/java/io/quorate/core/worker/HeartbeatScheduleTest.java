@@ -19,7 +19,7 @@ class HeartbeatScheduleTest {
             new Member("w1", new UUID(1, 1)), 1, WorkerSettings.STANDARD, Rules.STANDARD, 0, new Recovery(), at(0));
 
     @Test
-    void aWorkerWithoutNewsAnnouncesAPauseAndKeepsIt() {
+    void anIdleWorkerAnnouncesAndObservesAPause() {
         assertThat(pace.dueInMillis(core, at(200))).isZero();
         assertThat(pace.sent(core, true, at(200))).isEqualTo(1_800);
 
@@ -45,7 +45,7 @@ class HeartbeatScheduleTest {
     }
 
     @Test
-    void aWorkerInTroubleAnnouncesNoPause() {
+    void anUnhealthyWorkerAnnouncesNoPause() {
         assertThat(pace.sent(core, false, at(200))).isZero();
         assertThat(pace.dueInMillis(core, at(400))).isZero();
     }

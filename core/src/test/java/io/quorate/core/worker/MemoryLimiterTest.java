@@ -15,7 +15,7 @@ class MemoryLimiterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 9_000})
-    void tenTimesTheMemoryGoesThroughWorkersThatKeepTheirBounds(int valueBytes) {
+    void workersStayWithinTheirLimitsWhileTenTimesTheirMemoryIsWritten(int valueBytes) {
         run("workers w1 w2 w3 quorum 2 transfer " + LOG_BYTES, "create term 1", "sync", "lead w1 term 1", "settle");
 
         long least = 10 * TABLE_BYTES / (valueBytes + 100);

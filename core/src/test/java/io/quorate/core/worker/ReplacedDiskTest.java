@@ -48,7 +48,7 @@ class ReplacedDiskTest {
     }
 
     @Test
-    void theLostDiskIsSentNothingOnceTheNewOneAnswersThoughTheLinkWasDown() {
+    void theLostDiskIsSentNothingOnceTheNewOneRepliesEvenAfterAReconnect() {
         assertThat(requestsOf(running -> running.linkUp("w2", at(10)), 10))
                 .as("whatever its disk is by now")
                 .hasSize(2);
@@ -58,7 +58,7 @@ class ReplacedDiskTest {
     }
 
     @Test
-    void whatTheLostDiskAcknowledgedDoesNotCountAnyMore() {
+    void acknowledgementsOfTheLostDiskNoLongerCount() {
         Command put = new Command.Put(Bytes.utf8("k"), Value.json("v"));
         IdempotencyKey name = IdempotencyKey.of(Bytes.utf8("k"), "once", Bytes.utf8("put"));
         WriteRequest onAll = new WriteRequest(put, Optional.of(name)).withAcks(WriteRequest.ALL);

@@ -48,7 +48,7 @@ class ReplicaBackupServiceTest {
     }
 
     @Test
-    void onlyTheLeaderPassesOnAndOnlyWhatIsCommitted() {
+    void onlyTheLeaderStreamsAndOnlyCommittedEntries() {
         assertThat(cluster.worker("w1").backedUp).isEmpty();
         assertThat(round("w2", 1)).isEmpty();
         List<String> passed = round("w1", 1);
@@ -57,7 +57,7 @@ class ReplicaBackupServiceTest {
     }
 
     @Test
-    void aDeposedLeaderTellsNoEndAndItsSuccessorGoesOnWhereTheTargetEnds() {
+    void aDeposedLeaderReportsNoPositionAndItsSuccessorResumesWhereTheTargetEnds() {
         round("w2", 1);
         run(
                 "wait 700ms",
@@ -72,7 +72,7 @@ class ReplicaBackupServiceTest {
     }
 
     @Test
-    void aKeyThatIsNotAppliedYetIsInTheWayOfARestore() {
+    void anUnappliedKeyBlocksARestore() {
         Restore restore = Restore.of(
                 "", new RestorePoint.Location("", 0), new RestorePoint(0, 0, List.of()), 1, Optional.empty(), 0);
         List<Boolean> inTheWay = new ArrayList<>();

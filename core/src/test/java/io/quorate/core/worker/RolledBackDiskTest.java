@@ -73,7 +73,7 @@ class RolledBackDiskTest {
     }
 
     @Test
-    void anAdvanceOfTheLogIsNewsUntilAHeartbeatHasDeliveredIt() {
+    void anAdvanceOfTheLogStaysPendingUntilAHeartbeatDeliversIt() {
         core.durable(5, NOW);
         assertThat(core.hasReports()).isTrue();
 

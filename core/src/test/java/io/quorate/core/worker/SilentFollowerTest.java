@@ -30,7 +30,7 @@ class SilentFollowerTest {
     }
 
     @Test
-    void nothingIsSentBehindEntriesThatAreNotKeptAnyMore() {
+    void noAppendIsSentAfterTrimmedEntries() {
         cluster.pass(2 * Replicator.MAX_LAG_SILENCE_NANOS);
         for (int i = 0; i < Replicator.MAX_IN_FLIGHT + 100; i++) {
             put(i);
@@ -45,7 +45,7 @@ class SilentFollowerTest {
     }
 
     @Test
-    void itIsOverdueAlthoughMoreIsSentAgainAndAgain() {
+    void theFollowerTimesOutDespiteContinuedSending() {
         for (int i = 0; i < 100; i++) {
             put(i);
             cluster.pass(NOTICE_NANOS);

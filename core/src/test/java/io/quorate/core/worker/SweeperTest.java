@@ -57,7 +57,7 @@ final class SweeperTest {
     }
 
     @Test
-    void whatExpiresDuringThePauseIsFoundTogetherAfterIt() {
+    void keysThatExpireDuringThePauseAreFoundTogether() {
         run("put a=1 at w1 ttl 1000ms", "put b=1 at w1 ttl 1100ms", "put c=1 at w1 ttl 1200ms", "settle");
 
         run("wait 1499ms", "settle");
@@ -70,7 +70,7 @@ final class SweeperTest {
     }
 
     @Test
-    void whatOneSearchLeavesIsFoundWithoutAPause() {
+    void aFullResultTriggersTheNextSearchAtOnce() {
         putExpiring(ExpirySweeper.MAX_FOUND + 10, "500ms");
         cluster.pass(500 * Now.NANOS_PER_MILLI);
 
@@ -81,7 +81,7 @@ final class SweeperTest {
     }
 
     @Test
-    void itDoesNotSearchAgainBeforeWhatItFoundIsCommitted() {
+    void theNextSearchWaitsUntilTheDeletionsAreCommitted() {
         putExpiring(ExpirySweeper.MAX_FOUND + 10, "500ms");
         run("cut w1 w2", "cut w1 w3", "wait 500ms");
         assertThat(searches()).isEqualTo(2);
@@ -94,7 +94,7 @@ final class SweeperTest {
     }
 
     @Test
-    void aDeposedLeaderSearchesNoMore() {
+    void aDeposedLeaderStopsSearching() {
         run("put a=1 at w1 ttl 500ms", "settle", "fence w1 w2 w3 term 2", "settle", "wait 10s", "settle");
 
         assertThat(searches()).isEqualTo(1);

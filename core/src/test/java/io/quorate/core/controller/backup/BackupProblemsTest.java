@@ -31,7 +31,7 @@ class BackupProblemsTest {
     }
 
     @Test
-    void partitionsThatPreventARestorePointForLongerThanAnElectionAreNamed() {
+    void partitionsThatBlockRestorePointsForLongerThanAnElectionAreReported() {
         run(10, 0, 1, 2);
         run(3, 1);
         assertThat(rounds.problems()).isEmpty();

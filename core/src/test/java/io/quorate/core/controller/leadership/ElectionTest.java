@@ -62,7 +62,7 @@ class ElectionTest {
     }
 
     @Test
-    void oneAnswerOfThreeIsNotEnoughForTwoOfThree() {
+    void oneReplyOfThreeDoesNotCompleteTheFence() {
         start(ABC);
         answered(B, 1, 10);
 
@@ -70,7 +70,7 @@ class ElectionTest {
     }
 
     @Test
-    void twoAnswersOfThreeAreEnoughAndTheLongerLogWins() {
+    void twoRepliesOfThreeCompleteTheFenceAndTheLongerLogWins() {
         start(ABC);
         workers.tracker("w1", now).condition = WorkerTracker.Condition.DOWN;
         answered(B, 1, 10);
@@ -90,7 +90,7 @@ class ElectionTest {
     }
 
     @Test
-    void thePreferredPrimaryWinsATieAndIsWaitedForAMoment() {
+    void thePreferredLeaderWinsATieAndIsBrieflyAwaited() {
         start(ABC);
         answered(B, 1, 10);
         answered(C, 1, 10);
@@ -102,7 +102,7 @@ class ElectionTest {
     }
 
     @Test
-    void thePreferredPrimaryIsNotWaitedForLonger() {
+    void theWaitForThePreferredLeaderTimesOut() {
         start(ABC);
         answered(B, 1, 10);
         answered(C, 1, 10);
@@ -114,7 +114,7 @@ class ElectionTest {
     }
 
     @Test
-    void thePreferredPrimaryIsWaitedForLongerWhenThousandsOfTermsBeginTogether() {
+    void theWaitForThePreferredLeaderGrowsWithConcurrentElections() {
         start(ABC, 16_384);
         answered(B, 1, 10);
         answered(C, 1, 10);
@@ -128,7 +128,7 @@ class ElectionTest {
     }
 
     @Test
-    void theLastLeadersAnswerAloneCompletesTheFence() {
+    void theLastLeadersReplyAloneCompletesTheFence() {
         start(ABC);
         answered(A, 1, 10);
 
@@ -136,7 +136,7 @@ class ElectionTest {
     }
 
     @Test
-    void theLastLeadersAnswerFromAnotherDiskIsNone() {
+    void theLastLeadersReplyFromAnotherDiskDoesNotCount() {
         start(ABC);
         watch.fenced.put(NEW_A, new LogPosition(1, 10));
 
@@ -144,7 +144,7 @@ class ElectionTest {
     }
 
     @Test
-    void everyKeptConfigurationIsFenced() {
+    void everyRetainedConfigurationIsFenced() {
         start(DBC);
         apply(elected(2, D));
         start(DBC);
@@ -170,7 +170,7 @@ class ElectionTest {
     }
 
     @Test
-    void whenNobodyInTheNewConfigurationHoldsEverythingOneThatHasAHolderFollows() {
+    void withoutAnUpToDateMemberTheElectionFallsBackToARetainedConfiguration() {
         start(DBC);
         answered(A, 1, 12);
         answered(B, 1, 10);
@@ -186,7 +186,7 @@ class ElectionTest {
     }
 
     @Test
-    void othersMayStillAnswerBeforeTheNewConfigurationIsGivenUp() {
+    void moreRepliesAreAwaitedBeforeTheNewConfigurationIsAbandoned() {
         start(DBC);
         answered(A, 1, 10);
         assertThat(decide().isEmpty()).isTrue();
@@ -198,7 +198,7 @@ class ElectionTest {
     }
 
     @Test
-    void aFirstTermNeedsAsManyAsAWriteAndHasNothingToFence() {
+    void theFirstTermNeedsAWriteQuorumOfReplies() {
         ClusterState fresh = new ClusterState();
         PartitionState first = apply(fresh, started(0, 1, ABC)).partition(0).orElseThrow();
 
@@ -216,7 +216,7 @@ class ElectionTest {
     }
 
     @Test
-    void withQuorumOneAllMustAnswerOrTheLeader() {
+    void withQuorumOneTheLeaderOrAllMembersMustReply() {
         Configuration one = new Configuration(List.of(A, B, C), 1);
         apply(started(1, 2, one));
         apply(elected(2, A));
@@ -233,7 +233,7 @@ class ElectionTest {
     }
 
     @Test
-    void aHolderThatDiedAfterItsAnswerIsNotElected() {
+    void aCandidateThatFailedAfterReplyingIsNotElected() {
         start(ABC);
         answered(B, 1, 11);
         answered(C, 1, 10);
@@ -244,7 +244,7 @@ class ElectionTest {
     }
 
     @Test
-    void aGreaterTermOnADiskIsLeftBehind() {
+    void aHigherTermOnADiskIsSuperseded() {
         start(ABC);
         watch.termOnDisk = 40;
 

@@ -29,7 +29,7 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void aHeartbeatThatEndsAnAnnouncedPauseEarlyMakesNobodyImpatient() {
+    void aHeartbeatThatCutsAPauseShortDoesNotShortenTheTimeout() {
         PhiAccrualDetector early = new PhiAccrualDetector(200, 0);
         for (long at = 200; at <= 6_400; at += 200) {
             early.heartbeat(at * Now.NANOS_PER_MILLI);
@@ -64,20 +64,20 @@ class PhiAccrualDetectorTest {
     }
 
     @Test
-    void extraHeartbeatsDoNotMakeItImpatient() {
+    void extraHeartbeatsDoNotShortenTheTimeout() {
         beat(60, 20);
 
         assertThat(phiAfter(600)).isLessThan(8);
     }
 
     @Test
-    void aSenderThatWasNeverHeardIsMeasuredByTheIntervalThatItShouldKeep() {
+    void withoutSamplesTheConfiguredIntervalIsUsed() {
         assertThat(phiAfter(400)).isLessThan(8);
         assertThat(phiAfter(900)).isGreaterThanOrEqualTo(8);
     }
 
     @Test
-    void afterAResetEverythingBeforeIsForgotten() {
+    void aResetDiscardsAllSamples() {
         beat(50, 200);
         long later = 60_000 * Now.NANOS_PER_MILLI;
 

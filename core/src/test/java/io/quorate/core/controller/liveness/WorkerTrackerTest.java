@@ -11,12 +11,12 @@ class WorkerTrackerTest {
     private final WorkerTracker watch = new WorkerTracker("w1", 200, START);
 
     @Test
-    void aWorkerThatWasNeverSentAMapWantsOne() {
+    void aWorkerThatWasNeverSentAMapNeedsOne() {
         assertThat(watch.needsMap(7, START)).isTrue();
     }
 
     @Test
-    void aHeartbeatDoesNotRepeatMapsThatAreOnTheirWay() {
+    void aMapInFlightIsNotResent() {
         watch.mapSent(7, START);
 
         assertThat(watch.needsMap(7, after(999))).isFalse();
@@ -27,7 +27,7 @@ class WorkerTrackerTest {
     }
 
     @Test
-    void aWorkerWithTheMapWantsNone() {
+    void aWorkerWithTheCurrentMapNeedsNone() {
         watch.mapVersion = 7;
 
         assertThat(watch.needsMap(7, START)).isFalse();

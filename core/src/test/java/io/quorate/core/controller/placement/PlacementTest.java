@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlacementTest {
     @ParameterizedTest
     @CsvSource({"1,1,64", "2,2,64", "3,3,64", "4,3,64", "4,3,4", "5,3,64", "7,5,128", "10,3,1024", "40,3,1024"})
-    void everyWorkerCarriesAndLeadsItsShare(int workers, int replicas, int partitions) {
+    void everyWorkerGetsItsShareOfReplicasAndLeaders(int workers, int replicas, int partitions) {
         List<List<Member>> all = new Placement(workers(workers, 0), "").all(partitions, replicas);
 
         List<Member> carried = all.stream().flatMap(List::stream).toList();
@@ -54,12 +54,12 @@ class PlacementTest {
     }
 
     @Test
-    void theSameWorkersGiveTheSameProposal() {
+    void placementIsDeterministic() {
         assertThat(new Placement(workers(5, 0), "").all(64, 3)).isEqualTo(new Placement(workers(5, 0), "").all(64, 3));
     }
 
     @Test
-    void aFurtherWorkerLeavesMostOfTheRingAsItWas() {
+    void addingAWorkerLeavesMostOfTheRingUnchanged() {
         HashRing before = new HashRing(workers(9, 0));
         HashRing after = new HashRing(workers(10, 0));
 
@@ -71,7 +71,7 @@ class PlacementTest {
     }
 
     @Test
-    void theSpareWorkerIsNoneThatKeepsTheReplicaAlready() {
+    void theReplacementWorkerHasNoReplicaOfThePartition() {
         List<RegisteredWorker> workers = workers(4, 0);
         List<Member> three =
                 workers.stream().map(RegisteredWorker::member).limit(3).toList();
@@ -85,7 +85,7 @@ class PlacementTest {
     }
 
     @Test
-    void theSpareWorkerIsNotOneThatCarriesMoreThanItsShare() {
+    void theReplacementWorkerIsNotAboveItsShare() {
         List<RegisteredWorker> workers = workers(5, 0);
         List<Member> two =
                 workers.stream().map(RegisteredWorker::member).limit(2).toList();

@@ -42,7 +42,7 @@ class ReplacementTest {
     }
 
     @Test
-    void aHigherWriteQuorumWaitsForAReplicaThatIsFarBehindAsWritesWouldWaitForIt() {
+    void raisingTheWriteQuorumWaitsForALaggingReplica() {
         assertThat(Replacement.hasCaughtUpQuorum(new Configuration(MEMBERS, 3), leader(false)))
                 .isFalse();
         assertThat(Replacement.hasCaughtUpQuorum(new Configuration(MEMBERS, 2), leader(false)))
@@ -52,7 +52,7 @@ class ReplacementTest {
     }
 
     @Test
-    void noWholeCopyIsGivenUpForOneThatDoesNotReadBack() {
+    void anIntactReplicaIsNotReplacedByADamagedOne() {
         PartitionTracker watch = new PartitionTracker(0);
         watch.reports.put("w1", report(true, true));
 

@@ -42,7 +42,7 @@ final class AtomicEvaluationTest {
     }
 
     @Test
-    void eachCommandIsDoneAndToldApart() {
+    void eachCommandIsAppliedAndHasItsOwnResult() {
         assertThat(of(put("a", "2"), put("b", "3"), new Command.Delete(key("c"))))
                 .isEqualTo(new AtomicEvaluation.Accepted(
                         List.of(stored("a", "2"), stored("b", "3"), new Change.Delete(key("c"))),
@@ -53,7 +53,7 @@ final class AtomicEvaluationTest {
     }
 
     @Test
-    void aCommandFindsWhatThoseBeforeItLeave() {
+    void aCommandSeesTheEffectsOfEarlierCommands() {
         Command ifAbsent = new Command.Put(key("a"), Value.json("3"), new Condition.Absent(), Lifetime.FOREVER);
         assertThat(of(new Command.Delete(key("a")), ifAbsent, new Command.Add(key("a"), 4)))
                 .isEqualTo(new AtomicEvaluation.Accepted(
@@ -65,7 +65,7 @@ final class AtomicEvaluationTest {
     }
 
     @Test
-    void whatIsToldIsWhatThoseBeforeItLeave() {
+    void aReadReturnsTheEffectsOfEarlierCommands() {
         assertThat(of(new Command.Get(key("a")), new Command.Add(key("a"), 4), new Command.Get(key("a"))))
                 .isEqualTo(new AtomicEvaluation.Accepted(
                         List.of(stored("a", "5")),
@@ -82,7 +82,7 @@ final class AtomicEvaluationTest {
     }
 
     @Test
-    void oneThatIsRefusedRefusesAll() {
+    void oneRejectedCommandRejectsTheWholeWrite() {
         Command ifAbsent = new Command.Put(key("a"), Value.json("3"), new Condition.Absent(), Lifetime.FOREVER);
         assertThat(of(put("b", "2"), ifAbsent))
                 .isEqualTo(new AtomicEvaluation.Rejected(

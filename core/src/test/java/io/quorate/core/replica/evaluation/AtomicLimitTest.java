@@ -15,7 +15,7 @@ final class AtomicLimitTest {
     }
 
     @Test
-    void commandsThatTogetherChangeTooMuchAreRefusedAndNothingIsLogged() {
+    void anOversizedWriteIsRejectedAndNothingIsLogged() {
         run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
         run("together a=" + LARGE + " b=1 at w1", "settle", "expect together applied 1-2");
         run("together a=" + LARGE + " b=" + LARGE + " at w1 once t", "settle");
@@ -23,7 +23,7 @@ final class AtomicLimitTest {
     }
 
     @Test
-    void whatIsReadCountsToo() {
+    void readsCountTowardsTheLimit() {
         run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
         run("put a=" + LARGE + " at w1", "settle", "together ?a b=1 at w1", "settle");
         run("expect together applied 1-3", "together ?a ?a b=2 at w1 as twice", "settle");
@@ -31,7 +31,7 @@ final class AtomicLimitTest {
     }
 
     @Test
-    void aNamedWriteReadsLessAsThatIsKept() {
+    void anIdempotentWriteHasALowerReadLimit() {
         run("workers w1 w2 w3 quorum 2", "create term 1", "sync", "lead w1 term 1", "settle");
         run("put a=" + "x".repeat(60_000) + " at w1", "settle", "together ?a b=1 at w1 once t", "settle");
         run("expect together applied 1-3", "together ?a ?a b=2 at w1 once u as twice", "settle");

@@ -70,7 +70,7 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
-    void aPutReplacesWhatIsThereIfItsConditionHolds(Condition condition, Optional<Record> current) {
+    void aPutReplacesTheRecordIfItsConditionHolds(Condition condition, Optional<Record> current) {
         var verdict = evaluation.of(new Command.Put(KEY, NEW, condition, Lifetime.FOREVER), current);
 
         assertThat(verdict).isEqualTo(condition.holds(current) ? stored(written(NEW, Record.NEVER)) : failed(current));
@@ -78,7 +78,7 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
-    void aDeleteRemovesWhetherOrNotItIsThereIfItsConditionHolds(Condition condition, Optional<Record> current) {
+    void aDeleteSucceedsEvenForAMissingKeyIfItsConditionHolds(Condition condition, Optional<Record> current) {
         var verdict = evaluation.of(new Command.Delete(KEY, condition), current);
 
         assertThat(verdict).isEqualTo(condition.holds(current) ? new Evaluation.Verdict.Remove() : failed(current));
@@ -86,7 +86,7 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
-    void anAddCountsFromZeroOrFromWhatIsThereIfItsConditionHolds(Condition condition, Optional<Record> current) {
+    void anAddStartsFromZeroOrTheCurrentValueIfItsConditionHolds(Condition condition, Optional<Record> current) {
         var verdict = evaluation.of(new Command.Add(KEY, 1, condition), current);
 
         String sum = current.isPresent() ? "42" : "1";
@@ -97,7 +97,7 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @MethodSource("conditionsAndStates")
-    void aRetimeKeepsTheValueAndNeedsOneWhateverItsCondition(Condition condition, Optional<Record> current) {
+    void changingTheTtlKeepsTheValueAndRequiresTheKeyToExist(Condition condition, Optional<Record> current) {
         var verdict = evaluation.of(new Command.Retime(KEY, new Lifetime.For(100), condition), current);
 
         boolean done = current.isPresent() && condition.holds(current);
@@ -106,7 +106,7 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @CsvSource({"1001, z, true", "1000, z, true", "1000, a, false", "999, z, false"})
-    void aRecordFromElsewhereReplacesAnOlderOneOnly(long time, String origin, boolean newer) {
+    void aReplicatedRecordReplacesOnlyAnOlderOne(long time, String origin, boolean newer) {
         Optional<Record> current = Optional.of(new Record(Value.json("41"), EXISTING, 1_000, EXPIRES, "m"));
 
         var verdict = evaluation.of(new Command.Replicate(KEY, NEW, time, origin), current);
@@ -116,7 +116,7 @@ final class EvaluationTest {
     }
 
     @Test
-    void aRecordFromElsewhereOfAnUnknownTimeIsWrittenNowAndOnlyWhereThereIsNothing() {
+    void aReplicatedRecordWithoutATimeGetsTheCurrentTimeAndIsWrittenOnlyIfAbsent() {
         Command.Replicate command = new Command.Replicate(KEY, NEW, Command.Replicate.ONLY_IF_ABSENT, "eu");
 
         assertThat(evaluation.of(command, Optional.empty()))
@@ -125,7 +125,7 @@ final class EvaluationTest {
     }
 
     @Test
-    void aPutThatKeepsTheLifetimeKeepsNothingElse() {
+    void aPutThatKeepsTheTtlKeepsNothingElse() {
         Command keep = new Command.Put(KEY, NEW, Condition.ALWAYS, new Lifetime.Keep());
 
         assertThat(evaluation.of(keep, Optional.of(existing("41")))).isEqualTo(stored(written(NEW, EXPIRES)));
@@ -134,13 +134,13 @@ final class EvaluationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " 1", "1 ", "+1", "01", "-0", "1.0", "1e3", "0x1", "٣", "9223372036854775808", "abc"})
-    void whatIsNotWrittenAsAddingWritesItIsNoNumber(String text) {
+    void onlyCanonicalDecimalsAreIntegers(String text) {
         assertThat(evaluation.of(new Command.Add(KEY, 0), Optional.of(existing(text))))
                 .isInstanceOfSatisfying(Evaluation.Verdict.Reject.class, EvaluationTest::isNotAnInteger);
     }
 
     @Test
-    void bytesThatAreNoTextAreNoNumber() {
+    void invalidUtf8IsNotAnInteger() {
         Value bytes = Value.raw(Bytes.copyOf(new byte[] {-1, 49}), Value.OCTET_STREAM);
         Record record = new Record(bytes, EXISTING, 0, Record.NEVER, "");
 
@@ -167,7 +167,7 @@ final class EvaluationTest {
         "0, -9223372036854775808, -9223372036854775808",
         "5, -5, 0"
     })
-    void aSumThatIsNoWholeNumberOf64BitsIsRefused(String before, long amount, String sum) {
+    void aSumThatOverflowsIsRejected(String before, long amount, String sum) {
         var verdict = evaluation.of(new Command.Add(KEY, amount), Optional.of(existing(before)));
 
         if (sum == null) {
@@ -192,7 +192,7 @@ final class EvaluationTest {
     }
 
     @Test
-    void onlyWhatComesToTheSameWhateverIsThereIsBlind() {
+    void onlyCommandsIndependentOfTheCurrentRecordAreBlind() {
         Condition exists = new Condition.Exists();
         assertThat(Evaluation.isBlind(new Command.Put(KEY, NEW))).isTrue();
         assertThat(Evaluation.isBlind(new Command.Put(KEY, NEW, Condition.ALWAYS, new Lifetime.For(1))))

@@ -54,7 +54,7 @@ final class BatchTest {
     }
 
     @Test
-    void aSecondChangeOfAKeyBeginsTheNextEntry() {
+    void aSecondChangeOfAKeyStartsANewEntry() {
         add("a", put("a", "1"));
         add("b", put("b", "1"));
         add("a", delete("a"));
@@ -84,7 +84,7 @@ final class BatchTest {
     }
 
     @Test
-    void nothingGatheredIsNoEntry() {
+    void anEmptyBatchAppendsNoEntry() {
         batch.close();
         assertThat(log()).isEmpty();
         assertThat(batch.lastAssignedIndex()).isZero();

@@ -42,7 +42,7 @@ final class UncommittedTailTest {
     }
 
     @Test
-    void theLastWordOnAKeyCounts() {
+    void theLatestChangeOfAKeyWins() {
         add(1, put("a", "1"), put("b", "1"));
         add(2, put("a", "2"), delete("b"), expire(Space.KEYS, "c"));
 
@@ -53,7 +53,7 @@ final class UncommittedTailTest {
     }
 
     @Test
-    void spacesHaveKeysOfTheirOwn() {
+    void keySpacesAreSeparate() {
         add(1, remember("a"), put("b", "1"));
 
         assertThat(lookup(Space.KEYS, "a")).isEqualTo(UNKNOWN);
@@ -62,7 +62,7 @@ final class UncommittedTailTest {
     }
 
     @Test
-    void whatIsAppliedIsForgottenUnlessItChangedSince() {
+    void appliedVersionsAreRemovedUnlessSuperseded() {
         Entry first = add(1, put("a", "1"), put("b", "1"), remember("x"));
         Entry second = add(2, put("a", "2"), expire(Space.IDEMPOTENCY, "x"));
 
@@ -77,7 +77,7 @@ final class UncommittedTailTest {
     }
 
     @Test
-    void itCountsWhatItAddsToTheIdempotencyKeysOfTheState() {
+    void theTailCountsTheIdempotencyRecordsItAdds() {
         Entry first = add(1, remember("x"), put("a", "1"), remember("y"));
         Entry second = add(2, expire(Space.IDEMPOTENCY, "x"), expire(Space.KEYS, "a"), new Change.Time());
         Entry third = add(3, expire(Space.IDEMPOTENCY, "old"), new Change.Barrier(), new Change.Checksum(1));
@@ -92,7 +92,7 @@ final class UncommittedTailTest {
     }
 
     @Test
-    void tailAndTableTogetherCountTheSameWhateverIsApplied() {
+    void applyingEntriesKeepsTheCombinedCountOfTailAndTable() {
         KeyTable table = new KeyTable(LogPosition.START, 0, ClockOffset.NONE, 0, 1, new ByteWriter());
         List<Entry> entries = List.of(
                 add(1, remember("x")), add(2, remember("y"), expire(Space.IDEMPOTENCY, "x")), add(3, remember("z")));

@@ -24,7 +24,7 @@ final class RulesTest {
     }
 
     @Test
-    void theRuleIsItsDefinitionForEverySizeAndQuorum() {
+    void theCommitRuleMatchesItsDefinitionForEverySizeAndQuorum() {
         Random random = new Random(17);
         for (int size = 1; size <= 5; size++) {
             for (int quorum = 1; quorum <= size; quorum++) {
@@ -59,7 +59,7 @@ final class RulesTest {
     }
 
     @Test
-    void aQuorumOfOneNeedsNobody() {
+    void aQuorumOfOneNeedsNoGrants() {
         assertThat(confirmed(1, Rules.NEVER, Rules.NEVER)).isEqualTo(1_000);
     }
 
@@ -72,7 +72,7 @@ final class RulesTest {
     }
 
     @Test
-    void aLeaseEndsExactlyWhenItsTimeIsOver() {
+    void aLeaseExpiresExactlyAfterItsDuration() {
         assertThat(Rules.STANDARD.leaseHolds(100, 699, 600)).isTrue();
         assertThat(Rules.STANDARD.leaseHolds(100, 700, 600)).isFalse();
         assertThat(Rules.STANDARD.leaseHolds(Rules.NEVER, 0, 600)).isFalse();

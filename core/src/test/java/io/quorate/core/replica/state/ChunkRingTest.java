@@ -36,7 +36,7 @@ class ChunkRingTest {
     }
 
     @Test
-    void onlySmallPiecesAreFilledAgain() {
+    void onlySmallChunksAreReused() {
         List<Change> large = Collections.nCopies(100, new Change.Delete(Bytes.wrap(new byte[1_000])));
         add(1, 1);
         assertThat(isFilledAgain(SMALL)).isTrue();
@@ -45,7 +45,7 @@ class ChunkRingTest {
     }
 
     @Test
-    void findsEachEntryWhilePiecesComeAndGo() {
+    void findsEachEntryWhileChunksAreAddedAndRemoved() {
         long first = 1;
         long next = 1;
         for (int turn = 0; turn < 1_000; turn++) {
@@ -65,7 +65,7 @@ class ChunkRingTest {
     }
 
     @Test
-    void beginsAnewWhenItIsCleared() {
+    void isReusableAfterClear() {
         add(1, 3);
         chunks.clear();
         assertThat(chunks.isEmpty()).isTrue();

@@ -16,7 +16,7 @@ class OrphanedWritesTest {
     private final OrphanedWrites orphans = new OrphanedWrites(new Collected());
 
     @Test
-    void aWriteThatReplacedSomethingIsAppliedAndSaysSo() {
+    void anAppliedOverwriteReportsThatTheKeyExisted() {
         addAtIndex3(true);
 
         orphans.applied(Entries.entry(1, 3, 1));
@@ -25,7 +25,7 @@ class OrphanedWritesTest {
     }
 
     @Test
-    void anotherEntryAtItsIndexMeansThatItNeverWillBeAndMayBeTakenToTheLeader() {
+    void aWriteWhoseEntryWasReplacedCanBeRetriedOnTheNewLeader() {
         addAtIndex3(true);
 
         orphans.applied(Entries.entry(2, 3, 1));
@@ -35,7 +35,7 @@ class OrphanedWritesTest {
     }
 
     @Test
-    void aWriteWhoseKeyWasNotLookedUpInTimeIsNotSaidToBeNew() {
+    void aWriteWhoseKeyWasNotLookedUpIsNotReportedAsCreated() {
         PendingWrite write = new PendingWrite(new Origin.Local(7, ""), new Revision(1, 3));
         orphans.add(write, Entries.configuration(3, 2));
 

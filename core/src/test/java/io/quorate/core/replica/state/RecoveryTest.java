@@ -39,7 +39,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void entriesComeBackDurableAndUnapplied() {
+    void recoveredEntriesAreDurableAndUnapplied() {
         created();
         read(entry(1, 1, 0), entry(1, 2, 1, 1));
         RecoveredReplica replica = only();
@@ -49,7 +49,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void anEntryOfAnotherTermSupersedesAllFromItsPlaceOn() {
+    void anEntryOfAnotherTermTruncatesTheLogFromItsIndex() {
         created();
         read(entry(1, 1, 0), entry(1, 2, 1), entry(1, 3, 1), entry(2, 2, 1));
         assertThat(only().log().last()).isEqualTo(new LogPosition(2, 2));
@@ -57,7 +57,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void anEntryThatComesBackIsTheOneThatCounts() {
+    void anEntryThatIsAppendedAgainWins() {
         created();
         read(entry(3, 1, 0), entry(4, 1, 0), entry(3, 1, 0));
         assertThat(only().log().last()).isEqualTo(new LogPosition(3, 1));
@@ -66,14 +66,14 @@ final class RecoveryTest {
     }
 
     @Test
-    void anIdenticalCopyCutsNothing() {
+    void anIdenticalCopyTruncatesNothing() {
         created();
         read(entry(1, 1, 0), entry(1, 2, 1), entry(1, 3, 1), entry(1, 1, 0), entry(1, 2, 1));
         assertThat(only().log().last()).isEqualTo(new LogPosition(1, 3));
     }
 
     @Test
-    void copiesStandForOriginalsOfWhichTheFirstAreForgotten() {
+    void copiesReplaceOriginalsThatWerePartlyReleased() {
         stored(0, true, 2, new LogPosition(1, 1));
         read(entry(1, 3, 1), entry(2, 4, 1), entry(1, 2, 1), entry(1, 3, 1), entry(2, 4, 1), entry(3, 5, 2));
         assertThat(only().log().last()).isEqualTo(new LogPosition(3, 5));
@@ -82,7 +82,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void copiesThatAreMissingAtTheEndLeaveTheOriginalsInTheirPlaces() {
+    void missingTrailingCopiesLeaveTheOriginalsIntact() {
         stored(0, true, 2, new LogPosition(1, 1));
         read(entry(1, 2, 1), entry(1, 3, 1), entry(1, 4, 1), entry(1, 2, 1), entry(1, 3, 1));
         assertThat(only().log().last()).isEqualTo(new LogPosition(1, 4));
@@ -91,7 +91,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void copiesSupersedeWhatWasSupersededBefore() {
+    void copiesRepeatAnEarlierTruncation() {
         stored(0, true, 3, new LogPosition(1, 1));
         read(entry(1, 2, 1), entry(1, 3, 1), entry(2, 2, 1), entry(3, 3, 2), entry(2, 2, 1), entry(3, 3, 2));
         assertThat(only().log().last()).isEqualTo(new LogPosition(3, 3));
@@ -108,7 +108,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void whatTheStoreHasIsKeptAndNotAppliedAgain() {
+    void appliedEntriesAreRetainedButNotAppliedAgain() {
         stored(0, true, 1, new LogPosition(1, 2));
         read(entry(1, 1, 0), entry(1, 2, 1), entry(1, 3, 1));
         RecoveredReplica replica = only();
@@ -122,28 +122,28 @@ final class RecoveryTest {
     }
 
     @Test
-    void ofWhatTheStoreHasTheEndIsKeptFromWhereTheLogBegins() {
+    void appliedEntriesAreRetainedFromTheStartOfTheSharedLog() {
         stored(0, true, 2, new LogPosition(2, 7));
         read(entry(1, 5, 1), entry(1, 6, 1), entry(2, 6, 1), entry(2, 7, 2));
         assertThat(only().log().base()).isEqualTo(new LogPosition(1, 5));
     }
 
     @Test
-    void whatIsNotTheEndOfWhatTheStoreHasIsNotKept() {
+    void entriesThatDoNotEndAtTheAppliedPositionAreNotRetained() {
         stored(0, true, 2, new LogPosition(2, 7));
         read(entry(1, 5, 1), entry(1, 6, 1), entry(1, 7, 1), entry(3, 8, 2));
         assertThat(only().log().base()).isEqualTo(new LogPosition(2, 7));
     }
 
     @Test
-    void copiesOfWhatTheStoreHasCutNothing() {
+    void copiesOfAppliedEntriesTruncateNothing() {
         stored(0, true, 1, new LogPosition(1, 4));
         read(entry(1, 2, 1), entry(1, 3, 1), entry(1, 4, 1), entry(1, 3, 1), entry(1, 4, 1), entry(1, 5, 1));
         assertThat(only().log().base()).isEqualTo(new LogPosition(1, 1));
     }
 
     @Test
-    void entriesThatDoNotFollowAreOfAnEndedHistory() {
+    void entriesThatDoNotContinueTheLogAreSkipped() {
         stored(1, true, 2, new LogPosition(2, 5));
         read(entry(1, 6, 1), entry(1, 7, 1));
         assertThat(only().log().last()).isEqualTo(new LogPosition(2, 5));
@@ -184,7 +184,7 @@ final class RecoveryTest {
     }
 
     @Test
-    void aReplicaMadeAfterADropIsEmptyAndKeepsTheTerm() {
+    void aReplicaRecreatedAfterADropIsEmptyAndKeepsTheTerm() {
         created();
         read(entry(1, 1, 0, 1));
         read(new LogRecord.ReplicaDropped(0, 6, 0));

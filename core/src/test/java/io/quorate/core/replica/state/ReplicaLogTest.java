@@ -26,7 +26,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void theDurableIndexFollowsTheSharedLogWithoutGoingBeyondWhatIsThere() {
+    void theDurableIndexFollowsTheSharedLogUpToTheLastEntry() {
         appendTo(3);
         assertThat(log.durableUpTo(100)).isFalse();
         assertThat(log.durableUpTo(102)).isTrue();
@@ -36,7 +36,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void aTruncationTakesTheDurableIndexBack() {
+    void aTruncationLowersTheDurableIndex() {
         appendTo(3);
         log.durableUpTo(103);
         log.truncateFrom(2);
@@ -48,7 +48,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void anEntryThatComesBackIsDurableOnlyWithItsNewRecord() {
+    void anEntryThatIsAppendedAgainIsDurableOnlyWithItsNewRecord() {
         appendTo(9);
         log.durableUpTo(109);
         log.append(entry(3, 10, 1), 110);
@@ -63,7 +63,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void whatWasForgottenIsNotTruncated() {
+    void trimmedEntriesCannotBeTruncated() {
         appendTo(5);
         log.trim(3, 0);
         assertThat(log.base()).isEqualTo(new LogPosition(1, 3));
@@ -73,7 +73,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void onlyAppliedEntriesAreForgottenOldestFirst() {
+    void onlyAppliedEntriesAreTrimmedOldestFirst() {
         appendTo(5);
         long each = log.bytes() / 5;
         log.trim(5, 3 * each);
@@ -86,7 +86,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void placesStayRightWhenManyEntriesWereForgotten() {
+    void indexesStayCorrectAfterManyEntriesAreTrimmed() {
         appendTo(300);
         log.trim(250, 0);
         appendTo(310);
@@ -109,7 +109,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void aMessageTakesAtLeastOneEntryHoweverLarge() {
+    void aMessageHasAtLeastOneEntryHoweverLarge() {
         appendTo(3);
         assertThat(log.from(1, 1)).hasSize(1);
         assertThat(log.from(1, log.bytes())).hasSize(3);
@@ -117,7 +117,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void afterAResetTheLogBeginsBehindTheSnapshot() {
+    void afterAResetTheLogStartsAfterTheSnapshot() {
         appendTo(3);
         log.reset(new LogPosition(2, 7));
         assertThat(log.last()).isEqualTo(new LogPosition(2, 7));
@@ -128,7 +128,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void packedEntriesAreReadAsTheyWere() {
+    void packedEntriesAreReadBackUnchanged() {
         ReplicaLog plain = new ReplicaLog(LogPosition.START);
         for (long index = 1; index <= 200; index++) {
             Entry entry = entry(1 + index / 70, index, index == 1 ? 0 : 1 + (index - 1) / 70);
@@ -147,7 +147,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void packedEntriesBecomeDurableAreWrittenAgainAndForgotten() {
+    void packedEntriesCanBeSyncedRewrittenAndTrimmed() {
         appendTo(100);
         log.pack(100);
         assertThat(log.durableUpTo(150)).isTrue();
@@ -167,7 +167,7 @@ final class ReplicaLogTest {
     }
 
     @Test
-    void whatIsNotAppliedIsNotPackedAndCanBeTruncated() {
+    void unappliedEntriesAreNotPackedAndCanBeTruncated() {
         appendTo(100);
         log.pack(40);
         log.truncateFrom(41);

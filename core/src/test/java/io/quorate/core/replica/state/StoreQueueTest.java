@@ -13,7 +13,7 @@ final class StoreQueueTest {
     private final StoreQueue queue = new StoreQueue(context);
 
     @Test
-    void withoutLoadsWorkBeginsAtOnceAndInOrder() {
+    void withoutLoadsWorkStartsAtOnceAndInOrder() {
         queue.submit(FIRST);
         queue.submit(SECOND);
         assertThat(context.drain()).containsExactly(FIRST, SECOND);
@@ -31,7 +31,7 @@ final class StoreQueueTest {
     }
 
     @Test
-    void laterLoadsHoldNothingUp() {
+    void laterLoadsDelayNothing() {
         queue.loadIssued(1);
         queue.submit(FIRST);
         queue.loadIssued(2);

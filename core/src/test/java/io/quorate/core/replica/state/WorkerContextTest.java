@@ -14,7 +14,7 @@ class WorkerContextTest {
     }
 
     @Test
-    void replicasShareTheMemoryForEntriesWithinBounds() {
+    void replicasShareTheMemoryForEntriesWithinLimits() {
         long most = context.settings.retainedBytes();
         assertThat(context.retainedBytes()).isEqualTo(most);
         assertThat(retainedWith(0)).isEqualTo(most);

@@ -35,7 +35,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aNewerLayerHidesWhatIsBelow() {
+    void aNewerTableShadowsOlderOnes() {
         apply(put("a", "1"), put("b", "1"), put("c", "1"));
         FrozenTable first = table.freeze();
         apply(delete("a"), put("b", "2"));
@@ -52,7 +52,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aClearHidesAllKeysThatWereThereBefore() {
+    void aClearHidesAllEarlierKeys() {
         apply(put("a", "1"), put("b", "1"), remember("a"));
         FrozenTable first = table.freeze();
         apply(put("c", "1"));
@@ -80,7 +80,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aClearAloneIsKeptUntilItIsOutOfTheCache() {
+    void aTableWithOnlyAClearIsCachedUntilEvicted() {
         apply(put("a", "1"));
         table.flushed(table.freeze());
         apply(new Change.Clear());
@@ -114,7 +114,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aFrozenTableGoesToTheStoreSortedWithDeletions() {
+    void aFrozenTableIsFlushedSortedWithTombstones() {
         apply(put("b", "1"), delete("a"));
         FrozenTable frozen = table.freeze();
         assertThat(frozen.sorted())
@@ -125,7 +125,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aFlushFromBeforeAResetIsForgotten() {
+    void aFlushFromBeforeAResetIsIgnored() {
         apply(put("a", "1"));
         FrozenTable frozen = table.freeze();
         table.reset(new ReplicaMeta(0, 1, true, 2, new LogPosition(2, 9), 90, 3));
@@ -173,7 +173,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void aFrozenTableGoesToTheStoreSpaceBySpace() {
+    void aFrozenTableIsFlushedSpaceBySpace() {
         apply(remember("a"), put("z", "1"), expire(Space.IDEMPOTENCY, "b"), put("c", "1"));
         assertThat(table.freeze().sorted())
                 .extracting(change -> change.space() + " " + change.key())
@@ -181,7 +181,7 @@ final class KeyTableTest {
     }
 
     @Test
-    void theTimeOfTheLogGoesOnWithEveryEntry() {
+    void logTimeAdvancesWithEveryEntry() {
         apply(new Change.Time());
         assertThat(table.logTimeMillis()).isEqualTo(10);
         apply(new Change.Time());

@@ -71,7 +71,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void theNewestWordOnEachKeyCounts() {
+    void theNewestVersionOfEachKeyWins() {
         apply(put("a/1", "1"), put("a/2", "1"), put("b", "1"));
         toStore(table.freeze());
         apply(delete("a/1"), put("a/4", "1"));
@@ -85,7 +85,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void afterAClearOnlyWhatCameLaterIsThere() {
+    void afterAClearOnlyLaterKeysAreVisible() {
         apply(put("a", "1"), put("b", "1"));
         toStore(table.freeze());
         apply(put("c", "1"));
@@ -106,7 +106,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void aReplicaThatStartsOverDoesNotShowWhatAnotherLeft() {
+    void aRecreatedReplicaHidesItsPredecessorsKeys() {
         store.put(key("ghost"), Entries.record("1"));
         FrozenTable first = table.freeze();
         table.ignoreStoreUntil(first);
@@ -117,7 +117,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void whatHasExpiredByTheLogIsNotThere() {
+    void keysExpiredByLogTimeAreHidden() {
         apply(new Change.Put(key("a"), new Record(Value.json("1"), new Revision(1, 1), 0, 20, "")));
         ScannedPage before = page("", Bytes.EMPTY, 10, ScanDetail.VALUES);
         assertThat(before.count()).isEqualTo(1);
@@ -127,7 +127,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void aPageTellsOnlyAsMuchAsWasAsked() {
+    void aPageHasOnlyTheRequestedDetail() {
         apply(put("a", "1"), put("b", "2"));
 
         ScannedPage count = page("", Bytes.EMPTY, 10, ScanDetail.COUNT);
@@ -141,7 +141,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void aPageEndsAtItsBytes() {
+    void aPageEndsAtItsByteLimit() {
         apply(put("a", "x".repeat(60)), put("b", "y".repeat(60)), put("c", "z"));
         ScanRequest request = new ScanRequest(0, Bytes.EMPTY, Bytes.EMPTY, 10, 200, ScanDetail.VALUES);
 
@@ -152,7 +152,7 @@ final class MemoryRangeTest {
     }
 
     @Test
-    void aPageEndsWhenItHasLookedAtALotOfWhatIsGone() {
+    void aPageEndsAfterExaminingManyDeletedKeys() {
         for (int i = 0; i <= PageBuilder.MAX_EXAMINED; i++) {
             apply(delete("gone-%06d".formatted(i)));
         }

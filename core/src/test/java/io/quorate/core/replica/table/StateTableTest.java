@@ -15,14 +15,14 @@ class StateTableTest {
     private final StateTable table = new StateTable(7);
 
     @Test
-    void anEmptyOneKnowsNothing() {
+    void anEmptyTableHasNoKeys() {
         assertThat(table.get(Bytes.utf8("a"))).isNull();
         assertThat(table.size()).isZero();
         assertThat(contents()).isEmpty();
     }
 
     @Test
-    void aStateWithoutBytesIsThere() {
+    void anEmptyStateIsPresent() {
         table.put(Bytes.utf8("a"), ByteBuffer.allocate(0));
 
         assertThat(table.get(Bytes.utf8("a")))
@@ -36,7 +36,7 @@ class StateTableTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 3_000, 200_000})
-    void itKnowsTheLastStateOfEachKeyAsAMapDoes(int mostBytes) {
+    void itBehavesLikeAMap(int mostBytes) {
         Map<Bytes, Bytes> expected = new HashMap<>();
         Random random = new Random(mostBytes);
         int rounds = mostBytes > 10_000 ? 300 : 20_000;
