@@ -1,32 +1,33 @@
 ------------------------------ MODULE Healing ------------------------------
 (***************************************************************************)
-(* What the rules of Replication.tla can mend.  A leader and as many       *)
-(* others as W demands have the only entry, which is committed; then some  *)
-(* workers are lost for good, all at once.  TLC goes through everything    *)
-(* that can follow and prints for each loss                                *)
+(* Which failures the rules of Replication.tla recover from.               *)
 (*                                                                         *)
-(*   <<"serves", ...>>  when a further write can be committed,             *)
-(*   <<"heals", ...>>   when a term can be established whose members all   *)
-(*                      live.                                              *)
+(* The leader and W - 1 followers hold the only entry, which is committed. *)
+(* Then some workers are lost permanently, all at once. TLC explores every *)
+(* continuation and prints, for each loss,                                 *)
 (*                                                                         *)
-(* What is not printed cannot happen within the bounds of the model.       *)
+(*   <<"serves", ...>>  if another write can be committed,                 *)
+(*   <<"heals", ...>>   if a term with only live members can be established. *)
+(*                                                                         *)
+(* An outcome that is not printed is unreachable within the model's        *)
+(* bounds.                                                                 *)
 (***************************************************************************)
 EXTENDS Replication
 
 CONSTANTS
-    Holders,    \* who has the entry
+    Holders,    \* the workers that have the entry
     Losses      \* the sets of workers to lose
 
 ASSUME TLCSet(1, {}) /\ TLCSet(2, {})
 
-VARIABLE lost   \* who was lost
+VARIABLE lost   \* the workers that were lost
 
 Begin ==
     /\ Init
     /\ {w \in Worker : log[w] # <<>>} = Holders
     /\ lost = {}
 
-(* Their disks are gone, and they do not come back on other ones. *)
+(* Their disks are lost, and they do not return with new ones. *)
 Lose(workers) ==
     /\ lost = {}
     /\ lost' = workers
@@ -55,8 +56,8 @@ Heals ==
 Tell(register, word) ==
     lost \in TLCGet(register) \/ (PrintT(<<word, lost>>) /\ TLCSet(register, TLCGet(register) \cup {lost}))
 
-(* Behaviours are followed until nothing is left to be told: with too few workers alive for a
-   whole configuration there is nothing after "serves". *)
+(* A behaviour is explored until no further outcome can be printed: with    *)
+(* too few live workers for a full configuration, nothing follows "serves". *)
 CanHeal == Cardinality({w \in Worker : w \notin lost}) >= Cardinality(Initial)
 
 IsTold == lost \in TLCGet(1) /\ (lost \in TLCGet(2) \/ ~CanHeal)

@@ -1,30 +1,30 @@
 ------------------------------- MODULE Lease -------------------------------
 (***************************************************************************)
-(* The read lease of one partition, with clocks that drift.  Numbers in    *)
-(* brackets, as [12], are the rules of docs/protocol.md.                   *)
+(* The read lease of one partition, with clock drift. Numbers in brackets, *)
+(* such as [12], refer to the rules of docs/protocol.md.                   *)
 (*                                                                         *)
-(* What Replication.tla shows is taken for granted: a leader that was      *)
-(* elected has everything that was committed before.  So a value is a      *)
-(* number here, the count of writes committed, and there are no logs.      *)
+(* The result of Replication.tla is assumed: an elected leader has every   *)
+(* committed entry. There are therefore no logs, and a value is the number *)
+(* of committed writes.                                                    *)
 (*                                                                         *)
-(* Time passes in ticks.  During a tick each clock goes on by its rate,    *)
-(* one of `Rates`; any worker may have the slow clock or the fast one.     *)
-(* Only what is left of a promise and the age of a request matter, so      *)
-(* there are no absolute times and the model is finite.                    *)
+(* Time passes in ticks. In each tick a clock advances by its rate, one of *)
+(* `Rates`; any worker may have the slow or the fast clock. Only the       *)
+(* remaining time of a promise and the age of a request matter, so there   *)
+(* are no absolute times and the model is finite.                          *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets, TLC
 
 CONSTANTS
-    Worker,         \* the members of the configuration, always the same
+    Worker,         \* the members of the fixed configuration
     WriteQuorum,    \* W
     LeaseTime,      \* L, on the leader's clock
-    Rates,          \* by how much a clock may go on during a tick
-    ReadsWait,      \* TRUE: there are reads that wait for a quorum, too
-    Broken,         \* the rules that this model leaves out; {} for the protocol
+    Rates,          \* how far a clock may advance in one tick
+    ReadsWait,      \* TRUE: also model reads that wait for a quorum
+    Broken,         \* the rules that this model disables; {} for the protocol
     MaxTerm,        \* bounds of the model: terms started,
     MaxWrites,      \* writes committed,
-    MaxCrashes,     \* crashes altogether,
-    MaxMail         \* messages on their way between a leader and another worker
+    MaxCrashes,     \* total crashes,
+    MaxMail         \* in-flight messages between a leader and another worker
 
 Rules == {"GrantFromSending", "PromiseCoversDrift", "PromiseSurvives", "FenceWaits"}
 
@@ -38,34 +38,35 @@ Keeps(rule) == rule \notin Broken
 
 FenceQuorum == Cardinality(Worker) - WriteQuorum + 1
 
-(* L * (1 + drift) / (1 - drift): the lease on the slowest clock is over before the promise on
-   the fastest one [12].  LeaseTime is chosen so that the division leaves no rest. *)
+(* L * (1 + drift) / (1 - drift): the lease on the slowest clock expires   *)
+(* before the promise on the fastest [12]. LeaseTime is chosen so that the *)
+(* division is exact.                                                      *)
 Slowest == CHOOSE r \in Rates : \A s \in Rates : r <= s
 PromiseTime == IF Keeps("PromiseCoversDrift") THEN (LeaseTime * Max(Rates)) \div Slowest ELSE LeaseTime
 
 ASSUME (LeaseTime * Max(Rates)) % Slowest = 0
 
 VARIABLES
-    rate,       \* [Worker -> by how much its clock goes on during a tick]
-    started,    \* the greatest term started
-    answers,    \* who has answered its fence
-    released,   \* the greatest term whose leader is known to have given its lease up
-    leader,     \* [Term -> who was elected, in a set of at most one]
+    rate,       \* [Worker -> how far its clock advances in one tick]
+    started,    \* the highest term started
+    answers,    \* the workers that replied to its fence
+    released,   \* the highest term whose leader is known to have released its lease
+    leader,     \* [Term -> the elected leader, as a set of at most one]
     term,       \* [Worker -> its term, on disk]
     leads,      \* [Worker -> whether it leads its term]
-    promise,    \* [Worker -> how long, on its clock, it still answers no fence]
-    promisedTo, \* [Worker -> the greatest term whose leader it promised that]
-    mail,       \* requests and grants on their way
-    granted,    \* [Term -> [Worker -> the age of the youngest request granted, on the leader's clock]]
+    promise,    \* [Worker -> the remaining time of its promise, on its clock]
+    promisedTo, \* [Worker -> the highest term for which it made a promise]
+    mail,       \* in-flight requests and grants
+    granted,    \* [Term -> [Worker -> the age of the latest granted request, on the leader's clock]]
     reading,    \* [Term -> the reads that wait for a quorum, at most one]
-    value,      \* [Term -> what the leader of the term would answer]
-    written,    \* how many writes were committed by anybody
+    value,      \* [Term -> the value that the term's leader would return]
+    written,    \* the number of writes committed by all leaders
     crashes     \* crashes so far
 
 vars == <<rate, started, answers, released, leader, term, leads, promise, promisedTo, mail, granted, reading,
     value, written, crashes>>
 
-(* The leader has served since it committed its barrier. *)
+(* The leader serves once it has committed its barrier. *)
 Serves(w) == leads[w] /\ value[term[w]] > 0
 
 -----------------------------------------------------------------------------
@@ -89,7 +90,7 @@ Init ==
     /\ crashes = 0
 
 -----------------------------------------------------------------------------
-(* The leader asks the others for a lease; the request carries when it was sent [12]. *)
+(* The leader requests a lease; the request carries its send time [12]. *)
 RequestLease(w) ==
     LET requests == {[what |-> "request", term |-> term[w], of |-> v, age |-> 0,
                       forRead |-> reading[term[w]] # {}] : v \in Worker \ {w}}
@@ -101,11 +102,12 @@ RequestLease(w) ==
         /\ UNCHANGED <<rate, started, answers, released, leader, term, leads, promise, promisedTo, granted, reading,
                 value, written, crashes>>
 
-(* Whether the leader of a term is there to use what it is granted.  A late request of one that
-   leads no more could only make members wait longer, and is left out. *)
+(* Whether the term's leader can still use a grant. A deposed leader's    *)
+(* delayed request could only make members wait longer, so it is omitted. *)
 Lives(t) == \E w \in Worker : leads[w] /\ term[w] = t
 
-(* A member promises, from the receipt of the request on, to answer no fence for a while [12]. *)
+(* A member promises not to reply to a fence for a fixed time from receipt *)
+(* of the request [12].                                                    *)
 Grant(m) ==
     LET w == m.of
     IN  /\ m.what = "request"
@@ -118,7 +120,7 @@ Grant(m) ==
         /\ promisedTo' = [promisedTo EXCEPT ![w] = Max({@, m.term})]
         /\ UNCHANGED <<rate, started, answers, released, leader, granted, reading, value, written, crashes>>
 
-(* The grant arrives.  It counts from the sending of its request, not from now [12]. *)
+(* The grant arrives. It counts from when its request was sent [12]. *)
 TakeGrant(m) ==
     LET age == IF Keeps("GrantFromSending") THEN m.age ELSE 0
     IN  /\ m.what = "grant"
@@ -133,8 +135,8 @@ TakeGrant(m) ==
 HasLease(w) ==
     Cardinality({v \in Worker : v = w \/ granted[term[w]][v] < LeaseTime}) >= WriteQuorum
 
-(* A read arrives that is to be confirmed by requests sent from now on.  The value is read first
-   [13].  `written` is what it has to see. *)
+(* A read arrives and must be confirmed by requests sent from now on. The *)
+(* value is read first [13]. `written` is the value that it must see.     *)
 Read(w) ==
     /\ ReadsWait
     /\ Serves(w)
@@ -144,7 +146,7 @@ Read(w) ==
     /\ UNCHANGED <<rate, started, answers, released, leader, term, leads, promise, promisedTo, mail, granted, value,
             written, crashes>>
 
-(* It is answered, or its client has gone. *)
+(* The read completes, or its client disconnects. *)
 EndRead(t) ==
     /\ reading[t] # {}
     /\ Lives(t)
@@ -153,7 +155,8 @@ EndRead(t) ==
     /\ UNCHANGED <<rate, started, answers, released, leader, term, leads, promise, promisedTo, granted, value,
             written, crashes>>
 
-(* A write, or the barrier: W members in no greater term take it, the leader among them. *)
+(* A write or the barrier commits: W members, including the leader, accept *)
+(* it and are in no higher term.                                           *)
 Commit(w) ==
     /\ leads[w]
     /\ written < MaxWrites
@@ -168,7 +171,7 @@ Commit(w) ==
     /\ UNCHANGED <<rate, started, answers, released, leader, promise, promisedTo, mail, granted, reading, crashes>>
 
 -----------------------------------------------------------------------------
-(* A further term starts [1]. *)
+(* A new term starts [1]. *)
 StartTerm ==
     /\ started < MaxTerm
     /\ leader[started] # {}
@@ -176,8 +179,9 @@ StartTerm ==
     /\ answers' = {}
     /\ UNCHANGED <<rate, released, leader, term, leads, promise, promisedTo, mail, granted, reading, value, written, crashes>>
 
-(* A fence reaches a replica: it grants and leads nothing of older terms any more.  A leader gives
-   its lease up and says so, which may get lost [2]. *)
+(* A fence reaches a replica, which stops granting leases and leading in *)
+(* older terms. A leader releases its lease and reports that; the report *)
+(* may be lost [2].                                                      *)
 RaiseTerm(w) ==
     /\ term[w] < started
     /\ term' = [term EXCEPT ![w] = started]
@@ -185,7 +189,8 @@ RaiseTerm(w) ==
     /\ released' \in IF leads[w] THEN {released, Max({released, term[w]})} ELSE {released}
     /\ UNCHANGED <<rate, started, answers, leader, promise, promisedTo, mail, granted, reading, value, written, crashes>>
 
-(* The fence is answered when every lease that the replica granted has run out or was given up [2]. *)
+(* The replica replies to the fence once every lease that it granted has *)
+(* expired or been released [2].                                         *)
 AnswerFence(w) ==
     /\ term[w] = started
     /\ leader[started] = {}
@@ -195,8 +200,9 @@ AnswerFence(w) ==
     /\ UNCHANGED <<rate, started, released, leader, term, leads, promise, promisedTo, mail, granted, reading, value,
             written, crashes>>
 
-(* The fence is complete; one of those who answered has all that was committed, and leads [3, 4].
-   It serves when its barrier is committed [5]. *)
+(* The fence is complete, and a replica that replied and has every       *)
+(* committed entry leads [3, 4]. It serves once its barrier is committed *)
+(* [5].                                                                  *)
 Lead(w) ==
     LET before == Max({t \in Term : t < started /\ leader[t] # {}})
     IN  /\ leader[started] = {}
@@ -209,8 +215,8 @@ Lead(w) ==
         /\ UNCHANGED <<rate, started, released, term, promise, promisedTo, mail, granted, reading, value, written, crashes>>
 
 -----------------------------------------------------------------------------
-(* Time passes, faster here than there.  A request as old as a lease is of no use any more, unless a
-   read waits for it. *)
+(* Time passes at each clock's rate. A request older than the lease is *)
+(* discarded, unless a read waits for it.                              *)
 Tick ==
     LET clock(t) == rate[CHOOSE w \in Worker : leader[t] = {w}]
         older(age, t) == Min(LeaseTime, age + clock(t))
@@ -222,8 +228,8 @@ Tick ==
         /\ UNCHANGED <<rate, started, answers, released, leader, term, leads, promisedTo, reading, value,
                 written, crashes>>
 
-(* A process ends and starts again.  It has forgotten what it promised, so it waits as if it had
-   promised it a moment before [21]. *)
+(* A process restarts. Promises are not persisted, so it waits as if it had *)
+(* just made one [21].                                                      *)
 Crash(w) ==
     /\ crashes < MaxCrashes
     /\ crashes' = crashes + 1
@@ -243,8 +249,9 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* Whoever may answer a read at this moment answers what was written last; and a read that waited
-   for its quorum answers at least what was written when it arrived. *)
+(* Any leader that may serve a read now returns the latest write, and a   *)
+(* read that waited for its quorum returns a value at least as new as its *)
+(* arrival.                                                               *)
 NoStaleRead ==
     \A w \in Worker : Serves(w) =>
         /\ HasLease(w) => value[term[w]] = written
@@ -254,10 +261,10 @@ OneLeaderPerTerm ==
     \A v, w \in Worker : leads[v] /\ leads[w] /\ term[v] = term[w] => v = w
 
 -----------------------------------------------------------------------------
-(* All workers are alike. *)
+(* All workers are symmetric. *)
 Symmetry == Permutations(Worker)
 
-(* What belongs to a leader that leads no more is forgotten with it. *)
+(* The state of a deposed leader is irrelevant. *)
 View == <<rate, started, answers, released, leader, term, leads, promise, promisedTo, written, crashes,
     {m \in mail : Lives(m.term)},
     [t \in Term |-> IF Lives(t) THEN <<granted[t], reading[t], value[t]>> ELSE <<>>]>>

@@ -1,40 +1,39 @@
 ---------------------------- MODULE Replication ----------------------------
 (***************************************************************************)
 (* The replication of one partition: terms, fences, elections, entries,    *)
-(* commits, and the replacement of replicas.  Numbers in brackets, as      *)
-(* [3], are the rules of docs/protocol.md.                                 *)
+(* commits, and the replacement of replicas. Numbers in brackets, such as  *)
+(* [3], refer to the rules of docs/protocol.md.                            *)
 (*                                                                         *)
-(* How to read it: the variables, then the words that the actions are      *)
-(* written in, then the controller's actions, the replicas' actions, what  *)
-(* can go wrong (crashes, lost disks), and what must hold all the same.    *)
+(* The module defines the variables, helper operators, the controller's    *)
+(* actions, the replicas' actions, the faults (crashes and lost disks),    *)
+(* and the invariants, in that order.                                      *)
 (*                                                                         *)
-(* A message that may be late, lost, repeated or overtaken is modelled by  *)
-(* what it was made from: a leader's log of one term only grows, so        *)
-(* `led[t]` stands for every Append of term t, and an Append may arrive as *)
-(* long as somebody can still take it.  `terms[t]` stands in the same way  *)
-(* for the order to lead term t.                                           *)
+(* Messages may be delayed, lost, duplicated or reordered, and are         *)
+(* modelled by the state from which they were built. A leader's log only   *)
+(* grows within a term, so `led[t]` represents every Append of term t, and *)
+(* an Append may arrive for as long as some replica can accept it.         *)
+(* Likewise, `terms[t]` represents the directive to lead term t.           *)
 (*                                                                         *)
-(* Some things are simpler here than in the code.  A term is on disk at    *)
-(* once: the code says nothing before it is there, so that a crash in      *)
-(* between is a lost message.  One answer completes the first fence, where *)
-(* the code waits for as many as can commit.  A learner need not be close  *)
-(* to become a member, and any leader may send to it.  Kept configurations *)
-(* that are equal are not joined.                                          *)
+(* The model simplifies the code. A term is durable at once: the code      *)
+(* sends nothing until it is, so a crash in between equals a lost message. *)
+(* One reply completes the first fence, where the code waits for a write   *)
+(* quorum. A learner need not have caught up to be promoted, and any       *)
+(* leader may send to it. Equal retained configurations are not merged.    *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
 CONSTANTS
     Initial,        \* the workers of the first configuration
     Spare,          \* workers that have no replica at first
-    FirstLeader,    \* {}: from the beginning; {w}: from where w is the established leader of term 1
+    FirstLeader,    \* {}: start empty; {w}: start with w as the established leader of term 1
     WriteQuorum,    \* W of every configuration
-    Broken,         \* the rules that this model leaves out; {} for the protocol
-    SyncAtOnce,     \* TRUE: a follower takes, syncs and acknowledges in one step
+    Broken,         \* the rules that this model disables; {} for the protocol
+    SyncAtOnce,     \* TRUE: a follower appends, syncs and acknowledges in one step
     MaxTerm,        \* bounds of the model: terms started,
     MaxIndex,       \* entries of a log,
-    MaxCrashes,     \* crashes altogether,
-    MaxLosses,      \* disks lost altogether,
-    MaxMoves        \* replicas replaced altogether
+    MaxCrashes,     \* total crashes,
+    MaxLosses,      \* total disks lost,
+    MaxMoves        \* total replicas replaced
 
 Rules == {
     "LeadOnce", "AckConfirmed", "AckOfTerm", "HigherTermEndsOlder", "DiskIsNamed",
@@ -51,24 +50,24 @@ Term == 1..MaxTerm
 Keeps(rule) == rule \notin Broken
 
 VARIABLES
-    (* What is decided by the controller, in its replicated metadata log. *)
-    started,        \* the greatest term started
+    (* The controller's state, in its replicated metadata log. *)
+    started,        \* the highest term started
     terms,          \* [Term -> its members and its elected leader]
     kept,           \* the terms whose configurations every election fences
-    answers,        \* the fence answers of the present term
-    (* What a worker has, on its disk or in memory. *)
-    disk,           \* the number of the disk that it runs on: another one is another member
-    incarnation,    \* how often it was started
+    answers,        \* the fence replies of the current term
+    (* A worker's state, on disk or in memory. *)
+    disk,           \* the number of its disk; a new disk is a new member
+    incarnation,    \* the number of times it has started
     held,           \* whether it holds a replica of the partition
     term,           \* the replica's term, on disk
     log,            \* its log in memory
     onDisk,         \* its log on disk
     leads,          \* whether it leads its term
-    confirmed,      \* up to where Appends of its term confirmed its log
-    dropTerm,       \* the term of the last order to drop its replica, which may come late
-    (* What was said. *)
-    led,            \* [Term -> the leader's log, its commit index, what it heard acknowledged]
-    (* What an observer notes. *)
+    confirmed,      \* the index up to which Appends of its term confirmed its log
+    dropTerm,       \* the term of the last directive to drop its replica, which may be delayed
+    (* Messages. *)
+    led,            \* [Term -> the leader's log, commit index and received acknowledgements]
+    (* History variables. *)
     committed,      \* every entry that a leader ever committed, with the term that committed it
     spent           \* crashes, losses and moves so far
 
@@ -77,7 +76,7 @@ replica == <<disk, incarnation, held, term, log, onDisk, leads, confirmed, dropT
 vars == <<decided, replica, led, committed, spent>>
 
 -----------------------------------------------------------------------------
-(* Words. *)
+(* Helper operators. *)
 
 Max(S) == CHOOSE n \in S : \A m \in S : n >= m
 Min(a, b) == IF a < b THEN a ELSE b
@@ -91,12 +90,13 @@ Nobody == <<>>
 NoTerm == [members |-> {}, leader |-> Nobody]
 NotLed == [log |-> <<>>, commit |-> 0, acked |-> [w \in Worker |-> 0]]
 
-(* Up to where two logs are the same. *)
+(* The length of the common prefix of two logs. *)
 Common(a, b) ==
     IF a = b THEN Len(a) ELSE
     Max({n \in 0..Min(Len(a), Len(b)) : \A i \in 1..n : a[i] = b[i]})
 
-(* Up to where two logs have entries of the same terms; all that a follower compares. *)
+(* The length of the prefix with equal terms, which is all that a follower *)
+(* compares.                                                               *)
 Matching(a, b) ==
     IF a = b THEN Len(a) ELSE
     Max({n \in 0..Min(Len(a), Len(b)) : \A i \in 1..n : a[i].term = b[i].term})
@@ -110,10 +110,11 @@ Barrier(l, t) == Max({i \in 1..Len(l) : l[i].term = t /\ (i = 1 \/ l[i - 1].term
 
 Durable(w) == Common(log[w], onDisk[w])
 
-(* An entry is told from others by its leader and the leader's incarnation. *)
+(* An entry is identified by its leader and the leader's incarnation. *)
 Entry(w) == [term |-> term[w], by |-> <<w, disk[w], incarnation[w]>>]
 
-(* A lost disk remains a member that never answers: N and F stay what they were [3]. *)
+(* A lost disk remains a member that never replies, so N and F do not *)
+(* change [3].                                                        *)
 Counted(members) ==
     IF Keeps("LostDiskRemains") THEN members ELSE {m \in members : m[2] = disk[WorkerOf(m)]}
 
@@ -122,23 +123,24 @@ FenceQuorumOf(members) ==
 
 KeptNow == IF Keeps("KeptAreFenced") \/ kept = {} THEN kept ELSE {CHOOSE t \in kept : \A u \in kept : t <= u}
 
-(* Everybody whom the fence of the present term is sent to [2]. *)
+(* The recipients of the current term's fence [2]. *)
 Fenced == terms[started].members \cup UNION {terms[t].members : t \in KeptNow}
 
-(* Whether a member may hold something that is needed [18]. *)
+(* Whether a member may hold data that is still needed [18]. *)
 Needed(m) ==
     \/ m \in terms[started].members
     \/ Keeps("DropUnneeded") /\ \E t \in kept : m \in terms[t].members
 
-(* An answer counts for the member that gave it: the worker on the disk that was named. *)
+(* A reply counts only for the member that sent it: the worker with the *)
+(* named disk.                                                          *)
 IsFrom(m, who) == IF Keeps("DiskIsNamed") THEN m = who ELSE WorkerOf(m) = WorkerOf(who)
 
-(* Whether the order to lead its term is for this worker as it is. *)
+(* Whether the directive to lead names this worker's disk and incarnation. *)
 IsElected(w) == term[w] > 0 /\ terms[term[w]].leader = <<w, disk[w], incarnation[w]>>
 
-(* A fence is complete when F members of each kept configuration have answered, or the leader
-   of the greatest term that had one, from the same disk [3].  Before the first leader nothing
-   was ever committed and any answer would do. *)
+(* A fence is complete when F members of each retained configuration have  *)
+(* replied, or the last elected leader has, from the same disk [3]. Before *)
+(* the first leader nothing is committed, so any reply suffices.           *)
 Complete(who) ==
     IF KeptNow = {}
     THEN who # {}
@@ -148,7 +150,7 @@ Complete(who) ==
                     >= FenceQuorumOf(terms[t].members)
 
 -----------------------------------------------------------------------------
-(* Before the first fence: nobody has anything. *)
+(* The state before the first fence: all logs are empty. *)
 AtTheBeginning ==
     /\ terms = [t \in Term |-> IF t = 1 THEN [members |-> {<<w, 0>> : w \in Initial}, leader |-> Nobody] ELSE NoTerm]
     /\ kept = {}
@@ -159,8 +161,8 @@ AtTheBeginning ==
     /\ led = [t \in Term |-> NotLed]
     /\ committed = <<>>
 
-(* Some steps later: `w` leads, and W members or more have its barrier.  Models that are about
-   what comes after begin here; it is one of the states that lead on from the beginning. *)
+(* A reachable later state: `w` leads, and at least W members have its *)
+(* barrier. Models of later behaviour start here.                      *)
 AfterTheFirstBarrier(w) ==
     LET barrier == [term |-> 1, by |-> <<w, 0, 0>>]
     IN  \E those \in SUBSET Initial :
@@ -180,7 +182,8 @@ AfterTheFirstBarrier(w) ==
                     ELSE NotLed]
             /\ committed = <<[entry |-> barrier, in |-> 1]>>
 
-(* Term 1 has started with the first configuration and everybody has an empty replica. *)
+(* Term 1 has started with the first configuration, and every member has an *)
+(* empty replica.                                                           *)
 Init ==
     /\ started = 1
     /\ disk = [w \in Worker |-> 0]
@@ -193,10 +196,10 @@ Init ==
     /\ IF FirstLeader = {} THEN AtTheBeginning ELSE \E w \in FirstLeader : AfterTheFirstBarrier(w)
 
 -----------------------------------------------------------------------------
-(* What the controller decides. *)
+(* Controller actions. *)
 
-(* A further term starts with a configuration [1].  A term without an elected leader leaves
-   nothing behind. *)
+(* A new term starts with a configuration [1]. A term without an elected *)
+(* leader is not retained.                                               *)
 StartTermWith(members) ==
     /\ started < MaxTerm
     /\ started' = started + 1
@@ -206,14 +209,15 @@ StartTermWith(members) ==
     /\ answers' = IF Keeps("ElectPresent") THEN {} ELSE answers
     /\ UNCHANGED <<kept, replica, led, committed>>
 
-(* It starts at any time, for whatever reason, with the present or a kept configuration; only
-   that nobody heard of a term before is left out, because then it might as well not have been. *)
+(* A term may start at any time, with the current or a retained            *)
+(* configuration. Terms that no replica ever saw are omitted, because they *)
+(* have no effect.                                                         *)
 StartTerm ==
     /\ answers # {} \/ terms[started].leader # Nobody
     /\ \E members \in {terms[t].members : t \in kept \cup {started}} : StartTermWith(members)
     /\ UNCHANGED spent
 
-(* While there is a leader, a member is replaced by a replica that was a learner [16]. *)
+(* While there is a leader, a learner replaces a member [16]. *)
 Replace(old, w) ==
     /\ spent.moves < MaxMoves
     /\ terms[started].leader # Nobody
@@ -224,9 +228,9 @@ Replace(old, w) ==
     /\ StartTermWith((terms[started].members \ {old}) \cup {Member(w)})
     /\ spent' = [spent EXCEPT !.moves = @ + 1]
 
-(* Of a complete set of answers, which need not be all that came, the greatest log leads, if
-   a member of the term's configuration has it [3].  It is applied only while the term is the
-   greatest started. *)
+(* From any complete subset of the replies, the most up-to-date log leads,  *)
+(* if a member of the term's configuration has it [3]. The election applies *)
+(* only while its term is the highest.                                      *)
 Elect(t, w) ==
     /\ IF Keeps("ElectPresent") THEN t = started ELSE t \in 1..started
     /\ terms[t].leader = Nobody
@@ -241,8 +245,8 @@ Elect(t, w) ==
     /\ answers' = IF Keeps("ElectPresent") THEN {} ELSE answers
     /\ UNCHANGED <<started, replica, led, committed, spent>>
 
-(* The leader has reported that its barrier is committed.  While its term is the greatest
-   started, its configuration alone is kept from now on [5]. *)
+(* The leader has reported that its barrier is committed. If its term is  *)
+(* still the highest, only its configuration is retained from now on [5]. *)
 Establish(t) ==
     /\ IF Keeps("EstablishPresent") THEN t = started ELSE t \in 1..started
     /\ kept # {t}
@@ -251,8 +255,9 @@ Establish(t) ==
     /\ kept' = {t}
     /\ UNCHANGED <<started, terms, answers, replica, led, committed, spent>>
 
-(* A replica is to be dropped when nothing may need it [18].  The order may come late.  Before
-   anything was replaced there are only members and learners. *)
+(* The controller drops a replica that can no longer be needed [18]. The *)
+(* directive may be delayed. Before the first replacement there are only *)
+(* members and learners.                                                 *)
 OrderDrop(w) ==
     /\ spent.moves > 0
     /\ held[w]
@@ -262,10 +267,10 @@ OrderDrop(w) ==
     /\ UNCHANGED <<decided, disk, incarnation, held, term, log, onDisk, leads, confirmed, led, committed, spent>>
 
 -----------------------------------------------------------------------------
-(* What a replica does. *)
+(* Replica actions. *)
 
-(* A replica is created on the controller's order only, on the disk named, as a member or as
-   a learner, with the present term as its floor [15]. *)
+(* A replica is created only by directive, on the named disk, as a member *)
+(* or learner, with the current term as its floor [15].                   *)
 Create(w) ==
     /\ ~held[w]
     /\ Member(w) \in Fenced \/ (spent.moves < MaxMoves /\ terms[started].leader # Nobody)
@@ -273,7 +278,7 @@ Create(w) ==
     /\ term' = [term EXCEPT ![w] = IF Keeps("CreatedWithFloor") THEN Max({@, started}) ELSE @]
     /\ UNCHANGED <<decided, disk, incarnation, log, onDisk, leads, confirmed, dropTerm, led, committed, spent>>
 
-(* It goes on order only.  Its term stays on disk [18]. *)
+(* A replica is dropped only by directive. Its term stays on disk [18]. *)
 Drop(w) ==
     /\ held[w]
     /\ term[w] <= dropTerm[w]
@@ -285,9 +290,10 @@ Drop(w) ==
     /\ confirmed' = [confirmed EXCEPT ![w] = 0]
     /\ UNCHANGED <<decided, disk, incarnation, dropTerm, led, committed, spent>>
 
-(* A greater term is on disk before anything is said in it, and with it everything written
-   before.  It ends leading, and what older terms confirmed is forgotten [2].  Without the rule
-   a follower takes what it is sent and stays in its own term. *)
+(* A higher term, and everything written before it, is durable before any   *)
+(* message is sent in it. It ends leadership and resets the confirmed index *)
+(* [2]. Without the rule, a follower accepts entries but stays in its own   *)
+(* term.                                                                    *)
 RaiseTerm(w, t) ==
     /\ term[w] <= t
     /\ IF term[w] < t /\ (Keeps("HigherTermEndsOlder") \/ leads[w])
@@ -295,8 +301,9 @@ RaiseTerm(w, t) ==
             /\ leads' = [leads EXCEPT ![w] = FALSE]
        ELSE UNCHANGED <<term, leads>>
 
-(* A member that the fence of the present term reaches makes it its term and answers with the
-   end of its log on disk [2].  Leases are the subject of Lease.tla. *)
+(* A member that receives the current term's fence adopts the term and    *)
+(* replies with the end of its durable log [2]. Leases are the subject of *)
+(* Lease.tla.                                                             *)
 AnswerFence(w) ==
     /\ terms[started].leader = Nobody
     /\ held[w]
@@ -310,22 +317,24 @@ AnswerFence(w) ==
     /\ answers' = answers \cup {[term |-> started, member |-> Member(w), last |-> Position(log[w])]}
     /\ UNCHANGED <<started, terms, kept, disk, incarnation, held, log, dropTerm, led, committed, spent>>
 
-(* An entry goes into the leader's log and to the others before it is on the leader's disk. *)
+(* An entry is appended and sent to the followers before it is on the *)
+(* leader's disk.                                                     *)
 AppendEntry(w) ==
     /\ Len(log[w]) < MaxIndex
     /\ log' = [log EXCEPT ![w] = Append(@, Entry(w))]
 
-(* A leader's first entry, for which it need not be established. *)
+(* A leader's first entry, appended before it is established. *)
 AppendBarrier(w) == AppendEntry(w)
 
-(* Acknowledgements of terms that the same worker led before, which arrive now: without the rule
-   they are counted. *)
+(* Delayed acknowledgements from terms that the same worker led earlier. *)
+(* Without the rule they are counted.                                    *)
 Late(w, t) ==
     LET before == {u \in 1..(t - 1) : terms[u].leader # Nobody /\ terms[u].leader[1] = w}
     IN  [v \in Worker |-> Max({0} \cup {led[u].acked[v] : u \in before})]
 
-(* The elected member leads if it is in exactly that term, in the incarnation and on the disk
-   named [4].  It knows nothing of the others, and its first entry is a barrier [5]. *)
+(* The elected member leads if it is in exactly that term, with the named *)
+(* incarnation and disk [4]. It starts without acknowledgements, and its  *)
+(* first entry is a barrier [5].                                          *)
 Lead(w) ==
     LET t == term[w]
         order == terms[t].leader
@@ -345,7 +354,7 @@ Lead(w) ==
                 acked |-> IF Keeps("AckOfTerm") THEN NotLed.acked ELSE Late(w, t)]]
         /\ UNCHANGED <<decided, disk, incarnation, held, term, onDisk, confirmed, dropTerm, committed, spent>>
 
-(* An established leader appends what clients write [6]. *)
+(* An established leader appends client writes [6]. *)
 AppendWrite(w) ==
     /\ leads[w]
     /\ led[term[w]].commit > 0
@@ -353,27 +362,27 @@ AppendWrite(w) ==
     /\ led' = [led EXCEPT ![term[w]].log = log'[w]]
     /\ UNCHANGED <<decided, disk, incarnation, held, term, onDisk, leads, confirmed, dropTerm, committed, spent>>
 
-(* What is in the log reaches the disk. *)
+(* The log is synced to disk. *)
 Sync(w) ==
     /\ onDisk[w] # log[w]
     /\ onDisk' = [onDisk EXCEPT ![w] = log[w]]
     /\ UNCHANGED <<decided, disk, incarnation, held, term, log, leads, confirmed, dropTerm, led, committed, spent>>
 
-(* Up to where a follower acknowledges: what Appends of this term confirmed and its disk holds,
-   never its log's end [8]. *)
+(* The index that a follower acknowledges: confirmed by Appends of this *)
+(* term and durable, not simply the end of its log [8].                 *)
 Acknowledged(w) ==
     IF ~Keeps("AckConfirmed") /\ confirmed[w] > 0 THEN Durable(w)
     ELSE IF ~Keeps("AckAfterSync") THEN confirmed[w]
     ELSE Min(confirmed[w], Durable(w))
 
-(* The leader notes an acknowledgement of its own term and of a member on the disk named; a
-   learner counts nowhere [8, 16]. *)
+(* The leader records an acknowledgement of its own term from a member with *)
+(* the named disk; learners do not count [8, 16].                           *)
 Heard(t, w, index) ==
     IF \E m \in terms[t].members : IsFrom(m, Member(w))
     THEN [led EXCEPT ![t].acked[w] = Max({@, index})]
     ELSE led
 
-(* A follower tells the leader of its term what it has. *)
+(* A follower acknowledges to the leader of its term. *)
 Acknowledge(w) ==
     /\ ~SyncAtOnce
     /\ held[w]
@@ -383,14 +392,15 @@ Acknowledge(w) ==
     /\ led' # led
     /\ UNCHANGED <<decided, replica, committed, spent>>
 
-(* A leader speaks to the members of its term, and to learners while a replacement is prepared. *)
+(* A leader sends to the members of its term, and to learners during a *)
+(* replacement.                                                        *)
 IsAddressed(w, t) ==
     \/ \E m \in terms[t].members : IsFrom(m, Member(w))
     \/ t = started /\ spent.moves < MaxMoves
 
-(* The replica's log becomes `l`, confirmed by the leader of term t up to `index`.  With
-   SyncAtOnce it is on disk and acknowledged in the same step: before that nobody could tell
-   that it had come. *)
+(* The replica's log becomes `l`, confirmed by the leader of term t up to   *)
+(* `index`. With SyncAtOnce it is synced and acknowledged in the same step, *)
+(* because the intermediate state is unobservable.                          *)
 Take(w, t, l, index) ==
     LET known == IF term[w] = t THEN confirmed[w] ELSE 0
         sure == Max({known, index})
@@ -404,8 +414,8 @@ Take(w, t, l, index) ==
                 /\ UNCHANGED led
         /\ UNCHANGED <<decided, disk, incarnation, held, dropTerm, committed, spent>>
 
-(* A replica takes the entries up to n from the leader of its term or a greater one.  It cuts
-   its log only where an entry of another term stands [7]. *)
+(* A replica accepts the entries up to n from the leader of its term or a *)
+(* higher one. It truncates its log only at an entry of another term [7]. *)
 Accept(w, t, n) ==
     LET theirs == led[t].log
         same == Min(n, Matching(log[w], theirs))
@@ -417,8 +427,9 @@ Accept(w, t, n) ==
         /\ n > confirmed[w] \/ term[w] < t \/ same < n
         /\ Take(w, t, IF same = n THEN log[w] ELSE Prefix(log[w], same) \o SubSeq(theirs, same + 1, n), n)
 
-(* A replica takes the state that a leader had applied at n.  If it holds that position already,
-   it ignores the snapshot and keeps what follows [17]. *)
+(* A replica installs the state that a leader had applied at n. If it     *)
+(* already has that position, it ignores the snapshot and keeps the later *)
+(* entries [17].                                                          *)
 InstallSnapshot(w, t, n) ==
     LET theirs == led[t].log
     IN  /\ held[w]
@@ -430,8 +441,8 @@ InstallSnapshot(w, t, n) ==
         /\ Take(w, t, IF Matching(log[w], theirs) >= n /\ Keeps("HeldSnapshotIgnored")
                       THEN log[w] ELSE Prefix(theirs, n), n)
 
-(* The leader commits what W members have, its own disk among them, and nothing below its
-   barrier [9].  Everything before is committed with it. *)
+(* The leader commits an index that W members have, including its own disk, *)
+(* but none below its barrier [9]. That commits all earlier entries.        *)
 Commit(w, i) ==
     LET t == term[w]
         has == {m \in terms[t].members \cup {Member(w)} :
@@ -447,11 +458,11 @@ Commit(w, i) ==
         /\ UNCHANGED <<decided, replica, spent>>
 
 -----------------------------------------------------------------------------
-(* What goes wrong. *)
+(* Faults. *)
 
-(* A process ends and starts again: what was not on disk is lost, and so is every role.  The
-   incarnation is raised before anything is said [19, 20].  Left out are crashes that lose
-   nothing which the replica would not be told again. *)
+(* A process restarts, losing its role and everything that is not on disk. *)
+(* The incarnation is raised before any message is sent [19, 20]. Crashes  *)
+(* that lose only what would be resent are omitted.                        *)
 Crash(w) ==
     /\ spent.crashes < MaxCrashes
     /\ leads[w] \/ log[w] # onDisk[w] \/ IsElected(w) \/ ~Keeps("TermSurvives")
@@ -463,8 +474,7 @@ Crash(w) ==
     /\ confirmed' = [confirmed EXCEPT ![w] = 0]
     /\ UNCHANGED <<decided, disk, held, onDisk, dropTerm, led, committed>>
 
-(* A disk is lost with all that was on it.  The worker comes back on an empty one, which is
-   another member. *)
+(* A disk is lost. The worker returns with an empty one, as a new member. *)
 LoseDisk(w) ==
     /\ spent.losses < MaxLosses
     /\ spent' = [spent EXCEPT !.losses = @ + 1]
@@ -496,30 +506,32 @@ Next == Decide \/ \E w \in Worker : Act(w)
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What must hold. *)
+(* Invariants. *)
 
 OneLeaderPerTerm ==
     \A v, w \in Worker : leads[v] /\ leads[w] /\ term[v] = term[w] => v = w
 
-(* Entries with the same term and index are the same, and so is everything before them. *)
+(* Entries with the same term and index are identical, and so are all *)
+(* earlier entries (Raft's Log Matching).                             *)
 LogsMatch ==
     \A v, w \in Worker : Common(log[v], log[w]) = Matching(log[v], log[w])
 
-(* What any leader of any term committed is what was committed first. *)
+(* No two leaders commit different entries at the same index. *)
 CommittedNeverChanges ==
     \A t \in Term : 
         \A i \in 1..Min(led[t].commit, Len(committed)) :
             i <= Len(led[t].log) /\ led[t].log[i] = committed[i].entry
 
-(* A leader, and whoever may become it, has every entry that was committed in a term before its
-   own: what was acknowledged to a client survives. *)
+(* A leader, and any replica that could be elected, has every entry *)
+(* committed in an earlier term (Raft's Leader Completeness).       *)
 CommittedIsDurable ==
     \A w \in Worker : leads[w] \/ IsElected(w) =>
         \A i \in 1..Len(committed) :
             committed[i].in < term[w] => i <= Len(log[w]) /\ log[w][i] = committed[i].entry
 
-(* A replica applies, in order, up to the lesser of the leader's commit index and what it could
-   acknowledge itself [10].  That is always committed. *)
+(* A replica applies, in order, up to the lesser of the leader's commit  *)
+(* index and the index that it could acknowledge [10]. Those entries are *)
+(* always committed.                                                     *)
 Apply(w) == IF leads[w] THEN led[term[w]].commit ELSE Min(led[term[w]].commit, Acknowledged(w))
 
 AppliedIsCommitted ==
@@ -527,13 +539,15 @@ AppliedIsCommitted ==
         \A i \in 1..Min(Apply(w), Len(log[w])) : i <= Len(committed) /\ log[w][i] = committed[i].entry
 
 -----------------------------------------------------------------------------
-(* What makes models small. *)
+(* State space reduction. *)
 
-(* Workers of the first configuration are alike, but for one that leads from the start. *)
+(* The workers of the first configuration are symmetric, except for an *)
+(* initial leader.                                                     *)
 Symmetry == Permutations(Initial \ FirstLeader)
 
-(* A term that all replicas have left behind and that no election asks about is over: nobody can
-   hear any more what was said in it.  And nobody counts what a leader heard that leads no more. *)
+(* A term that all replicas have left and that no election fences is      *)
+(* irrelevant, because its messages can no longer be accepted. So are the *)
+(* acknowledgements of a deposed leader.                                  *)
 IsOver(t) == t < started /\ \A w \in Worker : ~held[w] \/ term[w] > t
 
 View == <<started, kept, answers, replica, committed, spent,

@@ -1,15 +1,16 @@
 ------------------------------ MODULE Restores ------------------------------
 (***************************************************************************)
-(* One worker's disk is rolled back to a snapshot of itself.  The copy has *)
-(* forgotten terms and entries that it acknowledged, so it must never vote *)
-(* [19].  This module adds starts, registration and watermarks to          *)
-(* Replication.tla, for that one worker.                                   *)
+(* One worker's disk is rolled back to a snapshot. The stale disk has lost *)
+(* terms and entries that it acknowledged, so it must never vote [19].     *)
 (*                                                                         *)
-(* The rollback happens only outside the window that cannot be detected:   *)
-(* the snapshot lacks something that the controller has recorded.  A copy  *)
-(* that is recognized stays unregistered.  Its quarantine is a lost disk,  *)
-(* which Replication.tla covers.  To keep the model small, the snapshot is *)
-(* from the worker's first start, and is restored during the first term.   *)
+(* This module adds incarnations, registration and watermarks to           *)
+(* Replication.tla, for that one worker. The rollback happens only outside *)
+(* the undetectable window: the snapshot is missing something that the     *)
+(* controller has recorded. A detected stale disk stays unregistered. Its  *)
+(* quarantine is a lost disk, which Replication.tla covers.                *)
+(*                                                                         *)
+(* To keep the model small, the snapshot is from the worker's first        *)
+(* incarnation, and is restored during the first term.                     *)
 (***************************************************************************)
 EXTENDS Replication
 
@@ -17,10 +18,10 @@ CONSTANT MaxStarts      \* a bound on the worker's restarts, failed ones include
 
 VARIABLES
     victim,         \* the worker whose disk is rolled back
-    starts,         \* the count of starts on its disk
-    watermark,      \* on its disk: its last confirmed start, and the sequence number of its log
+    starts,         \* the startup counter on its disk
+    watermark,      \* on its disk: its last confirmed incarnation, and the sequence number of its log
     registered,     \* whether the controller has registered its running process
-    lastStart,      \* the controller: the count of the start that it registered last
+    lastStart,      \* the controller: the startup counter that it registered last
     recorded,       \* the controller: the watermark that it has recorded
     snapshot        \* whether it was taken or used, and its contents
 
@@ -38,9 +39,10 @@ InitOfRestores ==
     /\ recorded = watermark
     /\ snapshot = [state |-> "none"]
 
-(* The protocol, in which a worker that is not registered does nothing.  Every write to the disk
-   raises the sequence number.  It is only ever compared with the snapshot's, so two values do:
-   0 up to the snapshot, and 1 after the first write that the snapshot lacks. *)
+(* The protocol, in which an unregistered worker does nothing. Every disk   *)
+(* write raises the sequence number. It is compared only with the           *)
+(* snapshot's, so two values suffice: 0 up to the snapshot, and 1 after the *)
+(* first later write.                                                       *)
 Protocol ==
     /\ Decide \/ \E w \in Worker : (w # victim \/ registered) /\ Act(w)
     /\ started' > 1 => snapshot.state = "used"
@@ -48,7 +50,8 @@ Protocol ==
     /\ watermark' = IF Stored' # Stored /\ snapshot.state = "taken"
                     THEN [watermark EXCEPT !.sequence = 1] ELSE watermark
 
-(* A heartbeat arrives, and its watermark is recorded.  That may be any time later, or never. *)
+(* A heartbeat arrives and its watermark is recorded, after any delay or *)
+(* never.                                                                *)
 Report ==
     /\ registered
     /\ snapshot.state = "taken"
@@ -60,7 +63,8 @@ TakeSnapshot ==
     /\ snapshot' = [state |-> "taken", stored |-> Stored, starts |-> starts, watermark |-> watermark]
     /\ UNCHANGED <<vars, victim, starts, watermark, registered, lastStart, recorded>>
 
-(* The process ends, and a new one starts on a disk with these contents and this count. *)
+(* The process restarts on a disk with these contents and this startup *)
+(* counter.                                                            *)
 StartOn(stored, count) ==
     /\ incarnation[victim] < MaxStarts
     /\ incarnation' = [incarnation EXCEPT ![victim] = @ + 1]
@@ -74,7 +78,8 @@ StartOn(stored, count) ==
     /\ confirmed' = [confirmed EXCEPT ![victim] = 0]
     /\ UNCHANGED <<decided, disk, dropTerm, led, committed, spent, victim, lastStart, recorded>>
 
-(* The original restarts once, and the copy as often as the bound allows. *)
+(* The original disk restarts once, and the stale one as often as the bound *)
+(* allows.                                                                  *)
 Restart ==
     /\ snapshot.state = "used" \/ (snapshot.state = "taken" /\ starts = 0)
     /\ StartOn(Stored, starts)
@@ -87,8 +92,9 @@ RollBack ==
     /\ watermark' = snapshot.watermark
     /\ snapshot' = [state |-> "used"]
 
-(* The controller registers a later start that is not behind the recorded watermark [19].  The
-   worker writes the confirmation to its disk before it does anything else. *)
+(* The controller registers a later incarnation that is not behind the     *)
+(* recorded watermark [19]. The worker persists the confirmation before it *)
+(* does anything else.                                                     *)
 Register ==
     /\ ~registered
     /\ starts > lastStart

@@ -1,4 +1,4 @@
-/** The pure core: it takes an input and a state, and returns a new state and effects. Nothing else happens. */
+/** The deterministic core: state machines that turn inputs into effects, without I/O, threads, clocks or randomness. */
 @NullMarked
 package io.quorate.core;
 

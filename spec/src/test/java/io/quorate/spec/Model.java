@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A configuration of TLC, and what it is to find.
+ * A TLC configuration and its expected result.
  *
- * @param module the specification that it is a model of
- * @param description what the model is about, in a sentence
- * @param violated the invariant that does not hold; empty when all hold
+ * @param module the specification to check
+ * @param description one sentence
+ * @param violated the invariant that must fail; empty if all must hold
  */
 record Model(Path file, String module, String description, Optional<String> violated, String text) {
     private static final Pattern HEAD =
@@ -23,7 +23,7 @@ record Model(Path file, String module, String description, Optional<String> viol
     private static final Pattern BROKEN = Pattern.compile("(?m)^    Broken = \\{(.*)}$");
     private static final Pattern WORD = Pattern.compile("\"(\\w+)\"");
 
-    /** All models of the folder, in the order of their names. */
+    /** Returns all models in the directory, sorted by name. */
     static List<Model> all(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".cfg"))

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * TLC in a process of its own.
+ * Runs TLC in a separate process.
  *
- * <p>One worker searches breadth first, so a violation is found on a shortest way and every run finds the same.
+ * <p>One worker thread searches breadth first, so counterexamples are shortest and reproducible.
  */
 final class ModelChecker {
     private static final long MAX_MINUTES = 30;
@@ -21,8 +21,8 @@ final class ModelChecker {
     private final Path target;
 
     /**
-     * @param specifications the folder of the modules
-     * @param target where TLC may put files
+     * @param specifications the directory of the modules
+     * @param target the directory for TLC's files
      */
     ModelChecker(Path specifications, Path target) {
         this.specifications = specifications.toAbsolutePath();

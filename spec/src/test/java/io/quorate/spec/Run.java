@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What TLC said about a model, and the file in which it stands. */
+/** TLC's output for a model, and the file that holds it. */
 record Run(Path file, String output) {
     private static final Pattern VIOLATED = Pattern.compile("Error: Invariant (\\w+) is violated");
     private static final Pattern STATE = Pattern.compile("(?m)^State (\\d+): ");
@@ -22,12 +22,12 @@ record Run(Path file, String output) {
         return VIOLATED.matcher(output).results().map(hit -> hit.group(1)).findFirst();
     }
 
-    /** Of a violation, the states of the way to it; else the longest shortest way to any state. */
+    /** Returns the length of the counterexample, or else the depth of the state graph. */
     int depth() {
         return last(holds() ? DEPTH : STATE);
     }
 
-    /** What becomes possible after the loss of these workers, as {@code Healing.tla} tells it. */
+    /** Returns what {@code Healing.tla} reports as possible after the loss of these workers. */
     String after(String lost) {
         if (printed("heals", lost)) {
             return "heals";

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * TLC finds no error in the protocol, and a lost write or a stale read when a rule is left out.
+ * TLC finds no error in the protocol, and finds a lost write or a stale read when a rule is disabled.
  *
- * <p>What the README says of the models is what TLC found.
+ * <p>The tables in the README match TLC's results.
  */
 class SpecificationTest {
     private static final Path SPECIFICATIONS = Path.of("").toAbsolutePath();
@@ -55,7 +55,7 @@ class SpecificationTest {
                 models.stream().filter(model -> LARGE.contains(model.name())).toList());
     }
 
-    /** The models are checked beside each other, one for each processor. */
+    /** Checks the models in parallel, one per processor. */
     private Stream<DynamicTest> checked(List<Model> models) {
         List<Future<Run>> runs = models.stream()
                 .map(model -> PROCESSORS.submit(() -> checker.check(model)))
@@ -86,7 +86,7 @@ class SpecificationTest {
         assertThat(readme()).as("what README.md says of %s", model.name()).contains(rows(model, run));
     }
 
-    /** What the README says of the model; in the first table, columns of words follow. */
+    /** Returns the expected README rows for the model; in the first table, text columns follow. */
     private static List<String> rows(Model model, Run run) {
         List<String> rows = new ArrayList<>();
         rows.add(String.format(

@@ -9,19 +9,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Says why partitions are arranged anew: each reason at once, and then only so often, for all partitions together. */
+/** Logs why partitions get a new term or move replicas. Each reason is logged at once, then aggregated per interval. */
 final class ChangeReasonLogger {
     private static final long INTERVAL_MILLIS = 10_000;
 
     private final SortedMap<String, Integer> pending = new TreeMap<>();
     private final Map<String, Long> loggedNanos = new TreeMap<>();
 
-    /** Takes reasons with the number of partitions of each. */
+    /** Adds the number of partitions for each reason. */
     void add(Map<String, Integer> reasons) {
         reasons.forEach((reason, count) -> pending.merge(reason, count, Integer::sum));
     }
 
-    /** Says the reasons whose time has come. */
+    /** Logs the reasons that are due. */
     void log(Now now, Consumer<ControllerEffect> effects) {
         loggedNanos.values().removeIf(then -> now.hasElapsed(then, INTERVAL_MILLIS));
         for (Map.Entry<String, Integer> each : List.copyOf(pending.entrySet())) {

@@ -8,9 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Collects orders so that a worker gets those of all its partitions in one message. */
+/** Batches the directives for all of a worker's partitions into one message. */
 final class DirectiveOutbox {
-    /** The most orders in one message. */
     private static final int MAX_DIRECTIVES_PER_MESSAGE = 16_384;
 
     private final SortedMap<String, List<Directive>> directives = new TreeMap<>();

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * What a partition's workers have to be told so that they come to be as decided: always derived from what was decided
- * and heard, so that a lost order is given again and one that is obeyed is not.
+ * Derives the directives that bring a partition's workers to the committed state. They are recomputed from that state
+ * and the workers' reports each time, so a lost directive is resent and a completed one is not.
  */
 final class DirectivePlanner {
     private final Workers workers;
@@ -27,7 +27,7 @@ final class DirectivePlanner {
         this.workers = workers;
     }
 
-    /** Gives the orders with the workers they are for, for each worker in the order in which it is to obey. */
+    /** Emits each directive with its worker, in execution order. */
     void plan(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
         if (partition.elected().isEmpty()) {
             fence(partition, tracker, sink);
@@ -93,8 +93,8 @@ final class DirectivePlanner {
     }
 
     /**
-     * A member that holds no replica on its disk lost it to an order to drop it that came late, or never had one: in
-     * both cases it acknowledged nothing as this member, and an empty replica is the truth.
+     * A member without a replica on its disk never had one, or lost it to a delayed drop. Either way it has
+     * acknowledged nothing as this member, so an empty replica is correct.
      */
     private void createMissing(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
         for (Member member : partition.configuration().members()) {
@@ -113,10 +113,7 @@ final class DirectivePlanner {
         }
     }
 
-    /**
-     * A replica goes when nothing may need it: neither a kept configuration nor the present one.
-     * Action {@code OrderDrop}.
-     */
+    /** Drops replicas that are in neither the current nor a retained configuration. Action {@code OrderDrop}. */
     private void drop(PartitionState partition, PartitionTracker tracker, BiConsumer<String, Directive> sink) {
         for (String holder : tracker.reports.keySet()) {
             workers.memberOf(holder)

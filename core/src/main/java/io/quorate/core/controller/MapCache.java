@@ -11,7 +11,7 @@ import io.quorate.core.controller.state.PartitionState;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The cluster map of the decided state, made once for each version. */
+/** The partition map of the committed state, built once per version and feature level. */
 final class MapCache {
     private final ClusterState state;
     private ClusterMap map = ClusterMap.EMPTY;

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Sends the map to the workers whenever it changed, at a pace that a large map can bear. */
+/** Broadcasts the partition map when it changes, at a rate limited by its size. */
 final class MapSender {
-    /** The map is sent at most once in this time, and in one more millisecond for so many partitions. */
+    /** The minimum interval between broadcasts; it grows by 1 ms per {@link #PARTITIONS_PER_MAP_MILLI}. */
     private static final long MIN_INTERVAL_MILLIS = 5;
 
     private static final int PARTITIONS_PER_MAP_MILLI = 64;
@@ -49,13 +49,13 @@ final class MapSender {
         effects.accept(new ControllerEffect.SendMap(receivers, cache.map()));
     }
 
-    /** Regions come with the cluster's level, which may rise without a new version. */
+    /** Regions appear when the feature level rises, which does not change the map version. */
     boolean isQuiescent() {
         return sentVersion == state.mapVersion()
                 && (sentRegions || cache.map().regions().isEmpty());
     }
 
-    /** The map for a worker that has an old one and to which none is on its way. */
+    /** Returns the map if the worker's is outdated and none is in flight. */
     Optional<ClusterMap> mapIfOutdated(WorkerTracker watch, Now now) {
         if (!watch.needsMap(state.mapVersion(), now)) {
             return Optional.empty();

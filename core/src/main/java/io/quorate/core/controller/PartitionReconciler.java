@@ -19,8 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Walks the partitions that something happened to, and only those: what is wanted of their workers is ordered at once,
- * what is to be decided about them waits for the decision before to be made.
+ * The reconciliation loop over partitions. It visits only the dirty ones: their directives are sent at once, and their
+ * metadata changes are proposed once the previous proposal has completed.
  */
 final class PartitionReconciler {
     private static final long RECHECK_MILLIS = 50;
@@ -37,13 +37,13 @@ final class PartitionReconciler {
     private final Replacement replacement;
     private final DirectivePlanner planner;
 
-    /** Something happened to them since they were looked at. */
+    /** Changed since they were last visited. */
     private final BitSet dirty = new BitSet();
 
-    /** They were looked at, but nothing could be decided at that time. */
+    /** Visited, and waiting for the next proposal. */
     private final BitSet awaitingProposal = new BitSet();
 
-    /** They are looked at again and again until they are as they should be. */
+    /** Revisited on a timer until they have a healthy, established leader and no pending work. */
     private final BitSet unsettled = new BitSet();
 
     private int unsettledCount;
@@ -72,19 +72,18 @@ final class PartitionReconciler {
         return trackers.computeIfAbsent(partition, PartitionTracker::new);
     }
 
-    /** Marks a partition to be looked at, as something was heard of it. */
     void markDirty(int partition) {
         dirty.set(partition);
     }
 
-    /** Marks all partitions of a worker; orders that it did not obey are given again at once. */
+    /** Marks all partitions of a worker dirty, and resends their pending directives without delay. */
     void markWorkerDirty(String worker) {
         BitSet all = index.of(worker);
         dirty.or(all);
         all.stream().forEach(partition -> tracker(partition).backoff.reset());
     }
 
-    /** Marks the partitions that wait for a worker or for their turn to be repaired. */
+    /** Marks the partitions that wait for a replacement worker or a repair slot. */
     void markPendingRepairsDirty() {
         dirty.or(replacement.pendingRepairs());
     }
@@ -93,7 +92,7 @@ final class PartitionReconciler {
         state.partitions().keySet().forEach(dirty::set);
     }
 
-    /** Takes in what committed decisions changed. */
+    /** Updates the index and the trackers after committed changes. */
     void applied(StateChanges changes, Now now) {
         changes.partitions().stream().forEach(number -> state.partition(number).ifPresent(this::index));
         int unestablished = index.unestablished().cardinality();
@@ -116,7 +115,6 @@ final class PartitionReconciler {
         dirty.set(partition.partition());
     }
 
-    /** Looks again at those whose time has come. */
     void markDueDirty(Now now) {
         for (int p = unsettled.nextSetBit(0); p >= 0; p = unsettled.nextSetBit(p + 1)) {
             if (now.monotonicNanos() - tracker(p).recheckAtNanos >= 0) {
@@ -125,7 +123,7 @@ final class PartitionReconciler {
         }
     }
 
-    /** Whether there are partitions, and all of them as they should be. */
+    /** Whether partitions exist and none needs any action. */
     boolean isQuiescent() {
         return !trackers.isEmpty()
                 && unsettledCount == 0
@@ -134,7 +132,7 @@ final class PartitionReconciler {
                 && replacement.pendingRepairs().isEmpty();
     }
 
-    /** Orders what is wanted of the workers of partitions that something happened to. */
+    /** Queues the directives for the dirty partitions. */
     void sendDirectives(Now now, DirectiveOutbox outbox) {
         for (int p = dirty.nextSetBit(0); p >= 0; p = dirty.nextSetBit(p + 1)) {
             int number = p;
@@ -180,7 +178,7 @@ final class PartitionReconciler {
         return (RECHECK_MILLIS + extraMillis) * (recent ? 1 : OLD_TERM_SLOWDOWN);
     }
 
-    /** Decides about every partition that was looked at since the last time. */
+    /** Proposes changes for the partitions visited since the last call. */
     void propose(Now now, MetadataBatch batch) {
         for (int p = awaitingProposal.nextSetBit(0); p >= 0; p = awaitingProposal.nextSetBit(p + 1)) {
             int number = p;

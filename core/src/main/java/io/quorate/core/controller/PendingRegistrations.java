@@ -20,7 +20,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Heartbeats of processes that are to be registered first; each is answered when that is decided. */
+/**
+ * Heartbeats of workers that await registration. Each gets its response once the registration is committed or rejected.
+ */
 final class PendingRegistrations {
     private record Waiting(long requestId, Heartbeat heartbeat) {}
 
@@ -36,14 +38,17 @@ final class PendingRegistrations {
     void add(long requestId, Heartbeat heartbeat, Consumer<ControllerEffect> effects) {
         Waiting before = waiting.put(heartbeat.worker(), new Waiting(requestId, heartbeat));
         if (before != null) {
-            respond(before.requestId, new NotReady("it is being registered"), effects);
+            respond(before.requestId, new NotReady("registration is in progress"), effects);
         }
         if (waiting.size() > SettingRequests.MAX_WAITING) {
-            respond(waiting.pollLastEntry().getValue().requestId, new NotReady("too many workers register"), effects);
+            respond(
+                    waiting.pollLastEntry().getValue().requestId,
+                    new NotReady("too many workers are registering"),
+                    effects);
         }
     }
 
-    /** Puts those that can be registered into the batch and answers those that cannot. */
+    /** Adds the admissible registrations to the batch, and responds to the others. */
     void propose(Now now, MetadataBatch batch, Consumer<ControllerEffect> effects) {
         boolean quorumUnset =
                 state.settings().flatMap(ClusterSettings::writeQuorum).isEmpty();
@@ -75,7 +80,7 @@ final class PendingRegistrations {
         respond(each.requestId, response, effects);
     }
 
-    /** Registrations were committed: hands over the heartbeats of those that are registered now. */
+    /** Passes on the heartbeats whose registration has been committed. */
     void applied(BiConsumer<Long, Heartbeat> registered) {
         for (Waiting each : new ArrayList<>(waiting.values())) {
             Heartbeat heartbeat = each.heartbeat;
@@ -91,7 +96,7 @@ final class PendingRegistrations {
         }
     }
 
-    /** Answers everybody who waits, as this controller is not active any more. */
+    /** Responds to all pending heartbeats, because this controller is no longer active. */
     void close(Optional<String> activeController, Consumer<ControllerEffect> effects) {
         waiting.values().forEach(each -> respond(each.requestId, new NotActive(activeController), effects));
         waiting.clear();

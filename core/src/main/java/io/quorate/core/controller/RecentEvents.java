@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The last {@link ClusterEvent#MAX_RETAINED} events since a controller became active. What happens to many partitions for one
- * reason is one event, so that a fail-over of thousands does not push its own cause out.
+ * The last {@link ClusterEvent#MAX_RETAINED} events since this controller became active. Changes to many partitions for
+ * one reason are merged, so that a large failover does not evict its own cause.
  */
 final class RecentEvents {
     private static final long MERGE_WINDOW_MILLIS = 10_000;
@@ -37,7 +37,7 @@ final class RecentEvents {
     private final ClusterState state;
     private final ClockEvents clocks;
     private final Deque<MergedEvent> ring = new ArrayDeque<>();
-    /** The events that further partitions may join: those since the last news of a process. */
+    /** The events that may absorb further partitions: those since the last worker event. */
     private final Map<Subject, MergedEvent> mergeable = new LinkedHashMap<>();
 
     private final Map<Integer, PartitionState> before;
@@ -51,7 +51,7 @@ final class RecentEvents {
         add(new Subject(Kind.ACTIVE, controller, "controller " + controller + " is active", ""), now);
     }
 
-    /** The oldest first. */
+    /** Returns the events, oldest first. */
     List<ClusterEvent> all() {
         return ring.stream().map(RecentEvents::event).toList();
     }
@@ -73,10 +73,10 @@ final class RecentEvents {
                 subject.why());
     }
 
-    /** Keeps news of a worker, and returns its line for the log. */
+    /** Records a worker event, and returns its log line. */
     Log workerEvent(String worker, Kind kind, String why, Now now) {
         String what = "worker " + worker + " is "
-                + (kind == Kind.BACK ? "heard again" : kind.name().toLowerCase(Locale.ROOT));
+                + (kind == Kind.BACK ? "up again" : kind.name().toLowerCase(Locale.ROOT));
         mergeable.clear();
         add(new Subject(kind, worker, what, why), now);
         return why.isEmpty() ? new Log(Log.Severity.INFO, what) : new Log(Log.Severity.WARNING, what + ": " + why);
@@ -90,7 +90,7 @@ final class RecentEvents {
         }
     }
 
-    /** Keeps the reasons of decisions, which become events only if they are committed. */
+    /** Stores the reasons of proposed changes, which become events only if they are committed. */
     void proposed(MetadataBatch batch) {
         termReasons.putAll(batch.termReasons());
         moveReasons.putAll(batch.moveReasons());
@@ -110,7 +110,7 @@ final class RecentEvents {
         int number = next.partition();
         String why = termReasons.getOrDefault(number, "");
         if (next.term() > previous.term()) {
-            merge(new Subject(Kind.ELECTION, "", "an election begins", why), number, now);
+            merge(new Subject(Kind.ELECTION, "", "a leader election starts", why), number, now);
         }
         if (previous.elected().isEmpty() && next.elected().isPresent()) {
             String leader = next.elected().get().leader().worker();
@@ -121,7 +121,7 @@ final class RecentEvents {
                 .collect(Collectors.joining(" and "));
         onlyIn(previous.effectiveConfiguration(), next.effectiveConfiguration()).forEach(removed -> {
             String what = removed.worker()
-                    + (successors.isEmpty() ? " gives up its replica" : " is replaced by " + successors);
+                    + (successors.isEmpty() ? " no longer holds a replica" : " is replaced by " + successors);
             merge(
                     new Subject(Kind.REPLACED, removed.worker(), what, replacementReason(removed, workers, number)),
                     number,
@@ -135,7 +135,7 @@ final class RecentEvents {
 
     private String replacementReason(Member removed, Workers workers, int partition) {
         if (workers.lost(removed)) {
-            return removed.worker() + (workers.hasCurrentDisk(removed) ? " is down" : " has another disk");
+            return removed.worker() + (workers.hasCurrentDisk(removed) ? " is down" : " has a new disk");
         }
         return workers.drained(removed) ? removed.worker() + " is drained" : moveReasons.getOrDefault(partition, "");
     }

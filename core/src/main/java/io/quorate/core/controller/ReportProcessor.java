@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Takes in what workers say of themselves and of their replicas. */
+/** Updates the trackers from workers' heartbeats and directive replies. */
 final class ReportProcessor {
     private final ClusterState state;
     private final Workers workers;
@@ -34,11 +34,7 @@ final class ReportProcessor {
         this.admission = admission;
     }
 
-    /**
-     * A heartbeat of a registered process.
-     *
-     * @return whether it reports trouble that it did not report before
-     */
+    /** Processes a registered worker's heartbeat; returns whether it has evidence of a failure. */
     boolean heartbeat(Heartbeat heartbeat, Now now) {
         WorkerTracker tracker = workers.tracker(heartbeat.worker(), now);
         boolean drainingBefore = tracker.draining;
@@ -96,7 +92,7 @@ final class ReportProcessor {
                 && state.settings().map(all -> partition < all.partitions()).orElse(false);
     }
 
-    /** Whether something may be to be decided or ordered because of it; progress of writes alone is not. */
+    /** Whether more than the progress of writes has changed. */
     private static boolean needsReconciling(PartitionReport before, PartitionReport after) {
         return before.term() != after.term()
                 || before.role() != after.role()
@@ -115,7 +111,6 @@ final class ReportProcessor {
         partitions.markDirty(partition);
     }
 
-    /** Takes in the answer to an order. */
     void handleReply(DirectiveReply reply) {
         Member from = reply.from();
         if (!exists(reply.partition()) || !workers.hasCurrentDisk(from)) {
@@ -138,10 +133,7 @@ final class ReportProcessor {
         partitions.markDirty(reply.partition());
     }
 
-    /**
-     * An answer to a fence counts only in the greatest term, from the disk that was asked, and from the registered
-     * process.
-     */
+    /** A fence reply counts only for the current term, from the fenced disk and its registered incarnation. */
     private void fenced(DirectiveReply.Fenced reply, PartitionState partition, PartitionTracker tracker) {
         Member from = reply.from();
         boolean registered =
@@ -161,7 +153,7 @@ final class ReportProcessor {
     }
 
     /**
-     * Notes that the last leader serves nobody any more, so that the others need not wait for the lease they granted.
+     * Records that the last leader has released its lease, so that the other members need not wait for it to expire.
      */
     private void released(Member from, long term, PartitionState partition, PartitionTracker tracker) {
         lastLeader(partition)
@@ -179,7 +171,7 @@ final class ReportProcessor {
                 : Optional.of(partition.retained().getLast());
     }
 
-    /** Forgets what a worker said, as its process was started anew. */
+    /** Discards the reports of a worker's previous incarnation. */
     void restarted(String worker, Now now) {
         WorkerTracker tracker = workers.tracker(worker, now);
         tracker.held.stream().forEach(partition -> {

@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How far the partitions have taken the cluster's settings over, as people see it.
+ * Reports how far a change of the cluster's settings has been rolled out to the partitions.
  *
- * <p>A partition has them when the leader of a term with them is established: until then the one before may still take
- * writes by the former ones.
+ * <p>A partition counts once a leader with the new settings is established. Until then the previous leader may accept
+ * writes under the old ones.
  */
 final class SettingsRollout {
     private static final Comparator<Configuration> BY_SETTINGS = Comparator.<Configuration>comparingInt(

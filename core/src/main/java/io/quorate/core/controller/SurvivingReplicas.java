@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is left of one partition on the workers that are heard, and how it goes on from there. */
+/** The replicas of one partition on reachable workers, and how a salvage (unsafe recovery) would continue from them. */
 final class SurvivingReplicas {
     private final int partition;
     private final Optional<PartitionState> committedState;
@@ -35,8 +35,8 @@ final class SurvivingReplicas {
     private final boolean lossless;
 
     /**
-     * @param stale whether later decisions than those of the state may have been made
-     * @param staleReplicas the replicas on old copies of disks: they prove nothing, but their logs are survivors like any other
+     * @param stale whether the controller's state may be missing committed commands
+     * @param staleReplicas replicas on stale disks; they prove nothing, but their logs count as survivors
      */
     SurvivingReplicas(
             int partition,
@@ -57,7 +57,7 @@ final class SurvivingReplicas {
         held.putAll(staleReplicas);
     }
 
-    /** Whether every acknowledged write is certain to be in the greatest log that is left. */
+    /** Whether the most up-to-date surviving log is guaranteed to contain every acknowledged write. */
     boolean isLossless() {
         return lossless;
     }
@@ -69,8 +69,8 @@ final class SurvivingReplicas {
     }
 
     /**
-     * Whether no leader can have been elected after the last one that is known. That takes a fence of this leader, or of F
-     * members, which meet any W; and a replica that was fenced has a greater term, or is gone.
+     * Whether no leader can have been elected after the last known one. That requires fencing this leader, or F
+     * members, which intersect any W; and a fenced replica has a higher term or has been dropped.
      */
     private boolean hasNoLaterLeader() {
         Optional<PartitionState> current =
@@ -89,7 +89,7 @@ final class SurvivingReplicas {
                 .reduce(committedState.map(PartitionState::term).orElse(0L), Math::max);
     }
 
-    /** The members of the greatest term as its leader, the first of them, reports them; none if no leader does. */
+    /** Returns the members of the highest term as reported by its leader, leader first; empty without such a report. */
     private List<Member> reportedMembers() {
         List<Member> members = new ArrayList<>();
         held.forEach((member, report) -> {
@@ -101,7 +101,6 @@ final class SurvivingReplicas {
         return members;
     }
 
-    /** The workers of members that are not there. */
     Stream<String> missingWorkers() {
         Stream<Member> members = reportedMembers().isEmpty()
                 ? committedState.stream().flatMap(known -> known.fenceTargets().stream())
@@ -109,7 +108,7 @@ final class SurvivingReplicas {
         return members.filter(member -> !workers.alive(member)).map(Member::worker);
     }
 
-    /** The replicas to go on with, the best first. */
+    /** Returns the usable replicas, most up-to-date first. */
     private List<Member> survivors() {
         Comparator<PartitionReport> better =
                 Comparator.comparing(PartitionReport::last).thenComparing(PartitionReport::established);
@@ -121,8 +120,9 @@ final class SurvivingReplicas {
     }
 
     /**
-     * Whether the log may end in an abandoned term, and lack what another survivor has applied under a later leader. A
-     * complete fence would find a greater log; among survivors this one could win, and nothing applied can be undone.
+     * Whether the log may end in an abandoned term and be missing entries that another survivor applied under a later
+     * leader. A complete fence would find a better log, but among survivors this one could win, and applied entries
+     * cannot be undone.
      */
     private boolean mayHaveDiverged(PartitionReport report) {
         long lastTerm = report.last().term();
@@ -149,9 +149,10 @@ final class SurvivingReplicas {
     }
 
     /**
-     * The partition in a term whose election hears every survivor; empty if there are too few workers for the write quorum.
+     * Returns the partition's state with a new term whose election requires every survivor; empty if there are too few
+     * workers for the write quorum.
      *
-     * @param termJump how far the term lies above any that is known
+     * @param termJump the distance above the highest known term
      */
     Optional<PartitionState> salvagedState(long termJump, int writeQuorum, Replacement replacement) {
         List<Member> survivors = survivors();

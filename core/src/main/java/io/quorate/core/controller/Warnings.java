@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** Conditions that last until a person acts, each as one line with its way out. */
+/** Conditions that need an operator, each as one line with its remedy. */
 final class Warnings {
     private Warnings() {}
 
@@ -26,12 +26,13 @@ final class Warnings {
         state.drained().stream()
                 .filter(id ->
                         active.workers().find(id).filter(WorkerTracker::down).isPresent() && !state.needs(id))
-                .forEach(id -> lines.add(id + " is drained and does not answer: once it has stopped for good, run"
-                        + " \"quorate forget " + id + "\""));
+                .forEach(id -> lines.add(
+                        id + " is drained and unreachable: once it has stopped permanently, run \"quorate forget " + id
+                                + "\""));
         return lines;
     }
 
-    /** Present if the cluster has begun, and none of its workers is in LEADER_REGION. */
+    /** Present if the cluster has partitions but no worker in LEADER_REGION. */
     static Optional<String> leaderRegion(ControllerSettings settings, ClusterState state) {
         String wanted = settings.leaderRegion();
         if (wanted.isEmpty()

@@ -1,13 +1,13 @@
 /**
- * The part of a controller that decides, without disk, network or clock.
+ * The controller's state machine, without I/O or clocks.
  *
- * <p>{@link io.quorate.core.controller.ControllerCore#handle} takes an input and the time, and hands out effects. What an
- * {@link io.quorate.core.controller.ActiveController} decides is proposed to the metadata log as one command, and counts
- * once the command comes back committed; every controller then applies it in {@code ClusterState.apply}.
+ * <p>{@code ControllerCore.handle} takes an input and the time, and emits effects. The {@code ActiveController}
+ * proposes its changes to the metadata log as one command. They take effect when the command is committed and every
+ * controller applies it in {@code ClusterState.apply}.
  *
- * <p>The rooms, each of which uses only those before it: {@code state} (what was decided), {@code liveness} (who is
- * alive), {@code leadership} (who leads a partition), {@code placement} (where replicas go), and this package, which puts
- * them together, sends orders and maps, and answers people.
+ * <p>The subpackages are layered in this order: {@code state} (committed metadata), {@code liveness} (failure
+ * detection), {@code leadership} (elections) and {@code placement}. This package combines them, sends directives and
+ * partition maps, and serves administrative requests.
  */
 @NullMarked
 package io.quorate.core.controller;

@@ -1,19 +1,19 @@
 package io.quorate.core.port;
 
 /**
- * Something that the active controller noticed or decided.
+ * An event that the active controller observed or caused.
  *
  * @param atMillis by its wall clock; for several partitions, the time of the first
- * @param who the process that it is about; empty for an election, which has no winner yet
- * @param partitions how many it concerns; 0 if it is about a process alone
- * @param what happened, as a sentence without its full stop
- * @param why empty if there is nothing to add
+ * @param who the node concerned; empty for the start of an election
+ * @param partitions the number of partitions affected; 0 for a node event
+ * @param what a sentence without a full stop
+ * @param why the cause; may be empty
  */
 public record ClusterEvent(long atMillis, Kind kind, String who, int partitions, String what, String why) {
-    /** How many events a controller keeps; the oldest make room. */
+    /** The number of events that a controller retains. */
     public static final int MAX_RETAINED = 500;
 
-    /** What can happen. */
+    /** The type of an event. */
     public enum Kind {
         ACTIVE,
         REGISTERED,

@@ -1,21 +1,20 @@
 package io.quorate.core.port;
 
 /**
- * Part of a replica's stored state does not read back. Damaged data is never taken for absent: whoever needs it gets no
- * answer until the leader's state has replaced it.
+ * Part of a replica's stored state is unreadable. Corrupt data is never treated as absent: it is not served until a
+ * snapshot from the leader has replaced it.
  */
 public final class DamagedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int partition;
 
-    /** @param detail what does not read back and why, for people */
+    /** @param detail what is unreadable and why */
     public DamagedException(int partition, String detail, Throwable cause) {
         super(detail, cause);
         this.partition = partition;
     }
 
-    /** The partition whose state is damaged. */
     public int partition() {
         return partition;
     }

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a store knows of the records that expire.
+ * The result of a search for expired records.
  *
- * @param due the records that have expired, in the order in which they did
- * @param nextMillis when to look again, no later than the first of the other records expires; {@link Record#NEVER} if
- *     none does
+ * @param due the expired records, in expiry order
+ * @param nextMillis when to search again, no later than the next expiry; {@link Record#NEVER} if there is none
  */
 public record Expiries(List<Due> due, long nextMillis) {
     public Expiries {
@@ -20,10 +19,9 @@ public record Expiries(List<Due> due, long nextMillis) {
     }
 
     /**
-     * The answer of a store that looks at all of its records.
+     * Computes the result by scanning all of a store's records.
      *
-     * @param records everything that the store has
-     * @param limit the most records that may be due, at least 1
+     * @param limit the maximum number of expired records, at least 1
      */
     public static Expiries among(Stream<Due> records, long logTimeMillis, int limit) {
         List<Due> expiring = records.filter(each -> each.expiresMillis() != Record.NEVER)

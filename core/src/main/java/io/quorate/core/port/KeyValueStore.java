@@ -9,26 +9,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The committed state of a worker's replicas, behind their memory tables.
+ * The storage engine that holds the applied state of a worker's replicas, below their memtables.
  *
- * <p>All methods may block and are called on pool threads. Writes of one partition come one at a time; reads, scans and
- * snapshots may run at the same time. Data that does not read back is never taken for absent: the method throws
- * {@link DamagedException}. If the disk cannot be written to, it throws {@link java.io.UncheckedIOException}.
+ * <p>All methods may block and are called on pool threads. Writes to one partition are serialized; reads, scans and
+ * snapshots may run concurrently. Corrupt data is never treated as absent: the method throws {@link DamagedException}.
+ * A failed disk write throws {@link java.io.UncheckedIOException}.
  */
 public interface KeyValueStore extends AutoCloseable {
-    /** Every replica of which something is stored, including deleted ones. Unfinished staged snapshots do not count. */
+    /** Returns the metadata of every replica, including dropped ones. Staged snapshots are ignored. */
     Map<Integer, ReplicaMeta> replicas();
 
     /**
-     * Writes changes together with the replica's meta record, all or nothing. The changes are sorted by space and key,
-     * and have each key once. If the current generation is not {@code meta}'s, nothing is written. Durable only after
-     * {@link #sync}.
+     * Atomically writes changes and the replica's metadata. The changes are sorted by space and key, without
+     * duplicates. Nothing is written unless {@code meta} has the current generation. Durable only after {@link #sync}.
      *
      * @param clears whether all existing records of {@link Space#KEYS} are removed first
      */
     void write(ReplicaMeta meta, boolean clears, List<StoredChange> changes);
 
-    /** Writes changes and keeps all other records. */
+    /** Writes changes without clearing. */
     default void write(ReplicaMeta meta, List<StoredChange> changes) {
         write(meta, false, changes);
     }
@@ -40,45 +39,43 @@ public interface KeyValueStore extends AutoCloseable {
     Optional<Record> read(int partition, Space space, Bytes key);
 
     /**
-     * The records of {@link Space#KEYS} in the current generation with keys not less than {@code from}, ascending,
-     * including expired ones; empty only if there are none.
+     * Returns the current generation's records of {@link Space#KEYS} from {@code from} on, ascending, including expired
+     * ones; empty only if there are none.
      *
-     * @param limit the most records, at least 1; there are fewer if they would be larger than about a megabyte together
+     * @param limit the maximum number of records, at least 1; the result is also limited to about a megabyte
      */
     List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit);
 
     /**
-     * The records of the current generation, in all spaces, that have expired at {@code logTimeMillis}, in the order in
-     * which they did. The store finds them without looking at those that have not. There may be more than it finds.
+     * Returns the current generation's records, in all spaces, that have expired at {@code logTimeMillis}, in expiry
+     * order and without scanning the others. The result may be incomplete.
      *
-     * @param limit the most records to find, at least 1
+     * @param limit the maximum number of records, at least 1
      */
     Expiries expired(int partition, long logTimeMillis, int limit);
 
     /**
-     * A 64-bit digest of the current generation as it stands on disk. It covers every space and key in ascending order
-     * with its record, and is equal for equal content, whatever the store.
+     * Returns a 64-bit digest of all spaces, keys and records of the current generation on disk. Equal content has the
+     * same digest in every store implementation.
      */
     long digest(int partition);
 
-    /** The partition's state at this moment, unaffected by later writes. The caller closes it. */
+    /** Opens a point-in-time view of the partition. The caller closes it. */
     SnapshotSource openSnapshot(int partition);
 
-    /** About how much room the current generation takes. */
+    /** Returns the approximate size of the current generation. */
     default long sizeBytes(int partition) {
         try (SnapshotSource source = openSnapshot(partition)) {
             return source.estimatedBytes();
         }
     }
 
-    /** Receives a snapshot, which stays apart from the current state until it is installed or abandoned. */
+    /** Stages a snapshot separately from the current state, until it is installed or abandoned. */
     SnapshotSink stageSnapshot(int partition);
 
     /**
-     * Does some of the store's own upkeep, if there is any. Reads may go on meanwhile, but nothing is written and no
-     * snapshot is open.
-     *
-     * @return whether more is left
+     * Runs one step of maintenance; returns whether more remains. Reads may run concurrently, but no writes or
+     * snapshots.
      */
     default boolean maintain() {
         return false;

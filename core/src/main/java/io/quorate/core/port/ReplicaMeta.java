@@ -4,16 +4,15 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 
 /**
- * What a store knows of a replica besides its keys. It changes in one step with them.
+ * A replica's metadata in the store, updated atomically with its keys.
  *
- * @param partition the replica's partition
- * @param generation how often a snapshot has replaced the state, from 0
- * @param present false if the replica was deleted and only its term is kept
- * @param term the greatest term that was persisted
+ * @param generation how often the state was replaced as a whole, from 0
+ * @param present false if the replica was dropped and only its term is retained
+ * @param term the highest persisted term
  * @param applied the last entry that the stored state contains
  * @param logTimeMillis that entry's log time
  * @param clockOffset that entry's clock offset
- * @param idempotencyRecords how many idempotency keys and sessions are in the state
+ * @param idempotencyRecords the number of idempotency keys and sessions in the state
  */
 public record ReplicaMeta(
         int partition,
@@ -42,7 +41,7 @@ public record ReplicaMeta(
                 partition, generation, present, term, applied, logTimeMillis, offset, idempotencyRecords);
     }
 
-    /** The meta record of a deleted replica, of which only the term is kept. */
+    /** Returns the tombstone of a dropped replica, which retains its term. */
     public static ReplicaMeta dropped(int partition, int generation, long term) {
         return new ReplicaMeta(partition, generation, false, term, LogPosition.START, 0, 0);
     }

@@ -4,15 +4,15 @@ import io.quorate.api.Bytes;
 
 /** Receives a snapshot; used by one thread at a time. */
 public interface SnapshotSink {
-    /** Adds the next piece, as {@link SnapshotSource#next} returned it. */
+    /** Adds the next chunk from {@link SnapshotSource#next}. */
     void add(Bytes chunk);
 
     /**
-     * Makes the pieces the partition's state under {@code meta}, whose generation is greater than the current one. A
-     * crash leaves either the old state or the new one. The new one is durable when this returns.
+     * Atomically and durably makes the chunks the partition's state. {@code meta} has a higher generation than the
+     * current one.
      */
     void install(ReplicaMeta meta);
 
-    /** Discards the pieces. */
+    /** Discards the chunks. */
     void abandon();
 }

@@ -3,12 +3,12 @@ package io.quorate.core.port;
 import io.quorate.api.Bytes;
 import java.util.Optional;
 
-/** A partition's state at one moment, read in pieces; used by one thread at a time. */
+/** A point-in-time view of a partition, read in chunks by one thread at a time. */
 public interface SnapshotSource extends AutoCloseable {
-    /** The next piece, at most {@code maxBytes} unless a single record is larger; empty at the end. */
+    /** Returns the next chunk, at most {@code maxBytes} unless a single record is larger; empty at the end. */
     Optional<Bytes> next(int maxBytes);
 
-    /** Estimate of the bytes of all pieces. */
+    /** Returns the estimated size of all chunks. */
     long estimatedBytes();
 
     @Override

@@ -16,44 +16,40 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a worker's front ends ask of it. Calls and answers are made on the worker's event loop. */
+/** The worker's interface to its HTTP and Redis servers. Calls and callbacks run on the worker's event loop. */
 public interface WorkerService {
-    /** The same service for somebody who asks; without this it serves nobody who has signed in. */
+    /** Returns this service on behalf of a caller; by default requests are anonymous. */
     default WorkerService as(Caller caller) {
         return this;
     }
 
-    /** Writes through the partition's leader, wherever it is. The answer comes within the time-out. */
+    /** Writes through the partition's leader. The callback runs within the timeout. */
     void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback);
 
     /**
-     * Reads from the replica here if that is enough, otherwise from the partition's leader. If this worker has no
-     * replica, a {@code LOCAL} read without a minimum is answered {@code MISDIRECTED}, with the names of those that
-     * have one.
+     * Reads from the local replica if the consistency level allows, otherwise from the leader. Without a local replica,
+     * a {@code LOCAL} read with no minimum revision fails with {@code MISDIRECTED}, naming the workers that have one.
      */
     void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback);
 
-    /** Reads some of a partition's keys, as of one moment, from its leader, wherever it is. */
+    /** Reads a consistent page of a partition's keys from its leader. */
     void scan(ScanRequest request, long timeoutMillis, Consumer<ScanOutcome> callback);
 
-    /**
-     * Waits for changes of some of a partition's keys at its leader, wherever it is. The answer comes within the
-     * time-out.
-     */
+    /** Waits for changes to a partition's keys at its leader. The callback runs within the timeout. */
     void watch(WatchRequest request, long timeoutMillis, Consumer<WatchOutcome> callback);
 
     /** Lists keys held by this worker, ascending over all its partitions. */
     void keys(KeyQuery query, Consumer<KeyPage> callback);
 
-    /** Compares every replica that follows with its leader's, and repairs those that differ. */
+    /** Compares every local follower with its leader, and repairs those that differ. */
     void pull(Consumer<PullReport> callback);
 
-    /** The map as this worker knows it. */
+    /** Returns this worker's copy of the partition map. */
     ClusterMap map();
 
     WorkerStatus status();
 
-    /** The checks of {@code /rolloutz} by name: a rolling update may continue when all of them hold. */
+    /** The checks of {@code /rolloutz} by name: a rolling upgrade may continue when all of them pass. */
     default java.util.SequencedMap<String, Boolean> rolloutChecks() {
         return status().checks();
     }
@@ -61,9 +57,9 @@ public interface WorkerService {
     /**
      * Selects the keys to list.
      *
-     * @param prefix the keys begin with it; may be empty
-     * @param after the keys are greater than it; empty to start with the first
-     * @param limit the most keys, 1 to 10,000
+     * @param prefix may be empty
+     * @param after the exclusive lower bound; empty to start at the first key
+     * @param limit the maximum number of keys, 1 to 10,000
      */
     record KeyQuery(Bytes prefix, Optional<Bytes> after, int limit) {}
 
@@ -75,22 +71,21 @@ public interface WorkerService {
     record KeyPage(List<Bytes> keys, boolean more) {}
 
     /**
-     * What {@link #pull} did.
+     * The result of {@link #pull}.
      *
-     * @param partitions how many replicas were to be compared
-     * @param behind how many could not be compared in time
-     * @param repaired how many differed and were replaced
-     * @param snapshots how many snapshots were received
-     * @param bytes their size
-     * @param millis how long it took
+     * @param partitions replicas to compare
+     * @param behind replicas that could not be compared in time
+     * @param repaired replicas that differed and were replaced
+     * @param snapshots snapshots received
+     * @param bytes the size of those snapshots
+     * @param millis the duration
      */
     record PullReport(int partitions, int behind, int repaired, int snapshots, long bytes, long millis) {}
 
     /**
      * The status of a worker.
      *
-     * @param checks by name, whether each holds; the worker is ready if all do
-     * @param software what the worker runs
+     * @param checks the readiness checks by name
      */
     record WorkerStatus(
             String worker,
@@ -101,7 +96,7 @@ public interface WorkerService {
             boolean draining,
             java.util.SequencedMap<String, Boolean> checks,
             Software software) {
-        /** Whether every check holds. */
+        /** Whether every check passes. */
         public boolean ready() {
             return checks.values().stream().allMatch(holds -> holds);
         }

@@ -1,4 +1,7 @@
-/** What the core's surroundings implement or call. Each port has a production, an in-memory and a faulty form. */
+/**
+ * The interfaces between the core and its environment. Each port has a production, an in-memory and a faulty
+ * implementation.
+ */
 @NullMarked
 package io.quorate.core.port;
 

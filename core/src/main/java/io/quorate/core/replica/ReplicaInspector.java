@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A view of a replica from outside, for probes and checks of invariants. It changes nothing. */
+/** A read-only view of a replica, for probes and invariant checks. */
 public final class ReplicaInspector {
     private final ReplicaRoles roles;
     private final Replica replica;
@@ -41,7 +41,7 @@ public final class ReplicaInspector {
         return roles.leads();
     }
 
-    /** Whether the replica leads, or has received all that its leader has committed. */
+    /** Whether the replica is the leader, or has received everything its leader has committed. */
     public boolean isCaughtUp() {
         return leads() || roles.follower().isCaughtUp();
     }
@@ -51,34 +51,31 @@ public final class ReplicaInspector {
         return roles.leader().filter(Leader::isEstablished).isPresent();
     }
 
-    /**
-     * Whether the replica would answer a linearizable read at that time of its monotonic clock without asking anybody.
-     */
+    /** Whether the replica would serve a linearizable read from its lease at that monotonic time. */
     public boolean wouldReadAt(long nanos) {
         return roles.leader().filter(leader -> leader.wouldReadAt(nanos)).isPresent();
     }
 
-    /** Whether the replica waits for a lease to run out before it answers a fence. */
+    /** Whether the reply to a fence is waiting for a lease to expire. */
     public boolean awaitsPromise() {
         return roles.fencing().awaitsPromise();
     }
 
-    /** Whether a lease that the replica granted has not run out. */
+    /** Whether a lease that the replica granted is still valid. */
     public boolean hasPromised() {
         return roles.fencing().hasPromised();
     }
 
-    /** Whether pieces of a snapshot have arrived. */
+    /** Whether a snapshot is being received. */
     public boolean isReceiving() {
         return roles.receiver().isReceiving();
     }
 
-    /** Whether a snapshot is being installed as the replica's state. */
     public boolean isInstalling() {
         return replica.isInstalling();
     }
 
-    /** Whether the replica is sending a snapshot to another one. */
+    /** Whether the replica is sending a snapshot. */
     public boolean isSending() {
         Leader leader = roles.leader().orElse(null);
         if (leader != null) {
@@ -91,7 +88,7 @@ public final class ReplicaInspector {
         return false;
     }
 
-    /** Whether the replica keeps entries for another one that has its snapshot but has not caught up yet. */
+    /** Whether the replica retains entries for a peer that is catching up from the log. */
     public boolean isCatchingUp() {
         Leader leader = roles.leader().orElse(null);
         if (leader != null) {
@@ -104,46 +101,42 @@ public final class ReplicaInspector {
         return false;
     }
 
-    /** Whether the state of a key is being read from the store. */
+    /** Whether a key is being loaded from the store. */
     public boolean isLoading() {
         return replica.storeReads().loadsInFlight() > 0;
     }
 
-    /** The last position up to which the log is on disk. */
     public LogPosition durable() {
         return replica.log().durable();
     }
 
-    /** Whether the entry is on the replica's disk. Applied entries that are no longer in memory are. */
+    /** Whether the entry is durable here, in the log or in the store. */
     public boolean holdsOnDisk(LogPosition position) {
         ReplicaLog log = replica.log();
         return position.index() < log.base().index()
                 || (position.index() <= log.durableIndex() && log.matches(position));
     }
 
-    /** The last position of the log. */
     public LogPosition last() {
         return replica.log().last();
     }
 
-    /** The last entries of the log, as far as they are in memory. */
+    /** Returns the last entries of the log that are still in memory. */
     public List<Entry> lastEntries(int limit) {
         return replica.log().lastEntries(limit);
     }
 
-    /** How many members' disks a leader knows to have the entry; 0 unless the replica leads. */
+    /** Returns how many members are known to have the entry on disk; 0 unless this is the leader. */
     public int acknowledgements(long index) {
         return roles.leader()
                 .map(leader -> leader.term().acknowledgements(index))
                 .orElse(0);
     }
 
-    /** The position of the last applied entry. */
     public LogPosition applied() {
         return replica.table().applied();
     }
 
-    /** How many idempotency keys and sessions the applied state has. */
     public int idempotencyRecords() {
         return replica.table().idempotencyRecords();
     }
@@ -158,7 +151,7 @@ public final class ReplicaInspector {
         return entries;
     }
 
-    /** What the replica has under a key, expired or not, given what its store has. */
+    /** Returns the key's record, expired or not: from memory, or else {@code stored}. */
     public Optional<Record> record(Space space, Bytes key, Optional<Record> stored) {
         return switch (replica.table().lookup(space, key)) {
             case Lookup.Found found -> Optional.of(found.record());

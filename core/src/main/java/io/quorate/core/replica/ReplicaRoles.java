@@ -23,8 +23,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The roles of a replica: it leads (a {@link Leader} is present), follows (its {@link Follower} has a leader) or is
- * fenced (neither). Every transition goes through {@link #raiseTerm} or {@link #lead}.
+ * A replica's role state machine: leader (a {@link Leader} is present), follower (its {@link Follower} knows a leader)
+ * or fenced (neither). Unlike in Raft there is no candidate role, because the controller runs the elections. Every
+ * transition goes through {@link #raiseTerm} or {@link #lead}.
  */
 public final class ReplicaRoles implements Replica.Role {
     public final int partition;
@@ -51,7 +52,6 @@ public final class ReplicaRoles implements Replica.Role {
                 recovered.commitIndex(), replica.log().last().index()));
     }
 
-    /** The replica's state, whatever its role. */
     public Replica replica() {
         return replica;
     }
@@ -91,7 +91,7 @@ public final class ReplicaRoles implements Replica.Role {
         return follower.leader().isPresent() ? PartitionReport.Role.FOLLOWER : PartitionReport.Role.FENCED;
     }
 
-    /** Persists a greater term and ends every role of older terms. Action {@code RaiseTerm}. */
+    /** Persists a higher term and leaves the role of the old one. Action {@code RaiseTerm}. */
     void raiseTerm(long newTerm) {
         depose();
         replica.raiseTerm(newTerm);
@@ -109,7 +109,9 @@ public final class ReplicaRoles implements Replica.Role {
         }
     }
 
-    /** Leads if the order is for this incarnation and exactly the replica's term. Action {@code Lead}. */
+    /**
+     * Becomes the leader if the directive names this incarnation and the replica's current term. Action {@code Lead}.
+     */
     public void lead(Directive.Lead directive) {
         boolean accepted = context.rules.acceptsLead(directive, replica.term(), context.incarnation)
                 && directive.configuration().contains(context.self)
@@ -123,7 +125,7 @@ public final class ReplicaRoles implements Replica.Role {
         }
     }
 
-    /** Gives up every older term, and answers once it is certain that no leader of one still serves. */
+    /** Adopts the fence's term, and replies once no leader of an older term can still be serving. */
     public void fence(String controller, Directive.Fence directive) {
         if (directive.term() < replica.term()) {
             context.emit(new Effect.ReplyToController(
@@ -141,7 +143,7 @@ public final class ReplicaRoles implements Replica.Role {
         fencing.requestFence(controller, directive.releasedTerm());
     }
 
-    /** Ends the replica's role, its requests and its work on the store, because it is deleted. */
+    /** Steps down and cancels all requests and store work, because the replica is being dropped. */
     public void retire() {
         depose();
         follower.termRaised();
@@ -150,10 +152,7 @@ public final class ReplicaRoles implements Replica.Role {
         replica.retire();
     }
 
-    /**
-     * Whether to take a request from a leader: its term must not be older than the replica's. The replica adopts a
-     * greater term.
-     */
+    /** Whether to accept a leader's request. A stale term is rejected and a higher term is adopted. */
     public boolean admits(String from, Replication.Request request) {
         if (request.term() < replica.term()) {
             context.emit(new Effect.SendReply(from, new Replication.Deposed(partition, replica.term(), context.self)));
@@ -198,7 +197,7 @@ public final class ReplicaRoles implements Replica.Role {
         }
     }
 
-    /** Notes about how much the store has, which the next report tells. */
+    /** Records the replica's approximate size in the store, for the next report. */
     public void measured(long sizeBytes) {
         if (sizeBytes != storedBytes) {
             storedBytes = sizeBytes;

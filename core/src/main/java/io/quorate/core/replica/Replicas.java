@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replicas {
     private final TreeMap<Integer, ReplicaRoles> byPartition = new TreeMap<>();
 
-    /** The same replicas, each at the place of its partition: every message looks one up. */
+    /** The same replicas in an array indexed by partition, because every message needs a lookup. */
     private @Nullable ReplicaRoles[] byIndex = {};
 
     public Optional<ReplicaRoles> find(int partition) {

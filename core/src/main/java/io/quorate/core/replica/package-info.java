@@ -1,9 +1,9 @@
 /**
- * A replica in its role. {@code ReplicaRoles.fence} and {@code ReplicaRoles.lead} carry out the controller's orders.
+ * Replicas and their roles. {@code ReplicaRoles.fence} and {@code ReplicaRoles.lead} execute the controller's
+ * directives.
  *
- * <p>The packages below build on each other in this order: {@code rules}, {@code table}, {@code state},
- * {@code evaluation}, {@code follow}, {@code catchup}, {@code lease}, {@code lead}. This package uses them all, and
- * {@code core.worker} uses this one.
+ * <p>The subpackages are layered in this order: {@code rules}, {@code table}, {@code state}, {@code evaluation}, {@code
+ * follow}, {@code catchup}, {@code lease}, {@code lead}.
  */
 @NullMarked
 package io.quorate.core.replica;

@@ -10,12 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Brings the store up to the log, so that the oldest part of the log may be forgotten.
+ * Flushes the applied state to the store so that the shared log can be truncated.
  *
- * <p>Every replica is flushed, or a flush under way is awaited, and the store is synced. Then everything is released
- * that was written before the checkpoint began, up to the first entry that is not applied yet. Entries that have waited
- * since the last checkpoint or longer are written again first ({@link TailRewrite}), so that they do not hold the log
- * back.
+ * <p>It flushes every replica, or awaits a flush in progress, and syncs the store. It then releases the records written
+ * before the checkpoint started, up to the first unapplied entry. Entries that have been unapplied since the previous
+ * checkpoint are rewritten first ({@link TailRewrite}), so that they do not block truncation.
  */
 final class Checkpoint {
     private final WorkerContext context;
@@ -88,7 +87,6 @@ final class Checkpoint {
         }
     }
 
-    /** Notes that more of the shared log is on disk. */
     void logSynced() {
         if (running && storeIsSynced) {
             releaseWhenDurable();

@@ -5,16 +5,15 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests in the order of their deadlines.
+ * A priority queue of requests by deadline, with lazy deletion.
  *
- * <p>Most are answered long before, and leave an empty place. Such places are skipped, or all removed together once
- * they outnumber the others. So a request costs only a few steps, as most have the same time limit and come in order.
+ * <p>Most requests complete early and leave an empty slot, which is skipped, or purged once empty slots are the
+ * majority. Insertion is cheap because most requests have the same timeout and so arrive in deadline order.
  */
 final class Deadlines {
-    /** Up to this many empty places are always left where they are. */
     private static final int MIN_EMPTY_TO_PURGE = 1_024;
 
-    /** A place in the order; empty once its request is answered. */
+    /** Empty once its request has completed. */
     static final class Slot {
         private final long nanos;
         private final long requestId;
@@ -37,7 +36,6 @@ final class Deadlines {
         return slot;
     }
 
-    /** Empties the place of a request that was answered. */
     void remove(@Nullable Slot slot) {
         if (slot == null || slot.request == null) {
             return;

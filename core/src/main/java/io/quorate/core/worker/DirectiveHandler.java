@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Carries out the controller's orders. Replicas are created and deleted by order only, and their terms outlive them.
- * Actions {@code Create} and {@code Drop}.
+ * Executes the controller's directives. Replicas are created and dropped only by directive, and their terms outlive
+ * them. Actions {@code Create} and {@code Drop}.
  */
 final class DirectiveHandler {
     private final WorkerContext context;
@@ -35,7 +35,10 @@ final class DirectiveHandler {
         this.checkpoint = checkpoint;
     }
 
-    /** Remembers a replica that was deleted before this start, and tells the store, which may not know it yet. */
+    /**
+     * Restores the tombstone of a replica dropped before startup, and writes it to the store, which may not have it
+     * yet.
+     */
     void rememberDropped(ReplicaMeta meta) {
         dropped.put(meta.partition(), meta);
         context.emit(new Effect.Flush(meta.partition(), meta, FrozenTable.empty()));
@@ -80,8 +83,8 @@ final class DirectiveHandler {
     }
 
     /**
-     * Reports the replica again. A controller that orders what is already so does not know that, because a late answer
-     * may have undone a report.
+     * A redundant directive means that the controller's view is outdated, perhaps because a late reply overwrote a
+     * report.
      */
     private void reportAgain(ReplicaRoles replica) {
         context.changed.set(replica.partition);

@@ -18,15 +18,14 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Knows how fresh the replicas on this worker are, from what leaders answer through it.
+ * Bounds the staleness of this worker's replicas, using the leaders' replies that pass through its gateway.
  *
- * <p>A linearizable answer at position p to a request taken at time s shows that a state with p has everything that was
- * acknowledged before s. The time at which the request was handed on does not count: it may have been handed on twice,
- * and answered by the leader that had it first. The same holds for a write that was applied as p, unless it repeats an
- * older one. This needs no extra message, and no clock but this worker's monotonic one.
+ * <p>A linearizable reply at position p to a request received at time s proves that a state with p contains every write
+ * acknowledged before s. So does a write applied at p, unless it may be a retry. The time of forwarding cannot be used,
+ * because the reply may belong to an earlier attempt. This needs no extra messages and only the local monotonic clock.
  */
 final class Freshness {
-    /** The most proofs that are kept for a partition while its replica is behind; further ones are dropped. */
+    /** The maximum number of proofs per partition while its replica lags; further ones are dropped. */
     static final int MAX_PROOFS = 8;
 
     private record Proof(long sinceNanos, LogPosition position) {}
@@ -40,7 +39,7 @@ final class Freshness {
         this.steps = new ClockSteps(context.now());
     }
 
-    /** Whether a replica that has got so far may answer the read. */
+    /** Whether a replica at this revision and staleness may serve the read. */
     static boolean satisfies(ReadRequest request, Revision applied, OptionalLong stalenessNanos) {
         return applied.compareTo(request.minRevision()) >= 0
                 && switch (request.consistency()) {
@@ -56,7 +55,7 @@ final class Freshness {
         return nanos.isEmpty() ? nanos : OptionalLong.of(Math.ceilDiv(nanos.getAsLong(), Now.NANOS_PER_MILLI));
     }
 
-    /** Learns from what a leader answered to a request. A repeated write shows nothing. */
+    /** Extracts a proof from a leader's reply. An idempotent write proves nothing, as it may be a retry. */
     void observe(GatewayRequest request, int partition, ClientReply answer) {
         switch (answer) {
             case ClientReply.Read(ReadOutcome outcome) ->
@@ -71,7 +70,7 @@ final class Freshness {
         }
     }
 
-    /** Notes that a state with this position has everything that was acknowledged before that time. */
+    /** Records that a state with this position contains every write acknowledged before that time. */
     private void addProof(int partition, long sinceNanos, LogPosition position) {
         forgetAfterClockStep();
         if (sinceNanos < steps.lastNanos()) {
@@ -89,10 +88,7 @@ final class Freshness {
         }
     }
 
-    /**
-     * How stale a state of the partition may be: everything that it lacks was acknowledged within this time. Empty if
-     * that is not known.
-     */
+    /** Returns an upper bound on the staleness of the state at {@code applied}; empty if none is known. */
     OptionalLong stalenessNanos(int partition, LogPosition applied) {
         forgetAfterClockStep();
         Deque<Proof> known = proofs.getOrDefault(partition, new ArrayDeque<>());
@@ -109,8 +105,8 @@ final class Freshness {
     }
 
     /**
-     * Starts over after a clock step. While a machine is suspended, its monotonic clock stands still, but its replicas
-     * grow stale.
+     * Discards all proofs after a clock step. A suspended machine's monotonic clock stops while its replicas grow
+     * stale.
      */
     private void forgetAfterClockStep() {
         if (steps.stepped(context.now())) {

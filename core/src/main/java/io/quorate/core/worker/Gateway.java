@@ -32,21 +32,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes clients' requests on any worker, brings each to its partition's leader and answers within its deadline.
+ * Routes each client request to its partition's leader, on this worker or another, and responds by the deadline.
  *
- * <p>A request that is in no log waits here and is tried again. A write that was handed to a leader is handed to
- * another one only if it may be repeated. Otherwise its fate is unknown if that leader is lost.
+ * <p>A request that is in no log is parked here and retried when the partition map changes, a connection comes up or a
+ * timer fires. A write that reached a leader may be in its log, so it is retried on the next leader only if it is
+ * idempotent. Otherwise its outcome is unknown if that leader is lost.
  */
 final class Gateway {
-    /** How long a deposed leader has to say what became of a write. */
+    /** How long to wait for a deposed leader to report a write's outcome. */
     private static final long DEPOSED_TIMEOUT_NANOS = 150 * Now.NANOS_PER_MILLI;
 
     private static final long RETRY_NANOS = 20 * Now.NANOS_PER_MILLI;
 
-    /** The pause before a watch is tried again. Many clients watch all the time, and they wait for news anyway. */
+    /** The retry delay for watches, which is longer because there are many and they wait for changes anyway. */
     private static final long WATCH_RETRY_NANOS = 250 * Now.NANOS_PER_MILLI;
 
-    /** A write that a deposed leader has. It is given up at that time if the leader has not answered. */
+    /** A write held by a deposed leader, and when to stop waiting for the reply. */
     private record Deposed(GatewayRequest request, long abandonAtNanos) {}
 
     private final WorkerContext context;
@@ -120,10 +121,7 @@ final class Gateway {
         return partitionOf(request).flatMap(map::route);
     }
 
-    /**
-     * Waits for a deposed leader that can be reached, because it will soon say what became of the write. Otherwise
-     * nobody can.
-     */
+    /** Waits briefly for a reachable deposed leader to report the write's outcome, which is otherwise unknown. */
     private void awaitDeposed(GatewayRequest request, Location.Forwarded forwarded) {
         if (!linked.contains(forwarded.worker())) {
             finishUnknown(request);
@@ -150,7 +148,6 @@ final class Gateway {
         }
     }
 
-    /** Hands the request to the next leader, because the last one is lost. */
     private void retryOnNextLeader(GatewayRequest request, long atNanos) {
         request.mayBeInLog |= request.isWrite();
         park(request, atNanos);
@@ -159,8 +156,9 @@ final class Gateway {
     private void finishUnknown(GatewayRequest request) {
         finish(
                 request,
-                new Outcome.Unknown("the leader was lost after it was given the write; "
-                        + "read the key to see whether it was applied"));
+                new Outcome.Unknown(
+                        "the leader was lost after the write was forwarded to it; read the key to see whether it"
+                                + " was applied"));
     }
 
     void linkUp(String worker) {
@@ -192,7 +190,7 @@ final class Gateway {
         });
     }
 
-    /** Asks a neighbour. The read waits here meanwhile, and goes to the leader unless a good answer comes first. */
+    /** Sends the read to a replica in this region. It goes to the leader unless a usable reply arrives in time. */
     void submitToNeighbour(long requestId, ReadRequest read, long deadlineNanos, String neighbour) {
         admit(requestId, new ClientRequest.Read(read), deadlineNanos).ifPresent(request -> {
             var local = new ClientRequest.Read(ReadRequest.local(read.key()));
@@ -224,7 +222,7 @@ final class Gateway {
             return;
         }
         if (partitioning != null && !request.isOfOnePartition(partitioning)) {
-            reject(request, Problem.BAD_REQUEST, "all keys of an atomic write have to be in one partition");
+            reject(request, Problem.BAD_REQUEST, "all keys of an atomic write must be in the same partition");
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
@@ -272,7 +270,7 @@ final class Gateway {
                 worker, request.forwarded(route.partition(), remaining - margin, map.version())));
     }
 
-    /** Takes back a request that is in no log: the other worker returned it, or it could not even be queued. */
+    /** Parks a request that is in no log, because it was returned or could not be sent. */
     void requeue(long requestId) {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
@@ -308,7 +306,7 @@ final class Gateway {
                         request.sentToNeighbour || replicas.find(partition).isPresent());
     }
 
-    /** Takes the answer of the leader on this worker. */
+    /** Handles the reply of a leader on this worker. */
     void handleReply(long requestId, ClientReply answer) {
         GatewayRequest request = requests.get(requestId);
         if (request != null) {
@@ -337,10 +335,7 @@ final class Gateway {
         }
     }
 
-    /**
-     * Takes a leader's answer to a write. If it leaves open what became of a repeatable write, the next leader is
-     * asked.
-     */
+    /** Completes a write, or retries an idempotent one whose outcome is still unresolved. */
     private void completeWrite(GatewayRequest request, Outcome outcome) {
         if (request.request.isRetryable() && request.isUnresolvedBy(outcome)) {
             retryOnNextLeader(request, context.nanos() + RETRY_NANOS);
@@ -349,7 +344,7 @@ final class Gateway {
         }
     }
 
-    /** Tries all waiting requests again. */
+    /** Retries all parked requests. */
     void retry() {
         List.copyOf(waiting.values()).forEach(this::dispatch);
     }

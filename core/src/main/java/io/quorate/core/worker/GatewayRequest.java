@@ -16,9 +16,8 @@ import io.quorate.core.replica.table.EntrySizes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A client's request that this worker took and has not answered yet. */
+/** An in-flight client request at the gateway. */
 final class GatewayRequest {
-    /** Where a request is. */
     sealed interface Location {
         /** The request waits here and is in no log. */
         record Waiting(long retryAtNanos) implements Location {}
@@ -40,16 +39,16 @@ final class GatewayRequest {
 
     /** The authenticated user who sent the request; empty for an anonymous client. */
     String user = "";
-    /** When to stop waiting for the answer of a deposed leader. */
+    /** When to stop waiting for a deposed leader's reply. */
     long abandonAtNanos = Long.MAX_VALUE;
 
-    /** When the request was handed to the leader that has it. */
+    /** When the request was last forwarded. */
     long forwardedNanos;
 
     /** Whether a leader that was lost may have logged the write. */
     boolean mayBeInLog;
 
-    /** Whether the read went to a neighbour first, whose answer may come at any time. */
+    /** Whether the read first went to a replica in this region, whose reply may still arrive. */
     boolean sentToNeighbour;
 
     private int partition = -1;
@@ -57,7 +56,6 @@ final class GatewayRequest {
 
     Location location = new Location.Waiting(0);
 
-    /** The request's place in the order of deadlines, once it has one. */
     Deadlines.@Nullable Slot deadline;
 
     GatewayRequest(long requestId, ClientRequest request, long receivedNanos, long deadlineNanos) {
@@ -68,7 +66,7 @@ final class GatewayRequest {
         this.bytes = request instanceof ClientRequest.Write(WriteRequest write) ? EntrySizes.of(write.commands()) : 0;
     }
 
-    /** The partition of its keys. Computed only once, because hashing takes a while. */
+    /** Cached, because hashing is expensive. */
     int partition(Partitioning partitioning) {
         if (partition < 0) {
             partition = request.partition(partitioning);
@@ -76,16 +74,13 @@ final class GatewayRequest {
         return partition;
     }
 
-    /** Whether all its keys are in one partition. Checked only once, because that takes a while for many keys. */
+    /** Cached, because the check is expensive for many keys. */
     boolean isOfOnePartition(Partitioning partitioning) {
         isChecked = isChecked || request.isSinglePartition(partitioning);
         return isChecked;
     }
 
-    /**
-     * A leader's answer, with its explanation converted to this worker's clock. Time that was not spent at the leader
-     * was spent on the network, half of it on the way there.
-     */
+    /** Converts the timings in a leader's reply to this worker's clock, assuming symmetric network latency. */
     ClientReply withLocalTimings(ClientReply answer, Now now, String here) {
         if (!(answer instanceof ClientReply.Written(Outcome.Applied applied))) {
             return answer;
@@ -108,10 +103,7 @@ final class GatewayRequest {
         return request instanceof ClientRequest.Write;
     }
 
-    /**
-     * The request as the leader on another worker gets it, with the time that is left. That leader answers every read
-     * as a linearizable one.
-     */
+    /** Returns the request to forward, with its remaining timeout. The leader serves every read as linearizable. */
     ForwardedRequest forwarded(int partition, long millis, long mapVersion) {
         ClientRequest toSend = request instanceof ClientRequest.Read(ReadRequest read)
                 ? new ClientRequest.Read(ReadRequest.linearizable(read.key()))
@@ -120,8 +112,8 @@ final class GatewayRequest {
     }
 
     /**
-     * The answer to a read; a refusal if the leader has not reached the revision that the client asked for, which then
-     * belongs to another partition.
+     * Returns the response to a read. A minimum revision that the leader has not reached belongs to another partition,
+     * and is rejected.
      */
     ClientReply checked(ReadOutcome outcome) {
         Revision minimum = request instanceof ClientRequest.Read(ReadRequest read) ? read.minRevision() : Revision.NONE;
@@ -129,12 +121,12 @@ final class GatewayRequest {
                 outcome.answeredBy().map(ReadOutcome.Served::applied).filter(at -> at.compareTo(minimum) < 0);
         return new ClientReply.Read(applied.<ReadOutcome>map(at -> new ReadOutcome.NotServed(
                         Problem.BAD_REQUEST,
-                        "the partition of this key has no revision %s yet, it is at %s: ".formatted(minimum, at)
-                                + "take minRevision from an answer for a key of the same partition"))
+                        "the partition of this key has not reached revision %s; it is at %s: ".formatted(minimum, at)
+                                + "take minRevision from a response for a key in the same partition"))
                 .orElse(outcome));
     }
 
-    /** Whether the answer leaves open what became of the write, so that the next leader may know more. */
+    /** Whether the write's outcome is still unresolved after this reply, so that the next leader should be tried. */
     boolean isUnresolvedBy(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Unknown unknown -> !unknown.forgotten();
@@ -148,7 +140,8 @@ final class GatewayRequest {
     }
 
     /**
-     * What is known once a leader has answered. If the session has ended, it cannot tell what an earlier leader did.
+     * Returns the outcome for the client. Once a session has ended, the leader cannot tell whether an earlier attempt
+     * was applied.
      */
     Outcome finalOutcome(Outcome answer) {
         boolean ended = mayBeInLog
@@ -156,22 +149,22 @@ final class GatewayRequest {
                 && problem == Problem.SESSION_ENDED;
         return ended
                 ? new Outcome.Unknown(
-                        "an earlier leader was given the write, and its session has ended since: "
-                                + "it may have been applied, and is not done again",
+                        "the write was forwarded to an earlier leader and its session has since ended:"
+                                + " it may have been applied, and is not applied again",
                         true)
                 : answer;
     }
 
-    /** The answer once the deadline has passed. */
+    /** Returns the response for a request that timed out. */
     ClientReply expired() {
         if (location instanceof Location.Waiting && !mayBeInLog) {
             String cause = partition < 0
-                    ? "this worker has not received a map of the partitions from a controller"
+                    ? "this worker has not received the partition map from a controller"
                     : "no leader of partition " + partition + " could be reached in time";
             return request.rejected(Problem.NO_LEADER, cause + Responder.SEE_STATUS);
         }
         return isWrite()
                 ? new ClientReply.Written(new Outcome.Unknown("the write quorum did not confirm the write in time"))
-                : request.rejected(Problem.DEADLINE, "the leader did not answer in time");
+                : request.rejected(Problem.DEADLINE, "the leader did not respond in time");
     }
 }

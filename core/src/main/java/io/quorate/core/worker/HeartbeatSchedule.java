@@ -4,13 +4,13 @@ import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.Now;
 
 /**
- * Says when a worker's next heartbeat is due: after one interval while it works, after several while it has no news.
+ * Schedules a worker's heartbeats: every interval while it is busy, and less often while it is idle.
  *
- * <p>A heartbeat announces the pause that follows it, so that the silence is not taken for a loss. The pause ends on a
- * {@link AlignedTicks}, or with news. Not thread-safe.
+ * <p>A heartbeat announces the pause that follows, so that the controller does not mistake it for a failure. The pause
+ * ends on an aligned tick, or as soon as there is something to report. Not thread-safe.
  */
 public final class HeartbeatSchedule {
-    /** How many intervals a worker without news lets pass between two heartbeats. */
+    /** The number of intervals between the heartbeats of an idle worker. */
     public static final int QUIET_INTERVALS = 10;
 
     private final long intervalMillis;
@@ -31,7 +31,7 @@ public final class HeartbeatSchedule {
         return pauseMillis - (now.monotonicNanos() - sentNanos) / Now.NANOS_PER_MILLI;
     }
 
-    /** Ends an announced pause if there is news; returns true once for each pause that it ends. */
+    /** Ends an announced pause if there are updates; returns true once per pause. */
     public boolean endPause(WorkerCore core) {
         if (quietMillis == 0 || !hasUpdates(core)) {
             return false;
@@ -45,10 +45,10 @@ public final class HeartbeatSchedule {
     }
 
     /**
-     * Notes that a heartbeat is being sent.
+     * Records that a heartbeat is being sent.
      *
-     * @param idle whether nothing is wrong with the worker and nothing is expected of it
-     * @return the pause that the heartbeat announces, see {@link io.quorate.core.message.Heartbeat#quietMillis}
+     * @param idle whether the worker is healthy and has no pending work
+     * @return the pause to announce, see {@link io.quorate.core.message.Heartbeat#quietMillis}
      */
     public long sent(WorkerCore core, boolean idle, Now now) {
         quietMillis = idle && !hasUpdates(core) ? intervalMillis * (QUIET_INTERVALS - 1) : 0;

@@ -2,12 +2,11 @@ package io.quorate.core.worker;
 
 import java.util.Optional;
 
-/** Counts what a gateway has taken and not answered, and limits it. */
+/** Limits the number and size of a gateway's in-flight requests. */
 final class InFlightLimiter {
-    /** The most requests, not counting watches. */
     static final int MAX_REQUESTS = 8_192;
 
-    /** The most watches, which wait for news and cost next to nothing meanwhile. */
+    /** Watches have a separate limit, because they cost almost nothing while they wait. */
     private static final int MAX_WATCHES = 65_536;
 
     private final long maxBytes;
@@ -19,18 +18,15 @@ final class InFlightLimiter {
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * Counts the request, or says why there is no room for it. If no other write is under way, a write is taken however
-     * large it is.
-     */
+    /** Counts the request, or returns why it is rejected. A write of any size is admitted if no other is in flight. */
     Optional<String> acquire(GatewayRequest request) {
         int count = request.isWatch() ? watches : requests;
         int limit = request.isWatch() ? MAX_WATCHES : MAX_REQUESTS;
         if (count >= limit) {
-            return Optional.of("this worker has " + limit + " requests under way");
+            return Optional.of("this worker has " + limit + " requests in flight");
         }
         if (request.isWrite() && bytes > 0 && bytes + request.bytes > maxBytes) {
-            return Optional.of("this worker has " + bytes + " bytes of writes under way");
+            return Optional.of("this worker has " + bytes + " bytes of writes in flight");
         }
         change(request, 1);
         return Optional.empty();

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides when a worker has caught up after its start, so that a rolling update may stop the next one.
+ * Decides when a worker has caught up after startup, so that a rolling upgrade may stop the next one.
  *
- * <p>Every partition whose configuration names the worker must have been caught up once. If the configuration names an
- * earlier disk of the worker, the partition lacks a replica until that member is replaced. Learners are in no quorum and
- * are not waited for. The answer never changes back: an outage must not take the surviving workers out of service.
+ * <p>Every partition whose configuration includes the worker must have caught up once. If the configuration has an
+ * earlier disk of the worker, that member must be replaced first. Learners are in no quorum and are ignored. The result
+ * never reverts to false: an outage must not take the surviving workers out of service.
  */
 public final class InitialCatchUp {
     /**
@@ -28,7 +28,6 @@ public final class InitialCatchUp {
     private OptionalLong onlyLeaderlessSinceNanos = OptionalLong.empty();
     private boolean complete;
 
-    /** Examines the worker's replicas, unless the answer is already known to be true. */
     public boolean isComplete(Member self, WorkerCore core, Now now) {
         ClusterMap map = core.map();
         if (complete || map.version() == 0) {

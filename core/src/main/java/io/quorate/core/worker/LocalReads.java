@@ -29,13 +29,13 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Reads this worker's own replicas, whether they lead or not. */
+/** Serves local and bounded-staleness reads from this worker's replicas, in any role. */
 final class LocalReads {
     private final WorkerContext context;
     private final Replicas replicas;
     private final Gateway gateway;
 
-    /** The replica that is read, and the position, log time and staleness of its state at that moment. */
+    /** A replica with the position, log time and staleness of its state when the read arrived. */
     private record ReadView(ReplicaRoles roles, LogPosition applied, long logTimeMillis, OptionalLong stalenessNanos) {}
 
     LocalReads(WorkerContext context, Replicas replicas, Gateway gateway) {
@@ -44,7 +44,7 @@ final class LocalReads {
         this.gateway = gateway;
     }
 
-    /** Answers from the replica here, or asks the leader if that state may not be fresh enough. */
+    /** Serves the read locally, or routes it elsewhere if the replica may be too stale. */
     void read(long requestId, ClientRequest.Read read, long deadlineNanos) {
         ReadRequest request = read.request();
         if (request.consistency() == Consistency.LINEARIZABLE) {
@@ -54,7 +54,7 @@ final class LocalReads {
         read(request, outcome -> respond(requestId, outcome), () -> readRemotely(requestId, request, deadlineNanos));
     }
 
-    /** Answers from the replica here if that will do. */
+    /** Serves the read locally if possible, and otherwise runs the fallback. */
     void read(ReadRequest request, Consumer<ReadOutcome> answer, Runnable fallback) {
         gateway.partitionOf(request.key())
                 .flatMap(replicas::find)
@@ -82,7 +82,7 @@ final class LocalReads {
                 if (replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
                     answer.accept(new ReadOutcome.NotServed(
                             Problem.OVERLOADED,
-                            "too many reads of partition " + replica.partition + " wait for the store"));
+                            "too many reads of partition " + replica.partition + " are waiting for the store"));
                 } else {
                     replica.storeReads()
                             .load(
@@ -112,9 +112,9 @@ final class LocalReads {
     }
 
     /**
-     * Whether the replica has a state that is kept up to date. A learner is still being filled, and a former member
-     * gets no more entries. Nobody updates a replica that has not heard of the term that is served, and one that has
-     * applied nothing has no state. While a snapshot replaces the state, the store is ahead of what memory knows.
+     * Whether the replica has a usable state that is being kept up to date. This excludes learners, former members,
+     * replicas behind the established term, and empty or damaged ones. During a snapshot installation the store is
+     * ahead of the memtables.
      */
     private boolean isReadable(ReplicaRoles roles) {
         Replica replica = roles.replica();
@@ -139,10 +139,10 @@ final class LocalReads {
                             return address == null ? worker : worker + " at " + address.http();
                         })
                         .collect(Collectors.joining(", ", "the replicas are ", "")))
-                .orElse("the map is not known yet");
+                .orElse("the partition map has not been received yet");
     }
 
-    /** Answers as of the position at which the value was looked up, however long the store took. */
+    /** Builds the outcome as of the view's position, however long the load took. */
     private ReadOutcome outcome(ReadRequest request, ReadView view, Optional<Record> found) {
         var served = new ReadOutcome.Served(
                 context.self.worker(),

@@ -6,12 +6,10 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
 /**
- * Keeps the memory of a worker's replicas within its bounds. It drops what only saves time, and says what the worker
- * may still accept.
+ * Limits the memory of a worker's replicas by evicting caches, trimming logs and applying backpressure.
  *
- * <p>Other leaders' entries are refused only if the memory tables are too large, because flushing makes those smaller
- * without anybody's help. If two workers refused each other's entries because of what waits for a quorum, both would
- * wait for ever.
+ * <p>Appends from other leaders are dropped only if the memtables are too large, which a local flush resolves. Dropping
+ * them because of uncommitted entries could deadlock two workers.
  */
 final class MemoryLimiter {
     private final WorkerContext context;
@@ -22,7 +20,6 @@ final class MemoryLimiter {
         this.replicas = replicas;
     }
 
-    /** Adds up all replicas held here, by going through them. */
     ReplicaTotals totals() {
         int led = 0;
         long tableBytes = 0;
@@ -52,10 +49,7 @@ final class MemoryLimiter {
                 awaitsClearing);
     }
 
-    /**
-     * Frees memory if the tables take more than {@code tableBytes} or the logs too much; returns what is held
-     * afterwards.
-     */
+    /** Frees memory if the tables or logs exceed their limits; returns the totals afterwards. */
     ReplicaTotals limit(long tableBytes) {
         ReplicaTotals held = totals();
         context.replicas(held.replicas());
@@ -94,7 +88,7 @@ final class MemoryLimiter {
         }
     }
 
-    /** Leaves each replica an equal share of its applied entries, and all that other replicas are about to get. */
+    /** Trims each log to an equal share, except for entries that peers still need. */
     private void trimLogs(long share) {
         for (ReplicaRoles roles : replicas.all()) {
             trim(roles, share);

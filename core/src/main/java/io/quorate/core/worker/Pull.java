@@ -7,7 +7,7 @@ import io.quorate.core.replica.state.Effect;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.TreeSet;
 
-/** Compares every replica that follows on this worker with its leader's. */
+/** Runs a consistency check of every follower on this worker against its leader. */
 final class Pull {
     /** Replicas that were not compared within this time are reported as behind. */
     private static final long TIMEOUT_NANOS = 20_000 * Now.NANOS_PER_MILLI;
@@ -28,7 +28,7 @@ final class Pull {
         this.startedNanos = context.nanos();
     }
 
-    /** Asks all leaders at once. The ticket identifies the comparison. */
+    /** Starts all checks at once, identified by the request ID. */
     void start() {
         for (ReplicaRoles replica : replicas.all()) {
             if (!replica.leads()) {
@@ -47,7 +47,7 @@ final class Pull {
         }
     }
 
-    /** Answers the pull if it is over; returns whether it is. */
+    /** Emits the result if the pull has finished or timed out; returns whether it has. */
     boolean poll() {
         boolean late = context.nanos() - startedNanos >= TIMEOUT_NANOS;
         if (!pending.isEmpty() && !late) {

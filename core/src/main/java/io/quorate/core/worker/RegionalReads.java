@@ -13,16 +13,16 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Spares reads that may be stale the way to a leader far away: a worker without a replica first asks a neighbour, a replica
- * in its own region. That answers with whatever it has, and the worker that asked judges whether it will do.
+ * Keeps stale reads within a region. A worker without a replica first queries a neighbour, a replica in its own region,
+ * and then checks whether the reply is fresh enough.
  */
 final class RegionalReads {
-    /** How long a neighbour has before the leader is asked. */
+    /** How long to wait for the neighbour before querying the leader. */
     static final long TIMEOUT_NANOS = 100 * Now.NANOS_PER_MILLI;
 
     private RegionalReads() {}
 
-    /** Empty if there is none, or if the leader is as near and will do better. */
+    /** Returns the neighbour to query; empty if there is none, or if a bounded read's leader is in this region. */
     static Optional<String> neighbour(ReadRequest read, PartitionRoute route, ClusterMap map, String self) {
         String region = map.regions().get(self);
         if (region == null || route.configuration().memberOf(self).isPresent()) {
@@ -38,7 +38,7 @@ final class RegionalReads {
                         .findFirst();
     }
 
-    /** What the client is told; empty if the leader has to be asked. */
+    /** Returns the client's outcome; empty if the reply is too stale and the leader must be queried. */
     static Optional<ReadOutcome> validate(ReadRequest read, ReadOutcome outcome, int partition, Freshness freshness) {
         ReadOutcome.Served served = outcome.answeredBy().orElse(null);
         if (served == null || served.consistency() == Consistency.LINEARIZABLE) {

@@ -11,7 +11,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Optional;
 
-/** What a backup and a restore need of a worker's replicas. */
+/** The operations on a worker's replicas that backup and restore need. */
 public final class ReplicaBackupService {
     private final WorkerContext context;
     private final Replicas replicas;
@@ -21,7 +21,7 @@ public final class ReplicaBackupService {
         this.replicas = replicas;
     }
 
-    /** Has leaders pass their entries on from now on ({@link Effect.BackUp}), and tell their ends. */
+    /** Makes the leaders stream their entries ({@link Effect.BackUp}) and report their commit positions. */
     public void round(BackupMessage.Round round) {
         context.backedUp = round.covered();
         replicas.all()
@@ -34,7 +34,10 @@ public final class ReplicaBackupService {
         context.backedUp = null;
     }
 
-    /** Has the store lend a snapshot of the applied state ({@link Effect.OpenBackupSnapshot}); false if there is no whole one. */
+    /**
+     * Requests a snapshot of the applied state ({@link Effect.OpenBackupSnapshot}); returns false if there is no intact
+     * replica.
+     */
     public boolean openSnapshot(int partition, long requestId) {
         Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isDamaged());
         intact.ifPresent(replica -> {
@@ -50,7 +53,7 @@ public final class ReplicaBackupService {
         return intact.isPresent();
     }
 
-    /** Whether the replica is there, and fenced if the restore's stage asks for that. */
+    /** Whether the replica exists, and is fenced if the restore's stage requires it. */
     public boolean isReadyFor(Restore restore, int partition) {
         return replica(partition)
                 .filter(held -> !restore.isFencing()
@@ -58,7 +61,7 @@ public final class ReplicaBackupService {
                 .isPresent();
     }
 
-    /** Whether the replica's log is too long for the restore, or has a key that its applied state does not show yet. */
+    /** Whether the replica's log reaches the restore position or has an unapplied put. */
     public boolean logConflictsWith(Restore restore, int partition) {
         return replica(partition)
                 .filter(held -> held.log().last().index() >= restore.position().index() || hasUnappliedKey(held))

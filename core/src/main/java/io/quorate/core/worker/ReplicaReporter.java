@@ -11,21 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Decides what the controller is told of the replicas held here: what has changed, and again what may have been lost.
- */
+/** Selects the replica reports for the next heartbeat: those that changed, and those that may have been lost. */
 final class ReplicaReporter {
-    /**
-     * Progress alone is reported at most once in this time, because under load every partition makes progress all the
-     * time.
-     */
+    /** The minimum interval between progress-only reports, because under load every partition progresses constantly. */
     private static final long PROGRESS_INTERVAL_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
     private final WorkerContext context;
     private final Replicas replicas;
     private long progressReportedNanos;
 
-    /** The reports that were taken last, and whether they were of all replicas. */
+    /** The last reports taken, and whether they were a full report. */
     private List<PartitionReport> taken = List.of();
 
     private boolean tookAll;
@@ -51,8 +46,8 @@ final class ReplicaReporter {
     }
 
     /**
-     * Reports the first write after an idle heartbeat interval at once. A copy of the disk from before that write is
-     * recognized only once the controller knows of it. Further writes wait for the regular heartbeat.
+     * Reports the first write after an idle interval at once, because a disk snapshot from before it is detected as
+     * stale only once the controller has the new watermark. Further writes wait for the regular heartbeat.
      */
     void logSynced() {
         if (logWasIdle && reportedSequence != context.durableSequence()) {
@@ -96,8 +91,8 @@ final class ReplicaReporter {
     }
 
     /**
-     * Makes the reports that were taken last due again, and no others. With thousands of partitions, a full report
-     * would only delay a controller that is behind.
+     * Requeues only the last reports taken. With thousands of partitions, a full report would further delay an
+     * overloaded controller.
      */
     void lost() {
         context.fullReportDue |= tookAll;
@@ -106,7 +101,7 @@ final class ReplicaReporter {
         taken.forEach(report -> context.changed.set(report.partition()));
     }
 
-    /** The partitions led here whose quorum does not answer. */
+    /** Returns the partitions whose leader on this worker is stalled. */
     List<Integer> stalled() {
         List<Integer> stalled = new ArrayList<>();
         for (int p = context.waiting.nextSetBit(0); p >= 0; p = context.waiting.nextSetBit(p + 1)) {

@@ -1,16 +1,15 @@
 package io.quorate.core.worker;
 
 /**
- * What all replicas of a worker add up to.
+ * Totals over all replicas of a worker.
  *
- * @param replicas how many the worker holds
- * @param led how many of them lead
- * @param tableBytes memory tables and read caches
- * @param unflushedBytes memory tables that the store does not have yet
+ * @param led the number of leaders
+ * @param tableBytes memtables and read caches
+ * @param unflushedBytes memtables that have not been flushed
  * @param logBytes entries in memory
- * @param uncommittedBytes entries that wait for the quorum of a leader on this worker
- * @param idempotencyRecords how many idempotency keys and sessions there are
- * @param awaitsClearing whether the store has partitions whose keys were all removed; a checkpoint frees their space
+ * @param uncommittedBytes uncommitted entries of this worker's leaders
+ * @param idempotencyRecords idempotency keys and sessions
+ * @param awaitsClearing whether a cleared partition has not been flushed; a checkpoint frees its space
  */
 public record ReplicaTotals(
         int replicas,
@@ -21,6 +20,5 @@ public record ReplicaTotals(
         long uncommittedBytes,
         long idempotencyRecords,
         boolean awaitsClearing) {
-    /** The holdings of a worker without replicas. */
     public static final ReplicaTotals NONE = new ReplicaTotals(0, 0, 0, 0, 0, 0, 0, false);
 }

@@ -12,12 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hands replication messages to the replicas that they are for. A sender is told if the replica is not held here.
+ * Dispatches replication messages to their replicas.
  *
- * <p>The worker answers no leader until a controller has registered this start: its disk may be an old copy, which
- * knows neither the terms that it was fenced with nor what it acknowledged. The last append of each leader for each
- * partition is kept, without its entries, and answered after the registration, so that the leader need not find out by
- * itself.
+ * <p>The worker replies to no leader until a controller has registered this incarnation: a stale disk may be missing
+ * terms and entries that it acknowledged. The last append per leader and partition is deferred, without its entries,
+ * and handled after registration, so that the leader need not wait for its resend timeout.
  */
 final class ReplicationHandler {
     private final WorkerContext context;
@@ -55,7 +54,7 @@ final class ReplicationHandler {
     void request(String from, Replication.Request request) {
         if (request instanceof Replication.Append append
                 && append.logTimeMillis().isPresent()) {
-            // Taken on arrival, even before the registration, because a sample that is kept for later is stale.
+            // Sampled on arrival, even before registration, because a deferred sample would be stale.
             replicas.find(append.partition())
                     .ifPresent(held -> held.replica()
                             .clock()

@@ -16,7 +16,7 @@ import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Optional;
 
-/** Brings clients' requests to the leaders on this worker, and the answers back to where the requests came from. */
+/** Passes forwarded requests to this worker's leaders, and routes responses back to their origins. */
 final class RequestRouter implements Responder {
     private final WorkerContext context;
     private final Replicas replicas;
@@ -30,7 +30,7 @@ final class RequestRouter implements Responder {
         this.gateway = gateway;
     }
 
-    /** Takes a request from another worker, which believes that the leader is here, or asks its neighbour. */
+    /** Handles a request forwarded to the presumed leader, or a local read from a worker in the same region. */
     void forwarded(String from, String user, ForwardedRequest request) {
         context.countRequest();
         Origin origin = new Origin.Remote(from, request.requestId(), user);

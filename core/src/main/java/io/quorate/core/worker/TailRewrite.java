@@ -8,21 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Writes entries again, at the end of the shared log, if they have waited long to be applied. Otherwise a partition
- * without a quorum would hold back the oldest part of the log, which all partitions share.
+ * Rewrites long-unapplied entries at the end of the shared log. Otherwise one partition without a quorum would block
+ * truncation of the log for all partitions.
  *
- * <p>A replica's whole tail is written, in order. So a restart that reads all copies ends with the replica's log as it
- * was, however many originals it reads before them. An original that does not follow is skipped, one of the same term
- * is the same entry, and one of another term is replaced by its copy, as it was when first written. If all originals
- * are still there, or the last copies are missing, the copies repeat what has been read and change nothing. The
- * originals are forgotten only once all copies are on disk. By then the store has the terms, as it does for everything
- * else that a checkpoint forgets.
+ * <p>A replica's whole tail is rewritten in order, so recovery yields the same log however many of the originals
+ * remain: an original that does not continue the log is skipped, one of the same term is identical, and one of another
+ * term is replaced by its copy, as when it was first written. If all originals remain, or the last copies are missing,
+ * the copies change nothing. The originals are released only once all copies are durable, and by then the checkpoint
+ * has stored the terms.
  *
- * <p>Copies never take more space than was written since the previous copies, so a log that nobody writes to does not
- * grow. A full log is the exception: it takes no writes, and its oldest part has to go in any case.
+ * <p>Copies never exceed the bytes written since the previous copies, so an idle log does not grow. A full log is the
+ * exception, because it accepts no writes until it is truncated.
  */
 final class TailRewrite {
-    /** A tail that is longer than this many times what one partition may have uncommitted is not copied. */
+    /** A tail longer than this multiple of a partition's uncommitted limit is not rewritten. */
     private static final int LIMIT_FACTOR = 2;
 
     private final WorkerContext context;
@@ -36,8 +35,8 @@ final class TailRewrite {
     }
 
     /**
-     * Called when a checkpoint begins. Copies the tails that were already waiting at the previous one, oldest first. It
-     * copies at most about as much as one partition may have uncommitted, to leave the disk time for its other work.
+     * Rewrites the tails that were already unapplied at the previous checkpoint, oldest first. The total is limited to
+     * about one partition's uncommitted limit, to leave disk bandwidth for other work.
      */
     void run() {
         long older = checkpointBefore;

@@ -31,11 +31,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A worker without its surroundings. Every method takes an input and the time, changes state and leaves effects, which
- * {@link #endIteration} hands out.
+ * A worker as a deterministic state machine without I/O, threads or clocks, like {@code RawNode} in etcd's raft but for
+ * all of the worker's partitions. Each method takes an input and the current time, and queues {@link Effect}s. The
+ * caller executes them and reports their results as further inputs, so the server and the simulation run the same code.
  *
- * <p>Not thread-safe: one thread calls it. After any number of inputs it has to call {@code endTurn}, and then
- * {@link #tick} at {@link #wakeAtNanos} at the latest.
+ * <p>Client requests go to the {@link Gateway} or {@link LocalReads}, forwarded ones to the {@link RequestRouter},
+ * directives to the {@link DirectiveHandler}, and peer messages to the {@link ReplicationHandler}. {@link Checkpoint}
+ * truncates the shared log, {@link MemoryLimiter} applies backpressure, and {@link ReplicaReporter} fills the
+ * heartbeats.
+ *
+ * <p>Not thread-safe. After a batch of inputs the caller must call {@link #endIteration}, and then {@link #tick} no
+ * later than {@link #wakeAtNanos}.
  */
 public final class WorkerCore {
     private final WorkerContext context;
@@ -50,12 +56,7 @@ public final class WorkerCore {
     private final MemoryLimiter memory;
     private final Map<Long, Pull> pulls = new TreeMap<>();
 
-    /**
-     * @param self this worker on this disk
-     * @param incarnation of this start
-     * @param lastSequence the sequence number of the last record in the shared log
-     * @param recovery what the store and the log contain
-     */
+    /** @param lastSequence the sequence number of the last record in the shared log */
     public WorkerCore(
             Member self,
             long incarnation,
@@ -86,30 +87,29 @@ public final class WorkerCore {
         recovery.dropped().forEach(directives::rememberDropped);
     }
 
-    /** Takes a newer map; an older one is ignored. */
+    /** Installs a newer partition map; an older one is ignored. */
     public void map(ClusterMap map, Now now) {
         context.at(now);
         gateway.map(map);
     }
 
-    /** Records the cluster's feature level, which every answer to a heartbeat carries. */
+    /** Records the cluster's feature level from a heartbeat response. */
     public void level(int level) {
         context.level(level);
     }
 
-    /** The cluster's feature level, as far as this worker knows it. */
     public int level() {
         return context.level();
     }
 
-    /** Notes that a controller has registered this start of the worker, so it is the latest start from this disk. */
+    /** A controller has registered this incarnation, so the disk is not stale. */
     public void registered(Now now) {
         context.at(now);
         context.registered = true;
         replication.registered();
     }
 
-    /** Takes a message from another process, which may ask for what it asks for. */
+    /** Handles a message from another node. The caller has authorized it. */
     public void received(String from, Message message, Now now) {
         context.at(now);
         switch (message) {
@@ -130,7 +130,7 @@ public final class WorkerCore {
         }
     }
 
-    /** The link that this worker dials to another one came up. */
+    /** The outbound connection to a worker was established. */
     public void linkUp(String worker, Now now) {
         context.at(now);
         gateway.linkUp(worker);
@@ -139,7 +139,7 @@ public final class WorkerCore {
                         replica.leader().ifPresent(leader -> leader.replicator().linkUp(worker)));
     }
 
-    /** The link that this worker dials to another one broke, and what was on its way may be lost. */
+    /** The outbound connection to a worker broke; in-flight messages may be lost. */
     public void linkDown(String worker, Now now) {
         context.at(now);
         gateway.linkDown(worker);
@@ -158,12 +158,12 @@ public final class WorkerCore {
         return context.durableSequence();
     }
 
-    /** Takes an anonymous client's request; {@link Effect.Respond} answers it with the same ticket. */
+    /** Handles an anonymous client's request; the {@link Effect.Respond} has the same request ID. */
     public void request(long requestId, ClientRequest request, long deadlineNanos, Now now) {
         request(requestId, "", request, deadlineNanos, now);
     }
 
-    /** Takes the request of an authenticated user, who owns the sessions that it opens. */
+    /** Handles the request of an authenticated user, who owns the sessions that it opens. */
     public void request(long requestId, String user, ClientRequest request, long deadlineNanos, Now now) {
         context.at(now);
         if (request instanceof ClientRequest.Read read) {
@@ -179,7 +179,7 @@ public final class WorkerCore {
         gateway.requeue(requestId);
     }
 
-    /** Compares all replicas that follow with their leaders; {@link Effect.PullDone} answers. */
+    /** Checks all followers against their leaders; the result is an {@link Effect.PullDone}. */
     public void pull(long requestId, Now now) {
         context.at(now);
         Pull pull = new Pull(context, replicas, requestId);
@@ -187,31 +187,30 @@ public final class WorkerCore {
         pull.start();
     }
 
-    /** The inputs of a backup or a restore, at this time. */
     public ReplicaBackupService backup(Now now) {
         context.at(now);
         return new ReplicaBackupService(context, replicas);
     }
 
-    /** The store answered a load. */
+    /** A load completed. */
     public void loaded(int partition, long load, Optional<Record> record, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(held -> held.replica().storeReads().loaded(load, record));
     }
 
-    /** The store answered a scan. */
+    /** A scan completed. */
     public void scanned(int partition, long load, ScannedPage page, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(held -> held.replica().storeReads().scanned(load, page));
     }
 
-    /** The data that a load or a scan was to read is damaged. */
+    /** A load or scan found corrupt data. */
     public void loadFailed(int partition, long load, Now now) {
         damaged(partition, now);
         replicas.find(partition).ifPresent(held -> held.replica().storeReads().failed(load));
     }
 
-    /** Part of a replica's stored state does not read back. */
+    /** Part of a replica's stored state is unreadable. */
     public void damaged(int partition, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> replica.corruptionRepair().found());
@@ -224,12 +223,12 @@ public final class WorkerCore {
         checkpoint.flushed(partition, table);
     }
 
-    /** The store has about so much of a replica. */
+    /** Records a replica's approximate size in the store. */
     public void measured(int partition, long sizeBytes) {
         replicas.find(partition).ifPresent(replica -> replica.measured(sizeBytes));
     }
 
-    /** A piece of a snapshot was read; {@code last} says whether it was the last one. */
+    /** A snapshot chunk was read. */
     public void chunkRead(int partition, long transfer, Bytes chunk, boolean last, long estimatedBytes, Now now) {
         context.at(now);
         replicas.find(partition)
@@ -237,7 +236,7 @@ public final class WorkerCore {
                 .ifPresent(leader -> leader.replicator().chunkRead(transfer, chunk, last, estimatedBytes));
     }
 
-    /** A piece of a snapshot was staged. */
+    /** A snapshot chunk was staged. */
     public void chunkStaged(int partition, long transfer, int sequence, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> replica.receiver().staged(transfer, sequence));
@@ -263,13 +262,12 @@ public final class WorkerCore {
                 .ifPresent(leader -> leader.expired(logTimeMillis, expiries));
     }
 
-    /** Begins a checkpoint unless one is under way. */
+    /** Starts a checkpoint unless one is running. */
     public void checkpoint(Now now) {
         context.at(now);
         checkpoint.start();
     }
 
-    /** Whether a checkpoint is under way. */
     public boolean isCheckpointRunning() {
         return checkpoint.isRunning();
     }
@@ -281,21 +279,21 @@ public final class WorkerCore {
     }
 
     /**
-     * Takes note of the state of the disk.
+     * Records the state of the disk.
      *
-     * @param low little space is left, so client writes that add data are refused
-     * @param logFull the shared log is too long, so client writes are refused until it is shorter
+     * @param low space is low, so client writes that add data are rejected
+     * @param logFull the shared log is too long, so client writes are rejected until it is truncated
      */
     public void disk(boolean low, boolean logFull) {
         context.disk(low, logFull);
     }
 
-    /** Whether so much waits for the disk that entries of other leaders are ignored. */
+    /** Whether the disk backlog is so large that appends from other leaders are dropped. */
     public boolean diskIsBehind() {
         return context.diskIsBehind();
     }
 
-    /** Does everything that is due. */
+    /** Runs the timers. */
     public void tick(Now now) {
         context.at(now);
         context.clearWakeUp();
@@ -307,15 +305,12 @@ public final class WorkerCore {
         gateway.tick();
     }
 
-    /**
-     * The latest time, on the monotonic clock, at which {@link #tick} has to be called; {@link Long#MAX_VALUE} if it
-     * does not.
-     */
+    /** Returns the monotonic time by which {@link #tick} must be called; {@link Long#MAX_VALUE} for never. */
     public long wakeAtNanos() {
         return context.wakeAtNanos();
     }
 
-    /** Sends what was gathered in this turn, and hands out the effects since the last call, in order. */
+    /** Flushes the leaders' batches, and returns the effects since the last call, in order. */
     public List<Effect> endIteration(Now now) {
         context.at(now);
         for (WorkerContext.Compared compared : context.takeComparisons()) {
@@ -328,7 +323,6 @@ public final class WorkerCore {
         return context.drain();
     }
 
-    /** What this worker knows of the cluster. */
     public ClusterMap map() {
         return gateway.map();
     }
@@ -341,25 +335,24 @@ public final class WorkerCore {
         return reports.take(limit);
     }
 
-    /** Makes the reports that were taken last due again, because they may not have arrived. */
+    /** Requeues the last reports taken, because they may not have arrived. */
     public void reportsLost() {
         reports.lost();
     }
 
-    /** Whether there is something to report. */
     public boolean hasReports() {
         return !reports.isEmpty();
     }
 
     /**
-     * Whether the next report has to have all replicas, because only that shows that one is gone. Orders to delete
-     * travel apart from heartbeats, so only this worker knows which of its reports came after the deletion.
+     * Whether the next report must list all replicas, the only way to show that one was dropped. Directives and
+     * heartbeats travel separately, so only the worker knows which report followed the drop.
      */
     public boolean fullReportDue() {
         return context.fullReportDue;
     }
 
-    /** How many client requests came to this worker, from clients or from other workers. */
+    /** Returns the number of client requests received, directly or forwarded. */
     public long requestCount() {
         return context.requestCount();
     }
@@ -369,18 +362,17 @@ public final class WorkerCore {
         return reports.takeAll();
     }
 
-    /** The roles of all replicas held. */
     public List<PartitionReport.Role> roles() {
         return replicas.all().stream().map(ReplicaRoles::role).toList();
     }
 
-    /** The partitions led here whose quorum does not answer. */
+    /** Returns the partitions whose leader on this worker is stalled. */
     public List<Integer> stalled(Now now) {
         context.at(now);
         return reports.stalled();
     }
 
-    /** What memory knows of the keys held here that begin with the prefix, by partition. */
+    /** Returns the unflushed changes to the keys with the prefix, by partition. */
     public Map<Integer, MemoryRange> ranges(Bytes prefix) {
         Map<Integer, MemoryRange> known = new TreeMap<>();
         replicas.all()
@@ -389,15 +381,12 @@ public final class WorkerCore {
         return known;
     }
 
-    /**
-     * Keeps the memory tables within {@code tableBytes}, if need be by refusing further work; returns what is held
-     * then.
-     */
+    /** Limits the memtables to {@code tableBytes}, by backpressure if necessary; returns the totals afterwards. */
     public ReplicaTotals limitMemory(long tableBytes) {
         return memory.limit(tableBytes);
     }
 
-    /** Whether client writes are refused until more has been flushed or committed. */
+    /** Whether client writes are rejected until more has been flushed or committed. */
     public boolean memoryIsShort() {
         return context.memoryIsShort();
     }
@@ -412,14 +401,13 @@ public final class WorkerCore {
         return context.writtenBytes();
     }
 
-    /** Inspects every replica held. */
     public List<ReplicaInspector> inspect() {
         List<ReplicaInspector> all = new ArrayList<>();
         replicas.all().forEach(replica -> all.add(new ReplicaInspector(replica)));
         return all;
     }
 
-    /** The deleted replicas, whose terms are kept. */
+    /** Returns the dropped replicas, whose terms are retained. */
     public List<ReplicaMeta> dropped() {
         return directives.dropped();
     }

@@ -1,7 +1,6 @@
 /**
- * A worker around its replicas. {@code WorkerCore} takes every input. {@code Gateway} brings clients' requests to the
- * leaders of their keys, here or elsewhere; {@code DirectiveHandler} and {@code ReplicationHandler} hand messages to replicas;
- * {@code Checkpoint} lets the shared log forget.
+ * The worker's state machine, which hosts its replicas. Start with {@code WorkerCore}, which describes the other
+ * classes.
  */
 @NullMarked
 package io.quorate.core.worker;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A worker's next start from the same disk, under another address, while the controller heard the one before. */
+/** A worker restarts from the same disk at another address while the controller still considers it up. */
 class AdmissionTest {
     private static final WorkerAddress ELSEWHERE = new WorkerAddress("http://10.0.0.7:8001", "10.0.0.7:9001");
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What happens again and again is said once, and then in sums. */
+/** Recurring log lines are written once and then aggregated. */
 class ControllerLoggingTest {
     private final List<String> logged = new ArrayList<>();
 

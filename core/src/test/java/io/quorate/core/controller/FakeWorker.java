@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A worker that obeys orders and copies logs by magic, so that tests of the controller need no replication. */
+/** A worker that executes directives and replicates instantly, so that controller tests need no real replication. */
 final class FakeWorker {
-    /** A replica: its promise, its log's end and whom it leads. */
+    /** A replica's term, last log position and leadership. */
     static final class Replica {
         long term;
         LogPosition last = LogPosition.START;
@@ -57,7 +57,7 @@ final class FakeWorker {
     Software software = new Software("test", FeatureLevel.CURRENT);
     boolean running;
 
-    /** Whether the controller and this worker do not hear each other, although both run. */
+    /** Whether the running worker is partitioned from the controller. */
     boolean cut;
 
     boolean replicates = true;
@@ -234,7 +234,7 @@ final class FakeWorker {
         return List.of();
     }
 
-    /** What a leader and those that hear it come to in an instant. */
+    /** Replicates the leader's log to all reachable peers at once. */
     void replicate(int partition, TestCluster stage) {
         Replica leader = replicas.get(partition);
         if (!running || leader == null || leader.leading == null) {

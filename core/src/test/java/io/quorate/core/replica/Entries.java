@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Entries, keys and members as the tests of this package need them. */
+/** Test fixtures: entries, keys and members. */
 public final class Entries {
     private Entries() {}
 
-    /** An entry with nothing but a barrier. */
+    /** An entry that contains only a barrier. */
     public static Entry entry(long term, long index, long previousTerm) {
         return entry(term, index, previousTerm, 0);
     }

@@ -26,7 +26,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a worker reports once it has been given an order. */
+/** What a worker reports after a directive. */
 class DirectiveReportTest {
     private static final Now NOW = new Now(0, 0);
     private static final Now LATER = new Now(1_000 * Now.NANOS_PER_MILLI, 1_000);

@@ -20,9 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Applies the entries of a log to its keys one after the other, and checks the answers to writes against the result.
- */
+/** Replays a log entry by entry, and checks the outcomes of writes against the result. */
 final class LogReplay {
     private record Changed(ScenarioKey place, long index) {}
 
@@ -89,7 +87,7 @@ final class LogReplay {
                 .count();
     }
 
-    /** Checks that the outcome is what the write comes to at its position in the log. */
+    /** Checks the outcome against the state at the write's position in the log. */
     void check(WriteRequest request, Outcome outcome) {
         Command command = request.command();
         switch (outcome) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Workers hold no more than they may, whatever is written. */
+/** Workers stay within their memory limits under any write load. */
 class MemoryLimiterTest {
     private static final long TABLE_BYTES = 40_000;
     private static final long LOG_BYTES = 20_000;

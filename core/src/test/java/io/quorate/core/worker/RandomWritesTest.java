@@ -28,10 +28,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A leader's keys are in memory or not, and its loads and flushes take any time. Still, each answer follows from the
- * log.
- */
+/** Every outcome matches the log, whichever keys are in memory and however long loads and flushes take. */
 final class RandomWritesTest {
     private static final int STEPS = 300;
     private static final int REMEMBERED = 8;

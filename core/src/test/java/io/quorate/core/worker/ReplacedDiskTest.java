@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A leader with a follower that came back on another disk and is a learner now. */
+/** A leader whose follower returned with a new disk and is now a learner. */
 class ReplacedDiskTest {
     private static final int PARTITION = 0;
     private static final long TERM = 1;
@@ -95,7 +95,7 @@ class ReplacedDiskTest {
                 .toList();
     }
 
-    /** Runs a turn, after which everything written is on disk at once. */
+    /** Runs one event loop iteration and syncs the log. */
     private List<Effect> iterate(Consumer<WorkerCore> input, long millis) {
         input.accept(core);
         List<Effect> all = new ArrayList<>();

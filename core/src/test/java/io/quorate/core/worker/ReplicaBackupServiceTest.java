@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What leaders pass on to a backup. */
+/** What leaders stream to a backup. */
 class ReplicaBackupServiceTest {
     private final ScenarioCluster cluster = new ScenarioCluster();
     private final ScenarioScript script = new ScenarioScript(cluster);

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a worker does because its own disk, or that of a follower, may have been rolled back. */
+/** How a worker handles a possible rollback of its own disk or a follower's. */
 class RolledBackDiskTest {
     private static final Now NOW = new Now(0, 0);
 
@@ -110,7 +110,7 @@ class RolledBackDiskTest {
         return iterate(running -> running.received("w2", new Message.ReplicationReplies(List.of(reply)), NOW));
     }
 
-    /** Runs a turn, in which every write reaches the disk at once. */
+    /** Runs one event loop iteration and syncs the log. */
     private List<Effect> iterate(Consumer<WorkerCore> input) {
         input.accept(core);
         List<Effect> all = new ArrayList<>();

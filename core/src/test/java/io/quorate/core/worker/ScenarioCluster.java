@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** The workers of a scenario, the messages on their way between them, and the time. */
+/** The workers of a scenario, their in-flight messages, and the virtual clock. */
 final class ScenarioCluster {
     static final int PARTITION = 0;
 
@@ -121,7 +121,7 @@ final class ScenarioCluster {
         other.act(core -> core.linkUp(one.id(), other.now()));
     }
 
-    /** Tells every worker at once who leads, and who is known to have committed its barrier. */
+    /** Gives every worker a partition map with this leader and established term. */
     void route(long term, Optional<Member> leader, long established, Configuration configuration) {
         Map<String, WorkerAddress> addresses = new TreeMap<>();
         workers.keySet().forEach(id -> addresses.put(id, new WorkerAddress("http://" + id, id)));
@@ -192,7 +192,7 @@ final class ScenarioCluster {
         }
     }
 
-    /** The last answer to a request of that name. */
+    /** Returns the last response to the request with that name. */
     ClientReply answer(String name) {
         return Objects.requireNonNull(answers.get(name), name);
     }
@@ -202,7 +202,7 @@ final class ScenarioCluster {
         return Optional.ofNullable(outcomes.get(name));
     }
 
-    /** The answer to a request, as a script writes it. */
+    /** Returns the response to a request, in script notation. */
     String result(String name) {
         return Optional.ofNullable(results.get(name))
                 .orElseThrow(() -> new IllegalArgumentException("nothing was asked under the name " + name));
@@ -217,7 +217,7 @@ final class ScenarioCluster {
         }
     }
 
-    /** Delivers what is on its way from one worker to another, but not what follows from it. */
+    /** Delivers the in-flight messages from one worker to another, but not the resulting ones. */
     void deliver(String from, String to) {
         List<Sent> taken = held.stream()
                 .filter(sent -> sent.from().equals(from) && sent.to().equals(to))
@@ -226,7 +226,7 @@ final class ScenarioCluster {
         taken.forEach(this::dispatch);
     }
 
-    /** Delivers everything, and what follows from it; returns whether there was anything. */
+    /** Delivers all messages, including resulting ones; returns whether there were any. */
     boolean deliver() {
         int steps = 0;
         while (!held.isEmpty()) {
@@ -238,7 +238,7 @@ final class ScenarioCluster {
         return steps > 0;
     }
 
-    /** Delivers again, in order, everything that one worker ever got from another, or only its snapshots. */
+    /** Redelivers, in order, all messages or all snapshots from one worker to another. */
     void repeat(String from, String to, boolean snapshotsOnly) {
         List.copyOf(delivered).stream()
                 .filter(sent -> sent.from().equals(from) && sent.to().equals(to))
@@ -256,7 +256,7 @@ final class ScenarioCluster {
         act(sent.to(), (core, now) -> core.received(sent.from(), sent.message(), now));
     }
 
-    /** Delivers and syncs until nothing is left to do at this moment. */
+    /** Delivers and syncs until the cluster is quiescent. */
     void settle() {
         boolean more = true;
         for (int step = 0; more; step++) {
@@ -268,7 +268,7 @@ final class ScenarioCluster {
         }
     }
 
-    /** Lets time pass. Workers do what is due; messages and disks wait. */
+    /** Advances time. Timers fire; messages and disk syncs stay pending. */
     void pass(long duration) {
         long end = nanos + duration;
         for (int step = 0; earliestWake() <= end; step++) {

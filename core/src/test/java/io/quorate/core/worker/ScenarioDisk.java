@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** A worker's log and store in a scenario. A crash takes what was not synced. */
+/** A worker's log and store in a scenario. A crash loses unsynced writes. */
 final class ScenarioDisk {
     private record Logged(long sequence, LogRecord record) {}
 
@@ -110,7 +110,7 @@ final class ScenarioDisk {
         return new ScenarioKey(change.space(), change.key());
     }
 
-    /** Changes a stored record although nobody wrote it. */
+    /** Silently corrupts a stored record. */
     void damage(int partition, Bytes key, Record record) {
         for (Map<Integer, Stored> state : List.of(stored, synced)) {
             Optional.ofNullable(state.get(partition))
@@ -150,7 +150,7 @@ final class ScenarioDisk {
         return Optional.ofNullable((unreadable.contains(place) ? content(partition) : records(partition)).get(place));
     }
 
-    /** The records that have expired by then, in the order in which they did. */
+    /** Returns the expired records, in expiry order. */
     Expiries expired(int partition, long logTimeMillis, int limit) {
         return Expiries.among(
                 content(partition).entrySet().stream()

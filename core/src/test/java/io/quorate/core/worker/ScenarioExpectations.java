@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.message.PartitionReport;
 import java.util.Locale;
 
-/** Carries out a scenario's {@code expect} lines. */
+/** Executes a scenario's {@code expect} lines. */
 final class ScenarioExpectations {
     private final ScenarioCluster cluster;
 
@@ -64,7 +64,7 @@ final class ScenarioExpectations {
         return worker.answers.isEmpty() ? "nothing" : String.join(", ", worker.answers);
     }
 
-    /** Reads the replica as it is: {@code a=1}, {@code a=} for a missing key, {@code a=not-served}. */
+    /** Reads from the local replica: {@code a=1}, {@code a=} for a missing key, {@code a=not-served}. */
     private void has(ScenarioWorker worker, String assignment) {
         String[] sides = assignment.split("=", 2);
         String found = cluster.peek(worker.id(), Bytes.utf8(sides[0]));
@@ -73,7 +73,7 @@ final class ScenarioExpectations {
         same("value of " + sides[0], sides[1], shown.equals("missing") ? "" : shown);
     }
 
-    /** Compares what the replica has, whether or not it serves reads. */
+    /** Checks the replica's state, whether or not it serves reads. */
     private static void holds(ScenarioWorker worker, String assignment) {
         String[] sides = assignment.split("=", 2);
         same("value of " + sides[0], sides[1], worker.held(Bytes.utf8(sides[0])));

@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.log.Space;
 import java.util.Comparator;
 
-/** Where a record is in a store. */
+/** A record's key in the store. */
 record ScenarioKey(Space space, Bytes key) implements Comparable<ScenarioKey> {
     private static final Comparator<ScenarioKey> ORDER =
             Comparator.comparing(ScenarioKey::space).thenComparing(ScenarioKey::key);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The words of a line of a scenario, taken from the left. */
+/** The tokens of a scenario line, consumed from the left. */
 final class ScenarioLine {
     private final Deque<String> words;
 

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Carries out the lines of a scenario; the language is described beside the scripts. */
+/** Interprets a scenario script; the language is described beside the scripts. */
 public final class ScenarioScript {
-    /** Shorter than in the product, because scripts wait for little else. */
+    /** Shorter than in production, because scripts wait for little else. */
     private static final long COMMIT_NOTICE_NANOS = 4 * Now.NANOS_PER_MILLI;
 
     private static final long WITHIN_MILLIS = 10_000;

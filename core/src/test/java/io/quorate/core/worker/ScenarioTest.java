@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs every script under {@code scenarios}: what it says has to happen. */
+/** Runs every script under {@code scenarios}. */
 final class ScenarioTest {
     @TestFactory
     Stream<DynamicTest> everyScenarioHappensAsItIsWritten() throws Exception {

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes outcomes as scripts do. */
+/** Formats outcomes in the script notation. */
 final class ScenarioText {
     /** The first byte of the encoded results of several commands; no number begins with it. */
     private static final byte ITEMS = 1;

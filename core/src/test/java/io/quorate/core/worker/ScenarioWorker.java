@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class ScenarioWorker {
     final Member member;
     final ScenarioDisk disk = new ScenarioDisk();
-    /** Its answers to orders since the last one, as a script writes them. */
+    /** Its replies since the last directive, in script notation. */
     final List<String> answers = new ArrayList<>();
 
-    /** What it has passed on to a backup. */
+    /** What it has streamed to a backup. */
     final List<String> backedUp = new ArrayList<>();
 
     private final ScenarioCluster cluster;
@@ -75,7 +75,7 @@ final class ScenarioWorker {
         return new Now(at.monotonicNanos(), at.wallMillis() + clockAheadMillis);
     }
 
-    /** Sets its wall clock ahead of everybody else's, or behind if negative. */
+    /** Offsets its wall clock from the other workers'. */
     void clockAhead(long millis) {
         clockAheadMillis = millis;
     }
@@ -142,7 +142,7 @@ final class ScenarioWorker {
         act(_ -> released.forEach(this::execute));
     }
 
-    /** Does the first loads that were held back, {@code most} of them at most. */
+    /** Runs at most {@code most} of the held-back loads. */
     void releaseLoads(int most) {
         List<Effect.Load> first = heldBack.stream()
                 .filter(Effect.Load.class::isInstance)
@@ -179,7 +179,7 @@ final class ScenarioWorker {
         };
     }
 
-    /** Collects its inputs in one turn until {@link #endIteration}. */
+    /** Batches its inputs into one event loop iteration until {@link #endIteration}. */
     void beginIteration() {
         iterationIsOpen = true;
     }
@@ -189,7 +189,7 @@ final class ScenarioWorker {
         act(_ -> {});
     }
 
-    /** Gives the core an input and carries out what follows; does nothing if the core is down. */
+    /** Gives the core an input and executes the effects; does nothing if the worker is down. */
     void act(Consumer<WorkerCore> input) {
         if (iterationIsOpen && core != null) {
             input.accept(core);
@@ -322,7 +322,7 @@ final class ScenarioWorker {
         }
     }
 
-    /** Makes a piece of each key, and an empty last piece. */
+    /** Returns one chunk per key, and an empty last chunk. */
     private static Deque<Map<ScenarioKey, Record>> chunks(Map<ScenarioKey, Record> content) {
         Deque<Map<ScenarioKey, Record>> chunks = new ArrayDeque<>();
         content.forEach((key, record) -> chunks.addLast(Map.of(key, record)));

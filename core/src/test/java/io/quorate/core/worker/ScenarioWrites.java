@@ -17,7 +17,7 @@ import io.quorate.core.wire.CommandCodecV1;
 import java.util.List;
 import java.util.Optional;
 
-/** The lines of a scenario that are writes: a command, the worker that is asked, then options in any order. */
+/** The write lines of a scenario: a command, the receiving worker, then options in any order. */
 final class ScenarioWrites {
     private static final long WITHIN_NANOS = 10_000 * Now.NANOS_PER_MILLI;
 
@@ -27,9 +27,7 @@ final class ScenarioWrites {
         this.cluster = cluster;
     }
 
-    /**
-     * A write's number in a session: {@code in s 7/5}, where {@code s} names the opening or says where the log has one.
-     */
+    /** A session sequence number: {@code in s 7/5}, where {@code s} is the session's name or its log position. */
     private record Numbered(String session, long sequence, long lowest) {
         static Numbered of(String session, String numbers) {
             String[] sides = numbers.split("/", 2);

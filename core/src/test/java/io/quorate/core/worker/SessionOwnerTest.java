@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who may write in a session. */
+/** Session ownership. */
 class SessionOwnerTest {
     private static final Bytes KEY = Bytes.utf8("n");
     private static final long TIMEOUT_NANOS = 10_000 * Now.NANOS_PER_MILLI;
@@ -94,7 +94,7 @@ class SessionOwnerTest {
         return cluster.result("");
     }
 
-    /** The world keeps the answer to a ticket that it did not issue under the empty name. */
+    /** The cluster stores the response to a request ID that it did not issue under the empty name. */
     private void write(String user, WriteRequest request) {
         ScenarioWorker worker = cluster.worker(leader);
         Now now = worker.now();

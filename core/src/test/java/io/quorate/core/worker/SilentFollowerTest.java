@@ -12,7 +12,7 @@ import io.quorate.core.replica.catchup.Replicator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A leader under load, with one of its two followers no longer answering. */
+/** A leader under load, with one of its two followers unresponsive. */
 class SilentFollowerTest {
     private static final long NOTICE_NANOS = 5 * Now.NANOS_PER_MILLI;
 

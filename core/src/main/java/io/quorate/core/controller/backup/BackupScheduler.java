@@ -28,21 +28,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A running backup, as the active controller sees it: it takes marks, gathers the files that workers have stored, and
- * orders a full copy where the last one is old or the increments have a gap. Not thread-safe.
+ * Drives a running backup from the active controller: creates restore points, catalogues the files that workers have
+ * uploaded, and requests a full backup of a partition when the last one is old or the incremental backups have a gap.
+ * Not thread-safe.
  */
 public final class BackupScheduler {
     public static final long ROUND_MILLIS = 1_000;
 
-    /** Entries that have not reached the target after so long, with nothing in their way, are taken for lost. */
+    /** Entries that have not reached an available target after this long are considered lost. */
     static final long GAP_MILLIS = 6_000;
 
-    /** How many of the last marks are watched for becoming restorable. */
+    /** How many recent restore points are checked for having become restorable. */
     private static final int TRACKED_POINTS = 16;
 
     private static final int MAX_WRITTEN_FILES = 1_024;
 
-    /** A partition that has not answered for so many rounds is reported. An election takes fewer. */
+    /** A partition that misses more rounds than this is reported. An election takes fewer. */
     private static final int MAX_MISSED_ROUNDS = 5;
 
     private static final int MAX_NAMED_PARTITIONS = 8;
@@ -51,13 +52,13 @@ public final class BackupScheduler {
         /** The rounds since a leader last reported the end of its log. */
         int missedRounds;
 
-        /** The last end that a leader told. */
+        /** The last commit position that a leader reported. */
         LogPosition end = LogPosition.START;
-        /** An earlier end that the files should reach next, and since when they should. */
+        /** The next position that the backup files should cover, and since when. */
         LogPosition awaited = LogPosition.START;
 
         long awaitedNanos;
-        /** The last end that they did reach. */
+        /** The last position that the files cover. */
         LogPosition covered = LogPosition.START;
 
         OptionalLong fullBackupMillis = OptionalLong.empty();
@@ -77,7 +78,7 @@ public final class BackupScheduler {
     private boolean writable;
     private Optional<RestorePoint> newest = Optional.empty();
 
-    /** @param token drawn at random */
+    /** @param token a random ID that matches replies to this scheduler */
     public BackupScheduler(BackupPlan plan, long token, int partitions) {
         this.plan = plan;
         this.token = token;
@@ -85,7 +86,7 @@ public final class BackupScheduler {
         this.restorePoints = new RestorePointBuffer(partitions);
     }
 
-    /** Takes over what the catalog has, before anything is added to it. Marks are taken meanwhile. */
+    /** Adopts the existing catalog. Restore points are already being collected while it is opened. */
     public void opened(Coverage found, Optional<RestorePoint> restorable) {
         labelled = true;
         coverage = found;
@@ -182,7 +183,7 @@ public final class BackupScheduler {
         }
     }
 
-    /** What to add to the catalog next. Say {@link #written} or {@link #notWritten} before asking again. */
+    /** Returns the next catalog page. Call {@link #written} or {@link #notWritten} before calling this again. */
     public CatalogPage unwritten() {
         List<BackupFile> files = stored().flatMap(each -> each.files().stream())
                 .filter(file -> !catalogued.contains(file.name()))
@@ -213,7 +214,7 @@ public final class BackupScheduler {
         tracked.reversed().stream().filter(coverage::reaches).findFirst().ifPresent(this::reached);
     }
 
-    /** What the newest restorable mark does not need may be pruned, so nothing relies on it from now on. */
+    /** Stops relying on files that the newest restorable point does not need, because they may be pruned. */
     private void reached(RestorePoint point) {
         newest = Optional.of(point);
         for (int number = 0; number < partitions.size(); number++) {
@@ -225,14 +226,14 @@ public final class BackupScheduler {
         writable = false;
     }
 
-    /** The last mark that can be restored. */
+    /** Returns the newest restorable point in the catalog. */
     public Optional<RestorePoint> newest() {
         return newest;
     }
 
     /**
-     * The last mark whose state can be restored. In an idle cluster it may be later than {@link #newest}, since it has
-     * the same ends and only waits for its batch. That does not count while the target fails or a flush is pending.
+     * Returns the newest point whose state is restorable. In an idle cluster it may be later than {@link #newest}, with
+     * the same positions but not yet written, unless the target is failing or a flush is pending.
      */
     public Optional<RestorePoint> current() {
         return newest.filter(_ -> writable)
@@ -240,12 +241,11 @@ public final class BackupScheduler {
                 .or(() -> newest);
     }
 
-    /** Ends the wait of an idle cluster's marks; returns whether the catalog lacks more than the last round's. */
+    /** Makes all buffered restore points due; returns whether more than the last round's are unwritten. */
     public boolean flush() {
         return restorePoints.flush() > 1 && writable;
     }
 
-    /** How many partitions wait for a full copy. */
     public int fullBackupsDue(Now now) {
         return (int) partitions.stream()
                 .filter(partition -> needsFullBackup(partition, now))
@@ -256,7 +256,7 @@ public final class BackupScheduler {
         return stored().mapToLong(Stored::spooledBytes).sum();
     }
 
-    /** What keeps workers from storing or marks from being taken, a line each. */
+    /** Returns one line for each problem that blocks uploads or restore points. */
     public List<String> problems() {
         List<String> ofWorkers = reports.entrySet().stream()
                 .filter(each -> !canStore(each.getKey()))
@@ -266,7 +266,7 @@ public final class BackupScheduler {
         return ofWorkers.isEmpty() ? unresponsivePartitions().stream().toList() : ofWorkers;
     }
 
-    /** A restore point needs an answer from the leader of every partition. */
+    /** A restore point needs a reply from every partition's leader. */
     private Optional<String> unresponsivePartitions() {
         List<String> unresponsive = IntStream.range(0, partitions.size())
                 .filter(number -> partitions.get(number).missedRounds > MAX_MISSED_ROUNDS)

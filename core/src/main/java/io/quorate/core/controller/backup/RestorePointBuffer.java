@@ -11,22 +11,21 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Puts marks together from the ends that leaders tell, and keeps them until the catalog has them.
+ * Builds restore points from the leaders' commit positions, and buffers them until they are in the catalog.
  *
- * <p>An idle cluster repeats the same ends every second. Such marks are written in batches, because a bucket charges
- * for each request. None is dropped, and a mark with other ends is written at once, with all before it.
+ * <p>An idle cluster repeats the same positions every second. Such points are written in batches, because object stores
+ * charge per request. A point with new positions is written at once, with all earlier ones.
  */
 final class RestorePointBuffer {
-    /** Beyond so many ends in the marks that wait for the target, every second mark is given up. */
+    /** Above this many buffered positions, every second restore point is discarded. */
     private static final int MAX_WAITING_ENDS = 1 << 19;
 
-    /** The most ends that go into the catalog at once. */
+    /** The maximum number of positions per catalog write. */
     private static final int MAX_WRITTEN_ENDS = 1 << 16;
 
-    /** After a change, this many marks are written one by one. */
+    /** After a change, this many points are written individually. */
     private static final int UNBATCHED_POINTS = 10;
 
-    /** From then on, marks are written in batches of this size. */
     private static final int IDLE_BATCH_POINTS = 30;
 
     private record End(long requestedNanos, LogPosition position) {}
@@ -36,10 +35,10 @@ final class RestorePointBuffer {
     private List<RestorePoint> waiting = new ArrayList<>();
     private List<LogPosition> lastEnds = List.of();
 
-    /** How many marks in a row have repeated {@link #lastEnds}. */
+    /** How many consecutive points have repeated {@link #lastEnds}. */
     private long repeats;
 
-    /** How many of the first waiting marks must be written; the others may wait for their batch. */
+    /** How many of the oldest buffered points must be written now. */
     private int due;
 
     /** Whether a {@link #flush} has not been followed by a write yet. */
@@ -49,7 +48,7 @@ final class RestorePointBuffer {
         this.partitions = partitions;
     }
 
-    /** A mark stays open until every partition has answered, in whichever round. */
+    /** A restore point is complete once every partition has replied, in any round. */
     void received(int partition, long requestedNanos, LogPosition position, Now now) {
         open.put(partition, new End(requestedNanos, position));
         if (open.size() < partitions) {
@@ -80,14 +79,14 @@ final class RestorePointBuffer {
         return due > 0;
     }
 
-    /** Makes all waiting marks due, and returns their number. */
+    /** Makes all buffered points due, and returns their number. */
     int flush() {
         due = waiting.size();
         flushing = due > 0;
         return due;
     }
 
-    /** The last mark that waits for its batch and has the same ends as one that was written. */
+    /** Returns the last buffered point with the same positions as a written one. */
     Optional<RestorePoint> lastRepeating(RestorePoint written) {
         return waiting.stream()
                 .takeWhile(point -> !flushing && point.ends().equals(written.ends()))

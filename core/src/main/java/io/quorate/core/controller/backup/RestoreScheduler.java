@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One stage of a restore. It ends when every replica that could answer a fence is through with it, because an election
- * might otherwise choose one that is still empty. Not thread-safe.
+ * Drives one stage of a restore. The stage ends when every replica that could reply to a fence has completed it,
+ * because an election might otherwise choose an empty one. Not thread-safe.
  */
 public final class RestoreScheduler {
-    /** While nothing is replaced yet, a restore is refused after a worker was silent for so long. */
+    /** Before installation starts, a restore fails if a worker is silent for this long. */
     static final long WORKER_TIMEOUT_MILLIS = 15_000;
 
     private record Report(Set<Integer> done, String problem, long receivedNanos) {}
@@ -40,7 +40,7 @@ public final class RestoreScheduler {
         return restore;
     }
 
-    /** What each member has yet to do. */
+    /** Returns each member's remaining work. */
     public Map<Member, RestoreRequest> nextRound() {
         Map<Member, RestoreRequest> wanted = new TreeMap<>(Members.ORDER);
         state.partitions()
@@ -64,7 +64,7 @@ public final class RestoreScheduler {
         }
     }
 
-    /** What is to be decided; empty while the stage goes on. */
+    /** Returns the next state to propose; empty while the stage is running. */
     public Optional<Restore> next(Now now) {
         if (nextRound().isEmpty()) {
             return Optional.of(restore.advanced());
@@ -80,13 +80,14 @@ public final class RestoreScheduler {
                 .sum();
     }
 
-    /** What is in the way, a line for each worker. */
+    /** Returns one line for each worker that blocks the restore. */
     public List<String> problems(Now now) {
         List<String> problems = new ArrayList<>();
         for (Member member : nextRound().keySet()) {
             Report report = reports.getOrDefault(member, noReport);
             if (now.hasElapsed(report.receivedNanos(), WORKER_TIMEOUT_MILLIS)) {
-                problems.add("worker " + member.worker() + " does not answer: start it on the folder that it had");
+                problems.add(
+                        "worker " + member.worker() + " does not respond: start it with its original data directory");
             } else if (!report.problem().isEmpty()) {
                 problems.add("worker " + member.worker() + ": " + report.problem());
             }

@@ -1,6 +1,6 @@
 /**
- * What the active controller does every second while a backup or a restore runs: {@link BackupScheduler#nextRound} and {@link
- * RestoreScheduler#nextRound} derive from what was heard what each worker is told, so a lost message is repeated.
+ * Backup and restore scheduling. Every second the active controller derives each worker's request from the reports so
+ * far, so a lost message is simply sent again.
  */
 @NullMarked
 package io.quorate.core.controller.backup;

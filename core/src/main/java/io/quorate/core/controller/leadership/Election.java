@@ -20,25 +20,28 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides who leads a term from what its fence was answered. Action {@code Elect}.
+ * Chooses a term's leader from the replies to its fence. Action {@code Elect}.
  *
- * <p>The fence is complete when F members of every kept configuration have answered, or the leader of the greatest term
- * in which one was elected, on the same disk. Then the greatest log answered holds all that was ever committed, and a
- * member of the new configuration that has exactly that log leads. When nobody there has it, a further term with a kept
- * configuration of a holder follows; logs are not copied.
+ * <p>As in Kafka, the controller elects and the replicas do not campaign. As in Raft, the most up-to-date log wins, by
+ * term and then index. The fence is complete once F = N − W + 1 members of every retained configuration have replied,
+ * or the last elected leader has, from the same disk. Any F members intersect any write quorum, so the best log among
+ * the replies contains every committed entry.
+ *
+ * <p>The leader must be a member of the new configuration with exactly that log. Logs are never copied during an
+ * election: if no member has it, another term starts with a retained configuration that does.
  */
 public final class Election {
-    /** A fence leaves a leader that is to be replaced out of account for so long. */
+    /** How long an election waits for an alternative to an unsuitable leader. */
     private static final long AVOIDANCE_MILLIS = 1_000;
 
-    /** A complete fence without a possible leader waits so long for further answers. */
+    /** How long a complete fence without a candidate waits for more replies. */
     private static final long CANDIDATE_WAIT_MILLIS = 500;
 
     private static final long PREFERENCE_MILLIS = 100;
 
     private static final int PARTITIONS_PER_PREFERENCE = 256;
 
-    /** The term of a partition is raised at most once in this time, unless something was lost. */
+    /** The minimum interval between optional term changes of a partition. */
     static final long MIN_TERM_MILLIS = 2_000;
 
     private final ClusterState state;
@@ -51,11 +54,11 @@ public final class Election {
         this.rules = rules;
     }
 
-    /** Decides about a partition whose greatest term has no leader yet. */
+    /** Handles a partition whose current term has no leader yet. */
     public void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
         if (tracker.termOnDisk > partition.term()) {
             batch.startTerm(
-                    partition, tracker.termOnDisk, partition.configuration(), "a greater term stands on a disk");
+                    partition, tracker.termOnDisk, partition.configuration(), "a replica reported a higher term");
             return;
         }
         NavigableMap<Member, LogPosition> eligible = eligibleReplies(partition, tracker, now);
@@ -78,11 +81,15 @@ public final class Election {
             }
         } else if (allReplied(partition, tracker) || now.hasElapsed(since, CANDIDATE_WAIT_MILLIS)) {
             configurationOf(upToDate, partition)
-                    .ifPresent(next -> batch.startTerm(partition, 0, next, "nobody there holds everything"));
+                    .ifPresent(next -> batch.startTerm(
+                            partition, 0, next, "no member of the new configuration has the latest log"));
         }
     }
 
-    /** The answers to choose from: those of good members if they are complete, after a while all. */
+    /**
+     * Returns the replies to choose from, or none while the fence is incomplete. Suitable members' replies are
+     * preferred.
+     */
     private NavigableMap<Member, LogPosition> eligibleReplies(
             PartitionState partition, PartitionTracker tracker, Now now) {
         NavigableMap<Member, LogPosition> suitable = replies(tracker, member -> isSuitable(tracker, member));
@@ -113,12 +120,12 @@ public final class Election {
         return matching;
     }
 
-    /** Whether the member should lead: it is good, and the term was not started to replace it. */
+    /** Whether the member is healthy and intact, and the term was not started to replace it. */
     private boolean isSuitable(PartitionTracker tracker, Member member) {
         return workers.healthy(member) && !tracker.isDamaged(member) && !tracker.avoided.equals(Optional.of(member));
     }
 
-    /** Desirable members first, then the others: those in the leaders' region, then in the configuration's order. */
+    /** Prefers suitable members, then those in the leader region, then the configuration's order. */
     private Optional<Member> candidate(Configuration configuration, List<Member> upToDate, PartitionTracker tracker) {
         List<Member> inOrder = configuration.members().stream()
                 .filter(upToDate::contains)
@@ -148,7 +155,7 @@ public final class Election {
                 .ifPresent(worker -> batch.elect(partition, new ElectedLeader(leader, worker.incarnation())));
     }
 
-    /** A kept configuration with a holder, one that can work if there is one, the latest of those. */
+    /** Returns the latest retained configuration with an up-to-date member, preferring one that can commit. */
     private Optional<Configuration> configurationOf(List<Member> upToDate, PartitionState partition) {
         List<Configuration> candidates = partition.retained().reversed().stream()
                 .filter(RetainedConfiguration::hadLeader)
@@ -161,15 +168,15 @@ public final class Election {
                 .or(() -> candidates.stream().findFirst());
     }
 
-    /** When the new configuration cannot work and an older one can, the term is given up. */
+    /** Starts a term with an older configuration if only that one can commit. */
     private void revertIfUnviable(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
         if (now.hasElapsed(tracker.termSinceNanos, MIN_TERM_MILLIS)) {
             fallbackConfiguration(partition)
-                    .ifPresent(next -> batch.startTerm(partition, 0, next, "the new replicas are lost"));
+                    .ifPresent(next -> batch.startTerm(partition, 0, next, "the new replicas are unavailable"));
         }
     }
 
-    /** A kept configuration that can work, if the present one, which differs, cannot. */
+    /** Returns a retained configuration that can commit, if the current one cannot. */
     Optional<Configuration> fallbackConfiguration(PartitionState partition) {
         if (workers.canCommit(partition.configuration())) {
             return Optional.empty();
@@ -181,7 +188,7 @@ public final class Election {
                 .findFirst();
     }
 
-    /** A complete fence waits so long for the preferred primary, when the terms of so many partitions began together. */
+    /** Returns how long a complete fence waits for the preferred leader, given the number of concurrent elections. */
     static long preferenceMillis(int partitions) {
         return PREFERENCE_MILLIS * (1L + partitions / PARTITIONS_PER_PREFERENCE);
     }

@@ -16,10 +16,10 @@ import io.quorate.core.message.PartitionReport.PeerProgress;
 import java.util.Optional;
 
 /**
- * Decides whether an elected leader stays, and when it counts as established.
+ * Decides when an elected leader is established and when it must be replaced (failover).
  *
- * <p>A leader whose process or disk is another one never leads again in its term, so a further term starts at once. A
- * leader that may still be there loses its place only to others that can do without it.
+ * <p>A leader with a new incarnation or disk never leads again in its term, so a new term starts at once. A leader that
+ * may still be running is replaced only if the other members can take over.
  */
 public final class LeaderMonitor {
     private static final long LEAD_TIMEOUT_MILLIS = 5_000;
@@ -36,11 +36,7 @@ public final class LeaderMonitor {
         this.election = election;
     }
 
-    /**
-     * Decides about a partition whose greatest term has a leader.
-     *
-     * @return whether it decided something
-     */
+    /** Handles a partition whose current term has a leader; returns whether it proposed a change. */
     public boolean propose(
             PartitionState partition, ElectedLeader elected, PartitionTracker tracker, Now now, MetadataBatch batch) {
         Optional<String> loss = lossReason(elected);
@@ -65,13 +61,13 @@ public final class LeaderMonitor {
         return abort(partition, tracker, now, batch);
     }
 
-    /** Why the leader surely does not lead any more, in words that follow "because". */
+    /** Returns why the leader definitely no longer leads. */
     private Optional<String> lossReason(ElectedLeader elected) {
         String id = elected.leader().worker();
         Optional<RegisteredWorker> worker = state.worker(id);
         if (worker.filter(registered -> registered.member().equals(elected.leader()))
                 .isEmpty()) {
-            return Optional.of(id + " has another disk");
+            return Optional.of(id + " has a new disk");
         }
         return worker.filter(registered -> registered.incarnation() != elected.incarnation())
                 .map(registered -> id + " was restarted");
@@ -87,10 +83,10 @@ public final class LeaderMonitor {
             return Optional.of(worker.id + " is down").filter(reason -> othersCanElect(partition, leader));
         }
         if (worker.draining && workers.allShuttingDown()) {
-            return Optional.of("every worker is about to stop");
+            return Optional.of("all workers are shutting down");
         }
         if (worker.draining || worker.diskLow) {
-            return Optional.of(worker.id + (worker.draining ? " is about to stop" : " has no room on its disk"))
+            return Optional.of(worker.id + (worker.draining ? " is shutting down" : " is low on disk space"))
                     .filter(reason -> termIsOldEnough(tracker, now)
                             && othersCanCommit(partition, leader)
                             && anotherCanLead(partition, leader));
@@ -114,14 +110,14 @@ public final class LeaderMonitor {
 
     private static Optional<String> suspicion(PartitionState partition, WorkerTracker worker) {
         if (worker.condition == WorkerTracker.Condition.SUSPECTED) {
-            return Optional.of(worker.id + " is suspected");
+            return Optional.of(worker.id + " is suspected to have failed");
         }
         return worker.stalled.get(partition.partition())
-                ? Optional.of(worker.id + " reaches no quorum")
+                ? Optional.of(worker.id + " cannot reach its write quorum")
                 : Optional.empty();
     }
 
-    /** Whether a leader was elected and runs but does not lead, because its order to lead came to nothing. */
+    /** Detects an elected leader that is running but has not taken up its role in time. */
     private Optional<String> notLeading(
             PartitionState partition, WorkerTracker worker, PartitionTracker tracker, Now now) {
         boolean leads = tracker.leaderReport(partition).isPresent();
@@ -129,10 +125,10 @@ public final class LeaderMonitor {
                 !now.hasElapsed(tracker.electedSinceNanos, leadTimeoutMillis(tracker.concurrentElections));
         return leads || withinTimeout || !worker.up() || !worker.fullReport
                 ? Optional.empty()
-                : Optional.of(worker.id + " does not lead");
+                : Optional.of(worker.id + " was elected but did not start leading");
     }
 
-    /** Whether others than the leader can complete a fence, and one of them lead. */
+    /** Whether the other members can complete a fence, and one of them can lead. */
     private boolean othersCanElect(PartitionState partition, Member leader) {
         return anotherCanLead(partition, leader)
                 && partition.retained().stream()
@@ -145,10 +141,7 @@ public final class LeaderMonitor {
                 .anyMatch(member -> !member.equals(leader) && workers.healthy(member));
     }
 
-    /**
-     * A damaged leader is replaced only once another member has a whole state and, but for what is on its way, the same
-     * log.
-     */
+    /** A damaged leader is replaced only once another member is intact and has nearly caught up. */
     private Optional<String> damage(PartitionState partition, Member leader, PartitionTracker tracker) {
         boolean hasSuccessor = tracker.leaderReport(partition).stream()
                 .flatMap(report -> report.peers().stream())
@@ -156,7 +149,7 @@ public final class LeaderMonitor {
                 .map(PeerProgress::member)
                 .anyMatch(member -> workers.healthy(member) && !tracker.isDamaged(member));
         return tracker.isDamaged(leader) && hasSuccessor && workers.canCommit(partition.configuration())
-                ? Optional.of(leader.worker() + " cannot read all of its replica")
+                ? Optional.of(leader.worker() + " has a corrupt replica")
                 : Optional.empty();
     }
 
@@ -171,11 +164,12 @@ public final class LeaderMonitor {
                 .count();
     }
 
-    /** Goes back to the replicas before if new ones are lost before their term is established. */
+    /** Reverts to the previous replicas if the new ones are lost before their term is established. */
     private boolean abort(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
         Optional<Configuration> fallback =
                 termIsOldEnough(tracker, now) ? election.fallbackConfiguration(partition) : Optional.empty();
-        fallback.ifPresent(next -> batch.startTerm(partition, tracker.termOnDisk, next, "the new replicas are lost"));
+        fallback.ifPresent(
+                next -> batch.startTerm(partition, tracker.termOnDisk, next, "the new replicas are unavailable"));
         return fallback.isPresent();
     }
 
@@ -183,7 +177,7 @@ public final class LeaderMonitor {
         return now.hasElapsed(tracker.termSinceNanos, Election.MIN_TERM_MILLIS);
     }
 
-    /** An elected leader that runs and does not lead for so long is given up, when so many terms began together. */
+    /** Returns how long an elected leader has to start leading, given the number of concurrent elections. */
     private static long leadTimeoutMillis(int partitions) {
         return LEAD_TIMEOUT_MILLIS * (1L + partitions / PARTITIONS_PER_LEAD_TIMEOUT);
     }

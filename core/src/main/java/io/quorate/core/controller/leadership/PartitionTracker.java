@@ -14,59 +14,59 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What an active controller has heard of one partition; none of it outlives the controller's activity. */
+/** The active controller's soft state for one partition. It is rebuilt from reports after a controller failover. */
 public final class PartitionTracker {
     final int partition;
 
-    /** The last report of each worker, made by its present process from its present disk. */
+    /** The last report from each worker's current incarnation. */
     public final SortedMap<String, PartitionReport> reports = new TreeMap<>();
 
-    /** The members that answered the fence of the greatest term, on their disks, in their present process. */
+    /** The log positions in the fence replies of the current term, from current incarnations only. */
     public final NavigableMap<Member, LogPosition> fenced = new TreeMap<>(Members.ORDER);
 
-    /** Members that said that they hold no replica. */
+    /** Members that reported having no replica. */
     public final SortedSet<Member> missing = new TreeSet<>(Members.ORDER);
 
     public final ResendBackoff backoff = new ResendBackoff();
 
-    /** The term that the fields about a term are of. */
+    /** The term to which the per-term fields refer. */
     long term;
 
-    /** Since when the term is known to have been started. */
+    /** When this controller first saw the term. */
     public long termSinceNanos;
 
-    /** Since when the fence is complete, if it is. */
+    /** When the fence became complete. */
     Optional<Long> fencedSinceNanos = Optional.empty();
 
-    /** Since when a leader of the term is known to be elected. */
+    /** When this controller first saw the term's leader. */
     long electedSinceNanos;
 
     boolean elected;
 
-    /** How many partitions had no established leader when the term began: thousands at once take their workers a while. */
+    /** The number of partitions without an established leader when the term started. It scales the timeouts. */
     int concurrentElections;
 
-    /** Whose leases need not be waited for: leaders up to this term gave theirs up. */
+    /** The leaders up to this term have released their leases. */
     public long releasedTerm;
 
-    /** A greater term that stands on some disk. */
+    /** The highest term with which a replica rejected a fence. */
     public long termOnDisk;
 
-    /** Whom the term was started to replace as the leader. */
+    /** The leader that this term was started to replace. */
     Optional<Member> avoided = Optional.empty();
 
-    /** Whom the next term is decided to replace. */
+    /** The leader that the proposed next term is to replace. */
     Optional<Member> avoidedNext = Optional.empty();
 
-    /** What the learners had at {@link #progressNanos}. */
+    /** The learners' combined progress at {@link #progressNanos}. */
     public long progress = -1;
 
     public long progressNanos;
 
-    /** Where the leader's log ended when it first reported all learners; -1 before. */
+    /** The end of the leader's log when it first reported all learners; -1 until then. */
     public long catchUpTargetIndex = -1;
 
-    /** When the partition is looked at again even if nothing happens. */
+    /** When the partition is revisited even without an event. */
     public long recheckAtNanos;
 
     public PartitionTracker(int partition) {
@@ -74,9 +74,9 @@ public final class PartitionTracker {
     }
 
     /**
-     * Takes in that another state was decided than before.
+     * Adopts a newly committed state.
      *
-     * @param unestablished how many partitions, this one included, have no established leader
+     * @param unestablished the number of partitions without an established leader, including this one
      */
     public void update(PartitionState state, int unestablished, Now now) {
         backoff.reset();
@@ -102,7 +102,7 @@ public final class PartitionTracker {
         progressNanos = now.monotonicNanos();
     }
 
-    /** The report of the leader of the greatest term, if it says that it leads. */
+    /** Returns the elected leader's report, if it confirms that it leads the current term. */
     public Optional<PartitionReport> leaderReport(PartitionState state) {
         return state.elected()
                 .flatMap(leading ->
@@ -110,7 +110,7 @@ public final class PartitionTracker {
                 .filter(report -> report.term() == state.term() && report.role() == Role.LEADER);
     }
 
-    /** Whether the member says that something of its state does not read back. */
+    /** Whether the member reports unreadable state. */
     public boolean isDamaged(Member member) {
         PartitionReport report = reports.get(member.worker());
         return report != null && report.damaged();
@@ -122,7 +122,7 @@ public final class PartitionTracker {
         missing.removeIf(member -> member.worker().equals(worker));
     }
 
-    /** Has somebody else lead the next term, if anybody can. */
+    /** Makes the next election prefer another leader. */
     public void avoidNext(Member leader) {
         avoidedNext = Optional.of(leader);
     }

@@ -17,26 +17,28 @@ import io.quorate.core.message.HeartbeatResponse.Rejected.Kind;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Judges whether the process that sends a heartbeat is the worker that it says it is. */
+/**
+ * Verifies the identity behind a heartbeat. Detects duplicate IDs, stale disks, foreign clusters and conflicting
+ * settings.
+ */
 public final class Admission {
-    /** The most workers that a cluster registers. */
     private static final int MAX_WORKERS = 1_000;
 
-    /** Another disk with the same id and address is taken once the first was silent for so long. */
+    /** A new disk with the same ID and address is accepted after the old one has been silent for this long. */
     private static final long SAME_ADDRESS_SILENCE_MILLIS = 1_000;
 
-    /** What is to be done with a heartbeat. */
+    /** How to handle a heartbeat. */
     public sealed interface Verdict {
         /** The heartbeat is from the registered process. */
         record Known() implements Verdict {}
 
-        /** The process that sent the heartbeat is to be registered. */
+        /** The sender is a new incarnation that must be registered. */
         record Register(RegisteredWorker worker) implements Verdict {}
 
-        /** The heartbeat cannot be judged yet. */
+        /** The sender must retry. */
         record Wait(String reason) implements Verdict {}
 
-        /** The process is refused for good. */
+        /** The sender is rejected permanently. */
         record Reject(Rejected answer) implements Verdict {}
     }
 
@@ -47,7 +49,10 @@ public final class Admission {
     private final BooleanSupplier stale;
     private final ConflictingHeartbeats conflicts = new ConflictingHeartbeats();
 
-    /** @param stale whether the state may lack decisions, so that a worker is not refused for contradicting it */
+    /**
+     * @param stale whether the state may be missing committed commands, so that contradicting it is no reason for
+     *     rejection
+     */
     public Admission(
             ClusterState state,
             Workers workers,
@@ -71,14 +76,14 @@ public final class Admission {
         if (heartbeat.software().level() < state.level()) {
             return new Reject(otherSettings("worker " + heartbeat.worker() + " runs release "
                     + heartbeat.software().version()
-                    + ", which cannot read what the cluster writes by now: start it with"
-                    + " the release that the other processes run"));
+                    + ", which does not support the cluster's feature level: start it with the release that the"
+                    + " other nodes run"));
         }
         if (isAbandoned(heartbeat)) {
             return new Reject(new Rejected(
                     Kind.OLD_COPY,
                     "the cluster was salvaged without this disk of " + heartbeat.worker()
-                            + "; what it holds has no vote any more, and may be the only copy of some writes"));
+                            + "; its replicas can no longer vote, but may hold the only copy of some writes"));
         }
         Optional<RegisteredWorker> registered = state.worker(heartbeat.worker());
         Verdict verdict = registered
@@ -93,7 +98,7 @@ public final class Admission {
         return verdict;
     }
 
-    /** A disk that has a past and was never heard of belongs to decisions that were lost with their controllers. */
+    /** After a salvage, an unknown disk with data was registered by commands that were lost with their controllers. */
     private boolean isAbandoned(Heartbeat heartbeat) {
         boolean hasData = !heartbeat.full() || !heartbeat.reports().isEmpty();
         boolean salvaged = !state.salvages().isEmpty() && !stale.getAsBoolean();
@@ -101,15 +106,15 @@ public final class Admission {
                 || (salvaged && hasData && state.incarnationOf(heartbeat.member()) == 0);
     }
 
-    /** Whether another process claims to be the one that is registered with this incarnation. */
+    /** Whether a second process claims to be this registered incarnation. */
     public boolean isDisputed(Member member, long incarnation) {
         return conflicts.isDisputed(member.worker(), member.disk(), incarnation);
     }
 
-    /** Judges a worker whose id is not registered; it may have been forgotten. */
+    /** Evaluates an unregistered worker ID, which may have been forgotten earlier. */
     private Verdict newWorker(Heartbeat heartbeat, Now now) {
         if (state.workers().size() >= MAX_WORKERS) {
-            return new Wait("the cluster has " + MAX_WORKERS + " workers, the most that it takes");
+            return new Wait("the cluster has reached its limit of " + MAX_WORKERS + " workers");
         }
         boolean later = Incarnation.isLater(heartbeat.incarnation(), state.incarnationOf(heartbeat.member()));
         return later ? register(heartbeat, now) : possiblyStale(heartbeat, now);
@@ -133,8 +138,7 @@ public final class Admission {
     }
 
     private Verdict possiblyStale(Heartbeat heartbeat, Now now) {
-        Verdict undecided =
-                new Wait("its disk may be an old copy, or in use by another process, which is being found out");
+        Verdict undecided = new Wait("checking whether its disk is stale or in use by another process");
         if (!conflicts.recordAndConfirm(heartbeat, now)) {
             return undecided;
         }
@@ -144,11 +148,10 @@ public final class Admission {
             return new Reject(staleDisk(heartbeat));
         }
         if (staleDisks.hold(heartbeat, stale.getAsBoolean(), now)) {
-            return new Wait("the disk of " + heartbeat.worker() + " is an old copy, and some partitions have too few"
-                    + " other replicas running. Start the missing workers,"
-                    + " or put the original disk back. If that is not"
-                    + " possible, 'quorate salvage' shows what is lost by"
-                    + " continuing from the copy");
+            return new Wait("the disk of " + heartbeat.worker()
+                    + " is stale (restored from a snapshot), and some partitions have too few other replicas"
+                    + " running. Start the missing workers, or put the original disk back. If that is not"
+                    + " possible, 'quorate salvage' shows what is lost by continuing from the stale disk");
         }
         // Workers that still count as up may have been stopped together with this one.
         return staleDisks.isNeeded(heartbeat.member(), other -> seenSince(other, firstNanos))
@@ -168,7 +171,7 @@ public final class Admission {
         if (superseded) {
             return conflicts.recordAndConfirm(heartbeat, now)
                     ? new Reject(duplicate(heartbeat, known))
-                    : new Wait("the id has another disk by now");
+                    : new Wait("this worker ID is now registered with another disk");
         }
         long silence = heartbeat.address().equals(known.address())
                 ? SAME_ADDRESS_SILENCE_MILLIS
@@ -176,13 +179,16 @@ public final class Admission {
         return silent(known, silence, now) ? register(heartbeat, now) : contested(heartbeat, known, now);
     }
 
-    /** Refused once the first was heard after the second; until then the first may just have ended. */
+    /**
+     * Rejects the newcomer once the registered process has sent a later heartbeat; until then that one may just have
+     * stopped.
+     */
     private Verdict contested(Heartbeat heartbeat, RegisteredWorker known, Now now) {
         conflicts.recordAndConfirm(heartbeat, now);
         return seenSince(known.id(), conflicts.firstNanos(heartbeat, now))
                 ? new Reject(duplicate(heartbeat, known))
                 : new Wait("a worker " + known.id() + " at " + known.address().http()
-                        + " was heard a moment ago: waiting until it is surely gone");
+                        + " sent a heartbeat recently: waiting for it to time out");
     }
 
     private boolean silent(RegisteredWorker known, long millis, Now now) {
@@ -190,7 +196,7 @@ public final class Admission {
         return tracker.down() || tracker.silentFor(millis, now);
     }
 
-    /** Registers a new process, unless its disk is an old copy or its WRITE_QUORUM contradicts the cluster's. */
+    /** Registers a new incarnation, unless its disk is stale or its WRITE_QUORUM conflicts with the cluster's. */
     private Verdict register(Heartbeat heartbeat, Now now) {
         if (staleDisks.isBehind(heartbeat)) {
             return possiblyStale(heartbeat, now);
@@ -200,15 +206,15 @@ public final class Admission {
         if (wanted.isPresent() && !stale.getAsBoolean()) {
             Optional<Integer> stored = cluster.writeQuorum();
             if (stored.isPresent() && !stored.equals(wanted)) {
-                return new Reject(otherSettings("WRITE_QUORUM is " + wanted.get()
-                        + " here, but the cluster keeps WRITE_QUORUM " + stored.get()
-                        + ": leave it out, or change the cluster with \"quorate config set write-quorum "
-                        + wanted.get() + "\""));
+                return new Reject(otherSettings(
+                        "WRITE_QUORUM is " + wanted.get() + " here, but the cluster has WRITE_QUORUM " + stored.get()
+                                + ": remove the setting, or change the cluster with \"quorate config set write-quorum "
+                                + wanted.get() + "\""));
             }
             if (!ClusterSettings.isValid(cluster.replicas(), wanted.get())) {
                 return new Reject(otherSettings("WRITE_QUORUM is " + wanted.get()
                         + " here, but it must be 1 to REPLICAS, which is " + cluster.replicas()
-                        + ": set another, or change the cluster with \"quorate config set replicas "
+                        + ": correct it, or change the cluster with \"quorate config set replicas "
                         + Math.max(1, wanted.get()) + "\""));
             }
         }
@@ -220,11 +226,11 @@ public final class Admission {
         String ours = state.cluster().orElseThrow().toString();
         String line = state.workers().isEmpty()
                 ? "the disk of " + heartbeat.worker() + " belongs to cluster " + theirs
-                        + ", of which this controller knows nothing; it is new and adopts nothing: start it on the data"
-                        + " folder of that cluster's controller, or point CONTROLLER at the right one"
+                        + ", but this controller has created a new cluster: start it on the data directory of that"
+                        + " cluster's controller, or point CONTROLLER at the right one"
                 : "the disk of " + heartbeat.worker() + " belongs to cluster " + theirs
-                        + ", this controller keeps cluster " + ours
-                        + ": point CONTROLLER at the right one, or start the worker on an empty data folder";
+                        + ", but this controller manages cluster " + ours
+                        + ": point CONTROLLER at the right one, or start the worker on an empty data directory";
         return new Rejected(Kind.OTHER_CLUSTER, line);
     }
 
@@ -232,15 +238,16 @@ public final class Admission {
         return new Rejected(
                 Kind.OLD_COPY,
                 "the disk of " + heartbeat.worker()
-                        + " is an old copy or was forgotten: the cluster has seen a later state of it, so it cannot"
-                        + " vote.");
+                        + " is stale (restored from a snapshot) or was removed with 'quorate forget': the cluster"
+                        + " has seen a later state of it, so it cannot vote.");
     }
 
     private static Rejected duplicate(Heartbeat heartbeat, RegisteredWorker known) {
         return new Rejected(
                 Kind.DUPLICATE_ID,
-                "a worker " + known.id() + " runs at " + known.address().http() + ", so the one at "
-                        + heartbeat.address().http() + " is refused: give it another ID");
+                "a worker " + known.id() + " is already running at "
+                        + known.address().http() + ", so the one at "
+                        + heartbeat.address().http() + " is rejected: give it another ID");
     }
 
     private static Rejected otherSettings(String line) {

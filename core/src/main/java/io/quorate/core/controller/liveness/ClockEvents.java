@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * Only the latter reveal that the clocks of all nodes were stepped together.
  */
 public final class ClockEvents {
-    /** What skew causes, and what to do about it. */
+    /** The remedy for clock skew, and its effect. */
     public static final String SKEW_ADVICE =
             "synchronize the clocks (NTP); until then, expiry times that clients send or read can be off by as much";
 
@@ -29,7 +29,7 @@ public final class ClockEvents {
         steady.read(now);
     }
 
-    /** Returns what is new since the last call. */
+    /** Returns the events since the last call. */
     public List<ClusterEvent> check(Collection<WorkerTracker> workers, Now now) {
         List<ClusterEvent> events = new ArrayList<>();
         long step = steady.read(now);

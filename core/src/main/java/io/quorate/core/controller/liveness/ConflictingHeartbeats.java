@@ -7,19 +7,17 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Tells a process that should not be from the late messages of one that was.
+ * Distinguishes a running process with a conflicting identity from the delayed heartbeats of a stopped one.
  *
- * <p>A heartbeat that cannot be right may be an old one that was delayed. A process that sends them goes on counting:
- * {@link #MIN_HEARTBEATS} in a row are taken for one, if they did not come all at once.
+ * <p>Only a running process keeps incrementing its sequence number, so it is confirmed by {@link #MIN_HEARTBEATS}
+ * increasing heartbeats that are spread over time.
  */
 final class ConflictingHeartbeats {
-    /** So many doubtful heartbeats in a row, over at least this time, are an old copy of a disk, not late messages. */
     private static final int MIN_HEARTBEATS = 3;
 
-    /** Heartbeats in a row must take at least this long, as a busy controller takes in late ones all at once. */
+    /** A busy controller may receive several delayed heartbeats at once. */
     private static final long MIN_SPAN_MILLIS = 300;
 
-    /** The most doubtful processes that are remembered. */
     private static final int MAX_PROCESSES = 256;
 
     private record Process(String worker, UUID disk, long incarnation, String http, String peer) {}
@@ -28,7 +26,7 @@ final class ConflictingHeartbeats {
 
     private final Map<Process, Run> runs = new LinkedHashMap<>();
 
-    /** Counts the heartbeat and answers whether its process surely runs. */
+    /** Records the heartbeat; returns whether its process is confirmed to be running. */
     boolean recordAndConfirm(Heartbeat heartbeat, Now now) {
         Process process = process(heartbeat);
         Run before = runs.remove(process);
@@ -43,20 +41,20 @@ final class ConflictingHeartbeats {
                 && now.monotonicNanos() - run.firstNanos >= MIN_SPAN_MILLIS * Now.NANOS_PER_MILLI;
     }
 
-    /** When the process was doubted first; now if it never was. */
+    /** Returns when the process first conflicted; the current time if it never did. */
     long firstNanos(Heartbeat heartbeat, Now now) {
         Run run = runs.get(process(heartbeat));
         return run == null ? now.monotonicNanos() : run.firstNanos;
     }
 
-    /** Forgets what came late from a process whose heartbeat was right. */
+    /** Clears the record of a process whose heartbeat was accepted. */
     void clear(Heartbeat heartbeat) {
         if (!runs.isEmpty()) {
             runs.remove(process(heartbeat));
         }
     }
 
-    /** Whether a process that claims to be this incarnation of the disk is doubted. */
+    /** Whether a conflicting process claims this incarnation of the disk. */
     boolean isDisputed(String worker, UUID disk, long incarnation) {
         return runs.keySet().stream()
                 .anyMatch(process -> process.worker.equals(worker)

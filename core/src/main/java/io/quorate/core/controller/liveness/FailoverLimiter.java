@@ -3,16 +3,14 @@ package io.quorate.core.controller.liveness;
 import io.quorate.core.cluster.Now;
 
 /**
- * Lets leaderships be moved away from one worker on suspicion once in a while, all of them in one go.
+ * Rate-limits failovers away from a suspected worker to one batch per interval, to prevent flapping.
  *
- * <p>That is for silence, which may come and go. A worker that refuses connections is gone, whatever it was suspected of
- * a moment before: its budget is as new.
+ * <p>The limit applies to silence, which may be intermittent. A refused connection is conclusive and resets it.
  */
 public final class FailoverLimiter {
-    /** Leaderships are moved away from a worker on suspicion at most once in this time. */
     private static final long MIN_INTERVAL_MILLIS = 10_000;
 
-    /** What is moved away within this time after the first counts as the same once. */
+    /** Failovers within this time of the first belong to the same batch. */
     private static final long BATCH_MILLIS = 2_000;
 
     private boolean spent;

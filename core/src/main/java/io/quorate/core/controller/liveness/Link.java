@@ -1,11 +1,10 @@
 package io.quorate.core.controller.liveness;
 
-/** How the controller's link to a worker stands. */
+/** The state of the controller's connection to a worker. */
 public enum Link {
-    /** Messages flow. */
     CONNECTED,
     /** The connection was lost, or could not be made. */
     DISCONNECTED,
-    /** Nothing listens there. */
+    /** The connection was refused: nothing is listening. */
     REFUSED
 }

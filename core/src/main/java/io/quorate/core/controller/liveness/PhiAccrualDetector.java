@@ -1,11 +1,11 @@
 package io.quorate.core.controller.liveness;
 
 /**
- * Says how sure one can be that a sender of regular heartbeats is gone: phi = 8 means an error in one of 10^8 cases.
+ * Estimates the confidence that a sender of periodic heartbeats has failed: phi = 8 means one false positive in 10^8.
  *
- * <p>N. Hayashibara, X. Défago, R. Yared, T. Katayama: "The φ Accrual Failure Detector", SRDS 2004. The intervals
- * between heartbeats are taken to be normally distributed with the mean and deviation of the last ones, the deviation
- * at least {@link #MIN_DEVIATION_MILLIS}; the tail of the distribution is approximated by a logistic function.
+ * <p>N. Hayashibara, X. Défago, R. Yared, T. Katayama: "The φ Accrual Failure Detector", SRDS 2004. Intervals are
+ * modelled as normally distributed, with the mean and deviation of recent samples and a deviation of at least {@link
+ * #MIN_DEVIATION_MILLIS}. A logistic function approximates the tail.
  */
 public final class PhiAccrualDetector {
     static final double MIN_DEVIATION_MILLIS = 100;
@@ -18,21 +18,21 @@ public final class PhiAccrualDetector {
     private long lastNanos;
 
     /**
-     * @param expectedMillis the interval at which heartbeats are sent; the mean is never taken to be less, so that
-     *     extra ones do not make it impatient
+     * @param expectedMillis the heartbeat interval; a floor for the mean, so that extra heartbeats do not shorten the
+     *     timeout
      */
     PhiAccrualDetector(long expectedMillis, long nowNanos) {
         this.expectedMillis = expectedMillis;
         this.lastNanos = nowNanos;
     }
 
-    /** Forgets all intervals and counts as heard now. */
+    /** Discards all samples and restarts the current interval. */
     void reset(long nowNanos) {
         count = 0;
         lastNanos = nowNanos;
     }
 
-    /** A heartbeat arrived; one that ends an announced pause early says nothing of intervals. */
+    /** Records a heartbeat. One that cuts an announced pause short is not sampled. */
     void heartbeat(long nowNanos) {
         if (nowNanos >= lastNanos) {
             intervals[count % SAMPLES] = (nowNanos - lastNanos) / NANOS_PER_MILLI;
@@ -41,12 +41,12 @@ public final class PhiAccrualDetector {
         lastNanos = nowNanos;
     }
 
-    /** The heartbeat that arrived last announced a pause: it counts as heard at the end of that. */
+    /** Starts the current interval at the end of the pause that the last heartbeat announced. */
     void expectPause(long nanos) {
         lastNanos += nanos;
     }
 
-    /** How unlikely it is that a heartbeat comes even later than now, as minus its decimal logarithm. */
+    /** Returns −log10 of the probability that the next heartbeat arrives later than now. */
     public double phi(long nowNanos) {
         double silence = (nowNanos - lastNanos) / NANOS_PER_MILLI;
         double mean = mean();

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Recognizes workers that start on an old copy of their disk, and holds those whose data may still be needed.
+ * Detects stale disks, which were restored from a snapshot, and holds their workers while the data may be needed.
  *
- * <p>An old copy never votes. It is quarantined as soon as every partition can elect a leader without it. Until then
- * it may have the newest data that is left, as when all volumes were restored from snapshots, so its worker is held:
- * neither registered nor refused, until other replicas return or an operator salvages the cluster.
+ * <p>A stale disk never votes. It is quarantined as soon as every partition can elect a leader without it. Until then
+ * it may have the newest surviving data, as when all volumes were restored, so its worker is held: neither registered
+ * nor rejected, until other replicas return or an operator salvages the cluster.
  */
 public final class StaleDisks {
     /** A worker counts as held for this long after its last heartbeat. */
@@ -40,16 +40,16 @@ public final class StaleDisks {
         this.rules = rules;
     }
 
-    /** Whether the disk of a new process lacks something that it reported earlier. */
+    /** Whether a new incarnation's disk is behind the watermark that it reported earlier. */
     boolean isBehind(Heartbeat heartbeat) {
         return heartbeat.software().level() >= FeatureLevel.V0_3
                 && rules.isStaleDisk(heartbeat.watermark(), watermarks.of(heartbeat.member()));
     }
 
     /**
-     * Holds the sender if some partition cannot elect a leader without its disk; returns whether it does.
+     * Holds the sender if some partition cannot elect a leader without its disk; returns whether it is held.
      *
-     * @param stale whether the state may lack decisions, so that no disk is known to be dispensable
+     * @param stale whether the state may be missing committed commands, so that any disk may be needed
      */
     boolean hold(Heartbeat heartbeat, boolean stale, Now now) {
         Member disk = heartbeat.member();
@@ -62,9 +62,9 @@ public final class StaleDisks {
     }
 
     /**
-     * Whether some partition cannot elect a leader without the copy.
+     * Whether some partition cannot elect a leader without the disk.
      *
-     * @param reliable which of the workers that are up may be relied on
+     * @param reliable selects the live workers that may be counted
      */
     boolean isNeeded(Member disk, Predicate<String> reliable) {
         return state.partitions().values().stream()
@@ -79,12 +79,12 @@ public final class StaleDisks {
                 });
     }
 
-    /** The worker runs on a disk that is accepted. */
+    /** Stops holding a worker whose disk was accepted. */
     void release(String worker) {
         held.remove(worker);
     }
 
-    /** The last heartbeat of each worker that is held, with its reports of all replicas. */
+    /** Returns the last heartbeat of each held worker, with its full report. */
     public List<Heartbeat> held(Now now) {
         return held.values().stream()
                 .filter(each -> each.heartbeat().full() && !now.hasElapsed(each.receivedNanos(), HELD_MILLIS))
@@ -92,7 +92,6 @@ public final class StaleDisks {
                 .toList();
     }
 
-    /** Whether the worker is held. */
     public boolean holds(String worker, Now now) {
         return held(now).stream().anyMatch(heartbeat -> heartbeat.worker().equals(worker));
     }

@@ -37,7 +37,7 @@ public final class Watermarks {
         return state.watermarkOf(member).max(pending.getOrDefault(member, Watermark.NONE));
     }
 
-    /** Records the watermark of a registered process; returns whether it has just confirmed its start. */
+    /** Records a registered worker's watermark; returns whether it newly confirms an incarnation. */
     public boolean reported(Member member, Watermark watermark) {
         Watermark known = of(member);
         if (known.isBehind(watermark)) {
@@ -48,12 +48,12 @@ public final class Watermarks {
         return confirmed;
     }
 
-    /** Forgets what the original of an accepted copy reported. */
+    /** Discards the pending watermark of a stale disk that a salvage accepted. */
     public void forget(Member member) {
         pending.remove(member);
     }
 
-    /** Adds the pending watermarks to the batch if they are due. A confirmed start is due at once. */
+    /** Adds the pending watermarks to the batch if they are due. A confirmed incarnation is due at once. */
     public void propose(Now now, MetadataBatch batch) {
         boolean due = startConfirmed
                 || persistedNanos.isEmpty()

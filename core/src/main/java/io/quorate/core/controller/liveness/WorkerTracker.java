@@ -9,32 +9,31 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What an active controller has heard of one worker; none of it outlives the controller's activity. */
+/** The active controller's soft state for one worker. It is rebuilt from heartbeats after a controller failover. */
 public final class WorkerTracker {
-    /** A worker whose clock differs by more is made leader only when nobody else can be. */
+    /** A worker with more clock skew is elected only as a last resort. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
-    /** Refused connections do not count against a process before it has been registered for so long. */
+    /** Refused connections are ignored for this long after registration. */
     private static final long STARTUP_GRACE_MILLIS = 1_000;
 
     /** The longest pause that a heartbeat can announce. */
     private static final long MAX_QUIET_MILLIS = 2_000;
 
-    /** Leadership returns to a worker, and replicas move to it, after it has been up for so long. */
+    /** A worker must be up for this long before leaders or replicas are balanced onto it. */
     private static final long STABLE_MILLIS = 5_000;
 
-    /** A worker that was sent a map gets it again, if it does not have it, after this time. */
     static final long MAP_RESEND_MILLIS = 1_000;
 
-    /** What the controller thinks of a worker. */
+    /** The failure detector's verdict. */
     public enum Condition {
-        /** The worker has not been heard since this controller became active, and gets the benefit of the doubt. */
+        /** No heartbeat has arrived since this controller became active. */
         UNHEARD,
         /** Heartbeats arrive. */
         UP,
-        /** The worker is probably gone. */
+        /** The worker has probably failed; its leaders fail over. */
         SUSPECTED,
-        /** The worker was silent for HEARTBEAT_TIMEOUT. */
+        /** The worker was silent for HEARTBEAT_TIMEOUT; its replicas are replaced. */
         DOWN
     }
 
@@ -43,43 +42,41 @@ public final class WorkerTracker {
     public Condition condition = Condition.UNHEARD;
     public Link link = Link.DISCONNECTED;
 
-    /** Since when it is silent, not counting the time in which this controller did not run itself. */
+    /** The time of the last heartbeat, moved forward by this controller's own pauses. */
     public long silentSinceNanos;
 
-    /** The pause that its last heartbeat announced: silence counts from its end. */
+    /** The pause that the last heartbeat announced; silence counts from its end. */
     private long quietNanos;
 
-    /** Since when it is up without a break. */
     long upSinceNanos;
 
-    /** Since when its present process is registered, if that was while this controller was active. */
+    /** When the current incarnation was registered, if this controller was active then. */
     Optional<Long> registeredNanos = Optional.empty();
 
-    /** Which incarnation {@link #sequence} counts the heartbeats of; 0 when none was heard. */
+    /** The incarnation to which {@link #sequence} belongs; 0 before the first heartbeat. */
     long incarnation;
 
     long sequence;
-    /** What it ran when it was heard last. */
     public Software software = Software.UNKNOWN;
 
     public boolean draining;
     public boolean diskLow;
     public long skewMillis;
-    /** Since when its clock has differed from the controller's; empty while it does not. */
+    /** When the clock skew started; empty if there is none. */
     OptionalLong skewedSinceNanos = OptionalLong.empty();
 
     boolean skewReported;
 
-    /** The workers that it cannot reach. */
+    /** The workers that this one cannot reach. */
     public SortedSet<String> unreachable = new TreeSet<>();
 
-    /** The partitions that it leads without reaching a quorum. */
+    /** The partitions whose leader on this worker is stalled. */
     public BitSet stalled = new BitSet();
 
-    /** The partitions of which it reported a replica. */
+    /** The partitions of which the worker reported a replica. */
     public final BitSet held = new BitSet();
 
-    /** Whether a partition that it did not report is not held. */
+    /** Whether a full report has arrived, so that {@link #held} is complete. */
     public boolean fullReport;
 
     public final FailoverLimiter failoverLimiter = new FailoverLimiter();
@@ -115,7 +112,7 @@ public final class WorkerTracker {
         accessVersion = heartbeat.accessVersion();
     }
 
-    /** Forgets what was known of the process before, as another was started, perhaps on another disk. */
+    /** Resets the state for a new incarnation, which may have another disk. */
     public void restarted(Now now) {
         registeredNanos = Optional.of(now.monotonicNanos());
         incarnation = 0;
@@ -133,20 +130,20 @@ public final class WorkerTracker {
         detector.reset(now.monotonicNanos());
     }
 
-    /** Whether it has been silent for so long, not counting the pause that it announced. */
+    /** An announced pause does not count as silence. */
     boolean silentFor(long millis, Now now) {
         return now.hasElapsed(silentSinceNanos + quietNanos, millis);
     }
 
-    /** How long it is silent, in words; a controller that has just become active does not know since when. */
+    /** Describes how long the worker has been silent. */
     public String silence(Now now) {
         long millis = now.millisSince(silentSinceNanos);
         return incarnation == 0
-                ? "not heard in the " + millis + " ms since this controller is active"
-                : "silent for " + millis + " ms";
+                ? "no heartbeat in the " + millis + " ms since this controller became active"
+                : "no heartbeat for " + millis + " ms";
     }
 
-    /** Whether refusals may still be of the process before. */
+    /** Whether refused connections may date from before this incarnation started. */
     boolean justStarted(Now now) {
         return registeredNanos
                 .filter(then -> !now.hasElapsed(then, STARTUP_GRACE_MILLIS))
@@ -157,7 +154,7 @@ public final class WorkerTracker {
         return condition == Condition.UP;
     }
 
-    /** Whether it is up and announced a pause, because nothing happens there. */
+    /** Whether the worker is up and has announced a pause because it is idle. */
     boolean isQuiescent() {
         return up() && quietNanos > 0;
     }
@@ -170,12 +167,11 @@ public final class WorkerTracker {
         return Math.abs(skewMillis) > MAX_CLOCK_SKEW_MILLIS;
     }
 
-    /** Whether it should carry more than it does. */
+    /** Whether the worker is eligible for more leaders and replicas. */
     public boolean healthy() {
         return acceptsEmptyReplicas() && !diskLow;
     }
 
-    /** Whether it can be given replicas in which nothing is yet. */
     boolean acceptsEmptyReplicas() {
         return up() && !draining && !skewed();
     }
@@ -184,7 +180,7 @@ public final class WorkerTracker {
         return healthy() && now.hasElapsed(upSinceNanos, STABLE_MILLIS);
     }
 
-    /** Whether it has an old map and was sent none for a while; changes after the last one are sent in their turn. */
+    /** Whether the worker's map is outdated and none was sent recently. */
     public boolean needsMap(long version, Now now) {
         boolean sent = mapSentVersion > 0 && !now.hasElapsed(mapSentNanos, MAP_RESEND_MILLIS);
         return mapVersion < version && !sent;

@@ -20,14 +20,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Who is alive, as far as an active controller knows.
+ * The active controller's failure detector for workers.
  *
- * <p>Silence counts only while this controller ran itself: after it became active, and after its own loop was late, it
- * suspects nobody for silence until one HEARTBEAT_TIMEOUT has passed. Refused connections that others report are
- * evidence of their own and count at any time.
+ * <p>Silence counts only while the controller itself is running: after it becomes active or was paused, it suspects no
+ * worker for silence until HEARTBEAT_TIMEOUT has passed. Refused connections are independent evidence and count at any
+ * time.
  */
 public final class Workers {
-    /** phi from which a worker is suspected: it is wrong once in 10^8 heartbeats. */
+    /** The threshold for suspicion: one false positive in 10^8 heartbeats. */
     private static final double SUSPICION_PHI = 8;
 
     private static final int FEW_OTHERS = 2;
@@ -37,9 +37,6 @@ public final class Workers {
     private final ClusterState state;
     private long graceStartNanos;
 
-    /**
-     * @param links how the links stand by now
-     */
     public Workers(ControllerSettings settings, ClusterState state, Map<String, Link> links, Now now) {
         this.settings = settings;
         this.state = state;
@@ -47,7 +44,7 @@ public final class Workers {
         state.workers().keySet().forEach(id -> tracker(id, now).link = links.getOrDefault(id, Link.DISCONNECTED));
     }
 
-    /** The workers as they are, in a state that is only thought of, and with some of them down. */
+    /** Returns a copy for a hypothetical state, with the selected workers down. */
     public Workers whatIf(ClusterState hypothetical, Predicate<RegisteredWorker> down, Now now) {
         Workers copy = new Workers(settings, hypothetical, Map.of(), now);
         hypothetical.workers().forEach((id, worker) -> {
@@ -61,7 +58,7 @@ public final class Workers {
         return copy;
     }
 
-    /** Forgives silence of a time in which this controller did not run. */
+    /** Discounts the silence during a pause of this controller. */
     public void controllerPaused(long pauseNanos, Now now) {
         graceStartNanos = now.monotonicNanos();
         for (WorkerTracker tracker : trackers.values()) {
@@ -72,17 +69,14 @@ public final class Workers {
         }
     }
 
-    /** What was heard of the worker. */
     public WorkerTracker tracker(String id, Now now) {
         return trackers.computeIfAbsent(id, added -> new WorkerTracker(added, settings.heartbeatIntervalMillis(), now));
     }
 
-    /** What was heard of the worker, if it is registered. */
     public Optional<WorkerTracker> find(String id) {
         return Optional.ofNullable(trackers.get(id));
     }
 
-    /** Forgets a worker that is not registered any more. */
     public void forget(String id) {
         trackers.remove(id);
     }
@@ -91,7 +85,7 @@ public final class Workers {
         return trackers.values();
     }
 
-    /** Looks at every worker and answers those of which it thinks otherwise than before. */
+    /** Re-evaluates every worker; returns those whose condition changed. */
     public SortedSet<String> check(Now now) {
         SortedSet<String> changed = new TreeSet<>();
         for (WorkerTracker tracker : trackers.values()) {
@@ -104,7 +98,7 @@ public final class Workers {
         return changed;
     }
 
-    /** Takes in that a worker was heard just now; answers those of which it now thinks differently. */
+    /** Re-evaluates a worker after its heartbeat; returns it if its condition changed. */
     public SortedSet<String> heartbeatReceived(WorkerTracker tracker, Now now) {
         SortedSet<String> changed = new TreeSet<>();
         change(tracker, refusesConnections(tracker, now) ? Condition.SUSPECTED : Condition.UP, now, changed);
@@ -122,7 +116,7 @@ public final class Workers {
         changed.add(tracker.id);
     }
 
-    /** Judges a worker. Silence and refusals make its condition worse; only a heartbeat makes it better. */
+    /** Silence and refused connections only worsen the condition; only a heartbeat improves it. */
     private Condition evaluate(WorkerTracker tracker, boolean refused, Now now) {
         if (tracker.down() || tracker.silentFor(settings.heartbeatTimeoutMillis(), now)) {
             return Condition.DOWN;
@@ -134,10 +128,12 @@ public final class Workers {
 
     /** Why the worker is suspected or down. */
     public String evidence(WorkerTracker tracker, Now now) {
-        return !tracker.down() && refusesConnections(tracker, now) ? "it refuses connections" : tracker.silence(now);
+        return !tracker.down() && refusesConnections(tracker, now)
+                ? "its port refuses connections"
+                : tracker.silence(now);
     }
 
-    /** Two refused it, this controller among the witnesses; one is enough where there are hardly more. */
+    /** Requires two witnesses, which may include this controller; one suffices in a small cluster. */
     private boolean refusesConnections(WorkerTracker tracker, Now now) {
         if (tracker.justStarted(now)) {
             return false;
@@ -155,17 +151,16 @@ public final class Workers {
         return witnesses >= 2 || (witnesses == 1 && oneIsEnough);
     }
 
-    /** Whether the worker's present disk is the member's. */
     public boolean hasCurrentDisk(Member member) {
         return memberOf(member.worker()).filter(member::equals).isPresent();
     }
 
-    /** The member that the worker is on its present disk, unless that was given up. */
+    /** Returns the worker with its current disk, unless a salvage abandoned that disk. */
     public Optional<Member> memberOf(String worker) {
         return state.worker(worker).map(RegisteredWorker::member).filter(member -> !state.isAbandoned(member));
     }
 
-    /** Whether the process that was elected still is the worker's present one. */
+    /** Whether the elected incarnation is still the worker's current one. */
     public boolean is(ElectedLeader elected) {
         return state.worker(elected.leader().worker())
                 .filter(worker -> worker.member().equals(elected.leader()))
@@ -173,27 +168,27 @@ public final class Workers {
                 .isPresent();
     }
 
-    /** Whether what the member's worker has not reported it does not hold. */
+    /** Whether the member has sent a full report of its replicas. */
     public boolean reportedFully(Member member) {
         return hasCurrentDisk(member) && is(member.worker(), tracker -> tracker.fullReport);
     }
 
-    /** Whether the member is on its disk and its worker is heard. */
+    /** Whether the member's worker is up and still has the member's disk. */
     public boolean alive(Member member) {
         return hasCurrentDisk(member) && is(member.worker(), WorkerTracker::up);
     }
 
-    /** Whether the member is alive and nothing speaks against it as a leader. */
+    /** Whether the member is alive and eligible to lead. */
     public boolean healthy(Member member) {
         return hasCurrentDisk(member) && is(member.worker(), WorkerTracker::healthy) && !drained(member);
     }
 
-    /** Where leaders are to be; empty for anywhere. */
+    /** Returns LEADER_REGION; empty if it is not set. */
     public String leaderRegion() {
         return settings.leaderRegion();
     }
 
-    /** Whether there is a region for leaders, and the member is in it. */
+    /** Whether LEADER_REGION is set and the member is in it. */
     public boolean inLeaderRegion(Member member) {
         return !leaderRegion().isEmpty() && Zones.isIn(zone(member), leaderRegion());
     }
@@ -203,27 +198,26 @@ public final class Workers {
         return state.worker(member.worker()).map(RegisteredWorker::zone).orElse("");
     }
 
-    /** Whether the member's worker gives its replicas away. */
     public boolean drained(Member member) {
         return state.drained().contains(member.worker());
     }
 
-    /** Whether the member is to be replaced: its disk is no longer its worker's, or its worker is down. */
+    /** Whether the member must be replaced, because its worker is down or has another disk. */
     public boolean lost(Member member) {
         return !hasCurrentDisk(member) || is(member.worker(), WorkerTracker::down);
     }
 
-    /** Whether every worker that is heard is about to stop. */
+    /** Whether every live worker is shutting down. */
     public boolean allShuttingDown() {
         return trackers.values().stream().filter(WorkerTracker::up).allMatch(tracker -> tracker.draining);
     }
 
-    /** Whether so many members are alive that the configuration can commit. */
+    /** Whether a write quorum of the configuration is alive. */
     public boolean canCommit(Configuration configuration) {
         return configuration.members().stream().filter(this::alive).count() >= configuration.writeQuorum();
     }
 
-    /** The workers that can be given more to carry; before there is anything, those without room on their disks too. */
+    /** Returns the workers eligible for more replicas. In a new cluster, that includes those low on disk space. */
     public List<RegisteredWorker> healthyWorkers() {
         boolean isNew = state.partitions().isEmpty();
         return state.workers().values().stream()
@@ -237,7 +231,7 @@ public final class Workers {
         return tracker != null && condition.test(tracker);
     }
 
-    /** Whether every worker is up and has nothing to say. */
+    /** Whether every worker is up and idle. */
     public boolean isQuiescent() {
         return trackers.values().stream().allMatch(WorkerTracker::isQuiescent);
     }

@@ -25,16 +25,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Spreads the load while nothing is wrong: leaders return to their preferred primaries, preferred primaries and
- * replicas go from those that have many to those that have few, and out of crowded regions and zones.
+ * Rebalances a healthy cluster. Leadership returns to each partition's preferred leader, the first member of its
+ * configuration, as in Kafka. Preferred leaders and replicas are then spread evenly over workers, zones and regions.
  *
- * <p>Everything is paced by MOVES_AT_ONCE, and within a region leadership moves only when the logs are equal.
+ * <p>MOVES_AT_ONCE limits the rate, and within a region leadership moves only when the logs are equal.
  */
 public final class Balancer {
-    /** Leaderships that return at a time are at most one for so many partitions, or MOVES_AT_ONCE if that is more. */
+    /** One leadership transfer per this many partitions may run at once, but at least MOVES_AT_ONCE. */
     private static final int PARTITIONS_PER_RETURN = 32;
 
-    /** Leadership of one partition returns to its preferred primary at most once in this time. */
+    /** The minimum age of a term before its leadership is transferred for balance. */
     private static final long RETURN_INTERVAL_MILLIS = 10_000;
 
     private static final int TOLERATED_DIFFERENCE = 1;
@@ -94,7 +94,7 @@ public final class Balancer {
         }
     }
 
-    /** Whether every partition has what it should have and every worker that carries something is there. */
+    /** Whether every partition is established and needs no repair, and every worker with replicas is alive. */
     private boolean clusterIsStable() {
         return index.unestablished().isEmpty()
                 && index.repairs().isEmpty()
@@ -111,7 +111,7 @@ public final class Balancer {
         return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
     }
 
-    /** Under load no log far away ever equals the leader's, so the leader is replaced once one is close. */
+    /** Under load a remote log never equals the leader's, so a nearly caught-up member suffices. */
     private void moveToLeaderRegion(List<RegisteredWorker> inRegion, Now now, MetadataBatch batch) {
         for (PartitionState partition : state.partitions().values()) {
             PartitionTracker tracker = trackers.apply(partition.partition());
@@ -160,7 +160,7 @@ public final class Balancer {
                         partition,
                         tracker.termOnDisk,
                         partition.configuration(),
-                        "leadership returns to the preferred primary");
+                        "leadership returns to the preferred leader");
             }
         }
     }
@@ -169,7 +169,7 @@ public final class Balancer {
         return workers.stream().anyMatch(worker -> worker.member().equals(member));
     }
 
-    /** Whether the member's log is equal to the leader's and the partition was left alone for a while. */
+    /** Whether the member is intact and fully caught up, and the term is old enough. */
     private static boolean mayLead(PartitionState partition, Member member, PartitionTracker tracker, Now now) {
         return !tracker.isDamaged(member)
                 && now.hasElapsed(tracker.termSinceNanos, RETURN_INTERVAL_MILLIS)
@@ -180,17 +180,14 @@ public final class Balancer {
                         .isPresent();
     }
 
-    /**
-     * Moves one primary at a time, so that the next move is decided on what this one changed and nothing goes back and
-     * forth.
-     */
+    /** Changes one preferred leader at a time, so that each step sees the previous one and nothing oscillates. */
     private void balanceLeaders(List<RegisteredWorker> stable, Now now, MetadataBatch batch) {
         for (Pair pair : pairs(stable, worker -> index.preferredLeaders(worker.id()))) {
             Optional<PartitionState> found = state.partitions().values().stream()
                     .filter(partition -> canBecomePreferred(partition, pair, now))
                     .findFirst();
             if (found.isPresent()) {
-                makePreferred(found.get(), pair.less, "leaderships are spread", batch);
+                makePreferred(found.get(), pair.less, "leaders are being rebalanced", batch);
                 return;
             }
         }
@@ -214,10 +211,10 @@ public final class Balancer {
         batch.startTerm(partition, termOnDisk, next, reason);
     }
 
-    /** A worker that carries more than it need, and one that carries less. */
+    /** A more loaded and a less loaded worker. */
     private record Pair(Member more, Member less) {}
 
-    /** The pairs whose loads differ by more than need be, the greatest difference first. */
+    /** Returns the pairs whose loads differ by more than the tolerance, most loaded first. */
     private static List<Pair> pairs(List<RegisteredWorker> stable, ToIntFunction<RegisteredWorker> load) {
         List<RegisteredWorker> ascending = stable.stream()
                 .sorted(Comparator.comparingInt(load).thenComparing(RegisteredWorker::id))
@@ -250,7 +247,6 @@ public final class Balancer {
         }
     }
 
-    /** Whether one of these zones would be a better place for the member's replica. */
     private boolean hasBetterZone(PartitionState partition, Member member, List<String> zones) {
         List<String> others = otherZones(partition, member);
         int present = penalty.of(workers.zone(member), others);
@@ -267,7 +263,7 @@ public final class Balancer {
                 .map(target -> new Pair(member, target));
     }
 
-    /** How much less crowded a replica would be after a move. */
+    /** Returns by how much a move would reduce the placement penalty. */
     private int gain(PartitionState partition, Member from, Member to) {
         List<String> others = otherZones(partition, from);
         return penalty.of(workers.zone(from), others) - penalty.of(workers.zone(to), others);
@@ -280,7 +276,7 @@ public final class Balancer {
                 .toList();
     }
 
-    /** Each region has a turn of its own, since the greatest differences may lie between regions and have to stay. */
+    /** Also balances each region separately, because the largest differences may be between regions and unavoidable. */
     private void balanceReplicas(List<RegisteredWorker> stable, MetadataBatch batch) {
         Map<String, List<RegisteredWorker>> regions = stable.stream()
                 .collect(Collectors.groupingBy(
@@ -318,7 +314,7 @@ public final class Balancer {
                 partition,
                 trackers.apply(partition.partition()),
                 new Move(Move.Kind.BALANCE, target),
-                "replicas are spread",
+                "replicas are being rebalanced",
                 batch);
     }
 }

@@ -10,13 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A consistent-hashing ring of workers: each has {@link #VIRTUAL_NODES} points on it, and a partition
- * meets the workers in the order in which their points follow its own, so that a worker more or less changes little.
+ * A consistent-hashing ring with {@link #VIRTUAL_NODES} points per worker. A partition prefers the workers whose points
+ * follow its own, so adding or removing a worker moves few partitions.
  *
  * <p>D. Karger et al.: "Consistent Hashing and Random Trees", STOC 1997.
  */
 final class HashRing {
-    /** Virtual nodes of a worker on the placement ring. */
     private static final int VIRTUAL_NODES = 128;
 
     private record Point(long position, int worker) {}
@@ -37,7 +36,7 @@ final class HashRing {
         points.sort(ORDER);
     }
 
-    /** The places in the list of all workers, in the order in which the partition meets them. */
+    /** Returns the workers' list indexes in ring order, starting at the partition's point. */
     int[] from(int partition) {
         int[] order = new int[workers];
         if (workers == 0) {

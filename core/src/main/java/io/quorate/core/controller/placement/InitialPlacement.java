@@ -11,11 +11,11 @@ import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
 import java.util.List;
 
 /**
- * Makes the configurations of a new cluster: when as many workers as WORKERS names, else REPLICAS, have registered, or
- * at least WRITE_QUORUM and none has joined for a while; they grow to REPLICAS as workers come.
+ * Places the partitions of a new cluster once WORKERS workers (by default REPLICAS) have registered, or at least
+ * WRITE_QUORUM have and none has joined for a while. The configurations grow to REPLICAS as workers join.
  */
 public final class InitialPlacement {
-    /** First configurations with fewer workers than REPLICAS are made when none has joined for so long. */
+    /** How long to wait for more workers before starting with fewer than expected. */
     private static final long JOIN_QUIET_MILLIS = 3_000;
 
     private final ClusterState state;

@@ -4,13 +4,9 @@ import io.quorate.core.controller.state.RegisteredWorker;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Evens out what a proposal for all partitions left uneven, so that a new cluster has nothing to balance.
- *
- * <p>Workers are named by their places in the list of all.
- */
+/** Evens out an initial placement, so that a new cluster needs no rebalancing. Workers are identified by list index. */
 final class LoadLeveler {
-    /** Gives a partition another worker in the place of one, if that can be. */
+    /** Replaces one worker with another in a partition's members, if possible. */
     private interface Change {
         boolean tryMove(int[] members, int from, int to);
     }
@@ -30,7 +26,7 @@ final class LoadLeveler {
         this.proposal = proposal;
     }
 
-    /** Gives replicas of workers that have two more than others to those, zones permitting. */
+    /** Moves replicas between workers whose counts differ by two or more, where zones allow. */
     void levelReplicas() {
         int[] loads = new int[workers.size()];
         for (int[] members : proposal) {
@@ -48,7 +44,7 @@ final class LoadLeveler {
         });
     }
 
-    /** Puts another member first where the first one leads two partitions more than it. */
+    /** Reorders members until preferred-leader counts differ by at most one, where possible. */
     void levelLeaders() {
         int[] loads = new int[workers.size()];
         for (int[] members : proposal) {
@@ -70,7 +66,7 @@ final class LoadLeveler {
     private void level(int[] loads, Change change) {
         int rounds = proposal.length * workers.size();
         for (int round = 0; round < rounds && oneStep(loads, change); round++) {
-            // Every step makes two loads more alike; the bound is for the reader.
+            // Each step reduces the imbalance, so the limit is only a safeguard.
         }
     }
 

@@ -10,11 +10,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Which partitions concern whom, kept up to date with the decided state so that an event never has to walk all of them.
- */
+/** Indexes the committed partitions by worker and by status, so that handling an event needs no full scan. */
 public final class PartitionIndex {
-    /** What one worker carries. */
     private static final class WorkerLoad {
         final BitSet partitions = new BitSet();
         int replicas;
@@ -27,7 +24,6 @@ public final class PartitionIndex {
     private final BitSet repairs = new BitSet();
     private final BitSet balances = new BitSet();
 
-    /** Builds the index anew from the whole state. */
     public void rebuild(ClusterState state) {
         indexed.clear();
         loads.clear();
@@ -37,7 +33,6 @@ public final class PartitionIndex {
         state.partitions().values().forEach(this::update);
     }
 
-    /** Takes in what was decided about a partition. */
     public void update(PartitionState state) {
         PartitionState before = indexed.put(state.partition(), state);
         if (before != null) {
@@ -65,7 +60,7 @@ public final class PartitionIndex {
         load(goal.members().getFirst().worker()).primaries += delta;
     }
 
-    /** The configuration that the partition is going to have. */
+    /** Returns the configuration that the partition will have after its current move. */
     static Configuration goal(PartitionState state) {
         return state.move().map(Move::target).orElse(state.configuration());
     }
@@ -74,32 +69,30 @@ public final class PartitionIndex {
         return loads.computeIfAbsent(worker, id -> new WorkerLoad());
     }
 
-    /** The partitions in which the worker appears, whatever for. */
+    /** Returns the partitions in which the worker has any role. */
     public BitSet of(String worker) {
         return load(worker).partitions;
     }
 
-    /** How many replicas the worker has, or is going to have. */
+    /** Returns the worker's replica count after the current moves. */
     int replicas(String worker) {
         return load(worker).replicas;
     }
 
-    /** How many partitions have it as the preferred primary. */
     int preferredLeaders(String worker) {
         return load(worker).primaries;
     }
 
-    /** The partitions whose greatest term is not established. */
+    /** The partitions whose current term is not established. */
     public BitSet unestablished() {
         return unestablished;
     }
 
-    /** The partitions under repair. */
     public BitSet repairs() {
         return repairs;
     }
 
-    /** The partitions that are moved for balance. */
+    /** The partitions with a rebalancing move. */
     public BitSet balances() {
         return balances;
     }

@@ -11,11 +11,10 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * Proposes which workers keep a partition: those that it meets first on the ring, in different regions and zones as far as
- * there are enough, none of them loaded beyond its share.
+ * Chooses a partition's workers: the first ones on the hash ring that are in distinct regions and zones, where
+ * possible, and below their fair share. The result is deterministic.
  *
- * <p>V. Mirrokni, M. Thorup, M. Zadimoghaddam: "Consistent Hashing with Bounded Loads", SODA 2018. The same workers
- * always give the same proposal.
+ * <p>V. Mirrokni, M. Thorup, M. Zadimoghaddam: "Consistent Hashing with Bounded Loads", SODA 2018.
  */
 final class Placement {
     private static final int NONE = -1;
@@ -24,9 +23,7 @@ final class Placement {
     private final HashRing ring;
     private final PlacementPenalty penalty;
 
-    /**
-     * @param workers those that can be given something to carry
-     */
+    /** @param workers those eligible for replicas */
     Placement(List<RegisteredWorker> workers, String leaderRegion) {
         this.penalty = new PlacementPenalty(leaderRegion);
         this.workers = List.copyOf(workers);
@@ -38,7 +35,7 @@ final class Placement {
     }
 
     /**
-     * The members of every partition of a new cluster, the preferred primary first.
+     * Returns the members of every partition of a new cluster, preferred leader first.
      *
      * @param replicas at most the number of workers
      */
@@ -71,17 +68,15 @@ final class Placement {
     }
 
     /**
-     * A worker for one more replica.
+     * Chooses a worker for an additional replica; empty if every worker already has one.
      *
-     * @param members those that the partition keeps
-     * @param load how many replicas a worker carries
-     * @return empty when every worker has a replica
+     * @param load returns a worker's replica count
      */
     Optional<Member> pickWorker(int partition, Collection<Member> members, ToIntFunction<RegisteredWorker> load) {
         return pickWorker(partition, members, load, _ -> true);
     }
 
-    /** The same, among the workers that are allowed. */
+    /** Chooses among the allowed workers only. */
     Optional<Member> pickWorker(
             int partition,
             Collection<Member> members,
@@ -101,7 +96,7 @@ final class Placement {
         return next == NONE ? Optional.empty() : Optional.of(workers.get(next).member());
     }
 
-    /** Of those in the least crowded places, the first met that is below its share, else the first met. */
+    /** Returns the first worker on the ring with the lowest penalty, preferring one below its share. */
     private int next(int[] ringOrder, boolean[] taken, int[] loads, int maxLoad) {
         List<String> zones = new ArrayList<>();
         for (int worker = 0; worker < taken.length; worker++) {

@@ -5,10 +5,10 @@ import io.quorate.core.cluster.Zones;
 import java.util.List;
 
 /**
- * Says how bad a place is for a replica. Sharing a region with another replica is worst, then sharing a zone, then being
- * away from the leaders: of three replicas in two regions, two are where the writes are committed.
+ * Scores a zone for a replica; lower is better. Sharing a region with another replica costs most, then sharing a zone,
+ * then being outside the leader region. Of three replicas in two regions, two are therefore in the leader region.
  *
- * <p>A move to a better place lowers the partition's sum over all pairs, so nothing moves back and forth.
+ * <p>A move to a better zone lowers the partition's sum over all pairs, so moves cannot oscillate.
  *
  * @param leaderRegion empty for none
  */
@@ -17,7 +17,7 @@ record PlacementPenalty(String leaderRegion) {
     private static final int SAME_ZONE = 2;
     private static final int SAME_REGION = SAME_ZONE * (Limits.MAX_REPLICAS + 1);
 
-    /** 0 at best. A worker that names no zone, or no region, is in one of its own. */
+    /** A worker without a zone or region shares it with no other worker. */
     int of(String zone, List<String> zonesOfOthers) {
         String region = Zones.region(zone);
         int penalty = inLeaderRegion(zone) ? 0 : OUTSIDE_LEADER_REGION;

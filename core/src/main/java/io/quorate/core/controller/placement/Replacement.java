@@ -29,21 +29,19 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Replaces replicas: a learner is fed until it is close, then a term with the new configuration starts. Action
- * {@code Replace}.
+ * Re-replication and membership changes. A new replica catches up as a learner, and then a term with the new
+ * configuration starts. Action {@code Replace}.
  *
- * <p>A lost replica is replaced by a worker that has none; a missing one is added and one too many is left out; another
- * WRITE_QUORUM is taken over in the same way, without learners. It goes on under a leader that is not established yet,
- * because with W = N nothing is established before the lost replica is replaced.
+ * <p>Lost and drained replicas are replaced, and the member count is adjusted to REPLICAS. A change of WRITE_QUORUM is
+ * a move without learners. Repair also runs under a leader that is not established, because with W = N none can be
+ * until the lost replica is replaced. A move starts only if its target can commit and it would not be cancelled at
+ * once.
  *
- * <p>Nothing begins that would be given up at the same look, or whose target could not commit at present: it waits for
- * workers that can work.
- *
- * <p>A configuration in which no region has a write quorum of its own keeps every acknowledged write in two regions. A
- * lost region cannot be told from one that is cut off, so only a drain gives that guarantee up.
+ * <p>If no region has a write quorum by itself, every acknowledged write is in two regions. A lost region is
+ * indistinguishable from a partitioned one, so only a drain gives up that guarantee.
  */
 public final class Replacement {
-    /** A move whose learner makes no progress for so long is given up. */
+    /** A move is cancelled if its learners make no progress for this long. */
     private static final long MOVE_TIMEOUT_MILLIS = 60_000;
 
     private final ClusterState state;
@@ -52,7 +50,7 @@ public final class Replacement {
     private final ControllerRules rules;
     private Placement placement = new Placement(List.of(), "");
 
-    /** The partitions that are not as they should be and wait for a worker or for their turn. */
+    /** The partitions that need repair and wait for a worker or a repair slot. */
     private final BitSet pendingRepairs = new BitSet();
 
     public Replacement(ClusterState state, Workers workers, PartitionIndex index, ControllerRules rules) {
@@ -66,7 +64,7 @@ public final class Replacement {
         return pendingRepairs;
     }
 
-    /** Who can be given a replica at present. */
+    /** Returns the placement over the currently healthy workers. */
     Placement placement() {
         List<RegisteredWorker> healthy = workers.healthyWorkers();
         if (!healthy.equals(placement.workers())) {
@@ -75,7 +73,7 @@ public final class Replacement {
         return placement;
     }
 
-    /** Decides about a partition that has a leader who stays. */
+    /** Handles a partition whose leader is not being replaced. */
     public void propose(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
         Optional<PartitionReport> leader = tracker.leaderReport(partition);
         pendingRepairs.clear(partition.partition());
@@ -88,22 +86,22 @@ public final class Replacement {
         if (desired.isEmpty() || leader.isEmpty() || !hasRepairSlot(partition, batch) || !mayStart(partition)) {
             return;
         }
-        startMove(partition, tracker, new Move(Move.Kind.REPAIR, desired.get()), "replicas are to be replaced", batch);
+        startMove(partition, tracker, new Move(Move.Kind.REPAIR, desired.get()), "re-replication has started", batch);
     }
 
-    /** A partition whose repair has to begin anew, as its new replica was lost too, has its turn already. */
+    /** A repair that restarts because its new replica was also lost keeps its slot. */
     private boolean hasRepairSlot(PartitionState partition, MetadataBatch batch) {
         return index.repairs().get(partition.partition())
                 || index.repairs().cardinality() + batch.repairs() < rules.maxConcurrentRepairs();
     }
 
-    /** A term that is not established yet is replaced only for a loss. */
+    /** A term that is not established is superseded only to replace a lost member. */
     private boolean mayStart(PartitionState partition) {
         return partition.established()
                 || partition.configuration().members().stream().anyMatch(workers::lost);
     }
 
-    /** Begins a move if it leads somewhere; with learners or without, it is one until its last term is established. */
+    /** Starts a move if it can succeed. It lasts until its final term is established. */
     void startMove(PartitionState partition, PartitionTracker tracker, Move move, String reason, MetadataBatch batch) {
         List<Member> learners = move.target().members().stream()
                 .filter(member -> !partition.configuration().contains(member))
@@ -111,11 +109,17 @@ public final class Replacement {
         if (learners.stream().noneMatch(learner -> isBeingDropped(learner, partition, tracker))
                 && workers.canCommit(move.target())
                 && cancelReason(partition, move, learners).isEmpty()) {
-            batch.startMove(partition, learners, move, learners.isEmpty() ? "other settings are taken over" : reason);
+            batch.startMove(
+                    partition,
+                    learners,
+                    move,
+                    learners.isEmpty() ? "new replication settings are being applied" : reason);
         }
     }
 
-    /** Whether an earlier replica of the member is being dropped: its progress would be taken for the new one's. */
+    /**
+     * Whether the member's previous replica is still being dropped; its progress would be mistaken for the new one's.
+     */
     private static boolean isBeingDropped(Member member, PartitionState partition, PartitionTracker tracker) {
         return !partition.needs(member)
                 && (tracker.reports.containsKey(member.worker())
@@ -135,31 +139,36 @@ public final class Replacement {
         if (reason.isPresent()) {
             batch.abortMove(partition, reason.get());
         } else if (stuck(partition, leader, tracker, now)) {
-            batch.abortMove(partition, "the new worker does not catch up");
+            batch.abortMove(partition, "the move is cancelled because the new replica is not catching up");
         } else if (leader.filter(report -> caughtUp(partition, report, tracker)).isPresent()
                 && hasCaughtUpQuorum(move.target(), leader)
                 && workers.canCommit(move.target())
                 && hasIntactMember(move.target(), tracker)) {
-            batch.startTerm(partition, tracker.termOnDisk, move.target(), "the new configuration can work");
+            batch.startTerm(partition, tracker.termOnDisk, move.target(), "the new configuration is ready");
         }
     }
 
-    /** Why the move leads nowhere or is not needed, in words that follow "because"; empty when it may go on. */
+    /** Returns why the move cannot succeed or is unnecessary; empty if it may continue. */
     private Optional<String> cancelReason(PartitionState partition, Move move, List<Member> learners) {
         Configuration target = move.target();
         if (learners.stream().anyMatch(workers::lost)) {
-            return Optional.of("the new worker is lost");
+            return Optional.of("the move is cancelled because the new replica was lost");
         }
         if (target.members().stream().anyMatch(workers::lost) && !workers.canCommit(target)) {
-            return Optional.of("another replica was lost");
+            return Optional.of("the move is cancelled because another replica was lost");
         }
         return switch (move.kind()) {
-            case BALANCE -> Optional.of("a replica was lost").filter(text -> incomplete(partition));
-            case REPAIR -> Optional.of("it is as it should be").filter(text -> !needed(partition));
+            case BALANCE ->
+                Optional.of("rebalancing is cancelled because a replica was lost")
+                        .filter(text -> incomplete(partition));
+            case REPAIR -> Optional.of("re-replication is no longer needed").filter(text -> !needed(partition));
         };
     }
 
-    /** Close is enough to replace what is lost. A drain gives up a good copy, so its learners must be as good. */
+    /**
+     * A nearly caught-up learner may replace a lost replica. A drain removes a good replica, so its learners must reach
+     * the target index.
+     */
     private boolean caughtUp(PartitionState partition, PartitionReport leader, PartitionTracker tracker) {
         List<PeerProgress> learners = partition.learners().stream()
                 .flatMap(learner -> progress(leader, learner).stream())
@@ -177,12 +186,12 @@ public final class Replacement {
                         : learner.close());
     }
 
-    /** Whether one of them has a whole state: no whole copy is given up for damaged ones. */
+    /** Intact replicas are never replaced by damaged ones only. */
     static boolean hasIntactMember(Configuration target, PartitionTracker tracker) {
         return target.members().stream().anyMatch(member -> !tracker.isDamaged(member));
     }
 
-    /** Whether so many members of the target have caught up that its leader need not wait for one. */
+    /** Whether enough members of the target have caught up for its leader to commit without delay. */
     static boolean hasCaughtUpQuorum(Configuration target, Optional<PartitionReport> leader) {
         long others = leader.stream()
                 .flatMap(report -> report.peers().stream())
@@ -210,7 +219,7 @@ public final class Replacement {
         return now.hasElapsed(tracker.progressNanos, MOVE_TIMEOUT_MILLIS);
     }
 
-    /** Whether a repair still is one; a member that was not heard yet may be the lost one. */
+    /** Whether a repair is still needed. A member that has not reported yet may be the lost one. */
     private boolean needed(PartitionState partition) {
         Configuration current = partition.configuration();
         return !rules.matchesSettings(current, settings())
@@ -229,7 +238,7 @@ public final class Replacement {
                 && current.members().stream().noneMatch(member -> workers.lost(member) || workers.drained(member));
     }
 
-    /** Whose places others are to take now, the lost first. A drained leader stays until somebody else leads. */
+    /** Returns the members to replace, lost ones first. A drained leader stays until another member leads. */
     private List<Member> toRemove(List<Member> members, PartitionState partition) {
         return members.stream()
                 .filter(member -> workers.lost(member) || (workers.drained(member) && !partition.isLedBy(member)))
@@ -238,8 +247,8 @@ public final class Replacement {
     }
 
     /**
-     * The configuration that the partition should have, as far as it can have it and work now; empty for none. Where
-     * the cluster's write quorum cannot work yet, replicas are replaced under the present one.
+     * Returns the closest configuration to the settings that can commit now; empty for no change. If the cluster's
+     * write quorum cannot be met yet, replicas are replaced under the current one.
      */
     public Optional<Configuration> desired(PartitionState partition, MetadataBatch batch) {
         if (needsNoRepair(partition)) {
@@ -259,7 +268,7 @@ public final class Replacement {
                 .findFirst();
     }
 
-    /** Whether the partition gets nearer to the cluster's settings with the workers that are there. */
+    /** Whether the partition can move towards the cluster's settings with the available workers. */
     public boolean canProgress(PartitionState partition) {
         Configuration current = partition.configuration();
         return partition.move().isPresent()
@@ -267,10 +276,7 @@ public final class Replacement {
                 || (rules.matchesSettings(current, settings()) && workers.canCommit(current));
     }
 
-    /**
-     * Leaves out members that are too many: first those that are to go, then the last ones, never the leader while others
-     * are left.
-     */
+    /** Removes excess members: lost and drained ones first, then from the end, sparing a healthy leader. */
     private void removeExcess(List<Member> members, PartitionState partition) {
         while (members.size() > replicas()) {
             Optional<Member> removable = toRemove(members, partition).stream().findFirst();
@@ -289,7 +295,7 @@ public final class Replacement {
         }
     }
 
-    /** The workers that can take the member's place without giving a region the first write quorum of its own. */
+    /** Selects the workers that can replace the member without first giving one region a write quorum by itself. */
     private Predicate<RegisteredWorker> mayReplace(Member member, List<Member> members) {
         int quorum = settings().effectiveWriteQuorum();
         Map<String, Integer> perRegion = new TreeMap<>();
@@ -304,7 +310,7 @@ public final class Replacement {
         return worker -> perRegion.getOrDefault(Zones.region(worker.zone()), 0) + 1 < quorum;
     }
 
-    /** The lost workers whose replicas stay where they are only to keep every write in two regions. */
+    /** Returns the lost workers that are left unreplaced only to keep every write in two regions. */
     public SortedSet<String> awaitedInTheirRegions() {
         SortedSet<String> awaited = new TreeSet<>();
         MetadataBatch none = new MetadataBatch();
@@ -321,14 +327,14 @@ public final class Replacement {
         return awaited;
     }
 
-    /** The lost member's worker on the disk that it has now. */
+    /** Returns the lost member's worker with its new disk, if it is healthy. */
     private Optional<Member> sameWorker(Member lost) {
         return state.worker(lost.worker())
                 .map(RegisteredWorker::member)
                 .filter(member -> !member.equals(lost) && workers.healthy(member));
     }
 
-    /** Adds workers without a replica until there are REPLICAS members, as far as there are any. */
+    /** Adds workers until there are REPLICAS members or none is left. */
     public void fill(List<Member> members, int partition, MetadataBatch batch) {
         while (members.size() < replicas()) {
             Optional<Member> candidate = pickWorker(partition, members, batch);
@@ -339,7 +345,7 @@ public final class Replacement {
         }
     }
 
-    /** A leader that is to go and has nobody to lead after it gets one more member for a while. */
+    /** Temporarily adds a member if a drained leader has no healthy successor. */
     private void addSuccessor(List<Member> members, PartitionState partition, MetadataBatch batch) {
         boolean needsOne = members.stream().anyMatch(member -> partition.isLedBy(member) && workers.drained(member))
                 && members.stream().noneMatch(workers::healthy);
@@ -348,7 +354,6 @@ public final class Replacement {
         }
     }
 
-    /** A worker without a replica. */
     private Optional<Member> pickWorker(int partition, List<Member> members, MetadataBatch batch) {
         return pickWorker(partition, members, batch, _ -> true);
     }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The term of a leader: which replicas belong to it, and what is known of them. */
+/** A leader's term, its configuration and the {@link Progress} of each peer; {@code ProgressTracker} in etcd's raft. */
 public final class LeaderTerm {
     private final Replica replica;
     private final long number;
     private final Configuration configuration;
 
-    /** The other members of the configuration. */
+    /** The voting members, except the leader. */
     private final List<Progress> members;
 
     private final Map<Member, Progress> learners = new LinkedHashMap<>();
@@ -46,12 +46,11 @@ public final class LeaderTerm {
         return members;
     }
 
-    /** Members and learners, except the leader. */
     public List<Progress> peers() {
         return peers;
     }
 
-    /** Whether another replica may lead by now. */
+    /** Whether this leader has stepped down. */
     public boolean hasEnded() {
         return ended;
     }
@@ -60,7 +59,7 @@ public final class LeaderTerm {
         ended = true;
     }
 
-    /** Feeds exactly these learners besides the members; returns the replicas that are no longer sent anything. */
+    /** Replaces the set of learners; returns the peers that are no longer replicated to. */
     public List<Progress> updateLearners(List<Member> wanted) {
         List<Progress> removed = new ArrayList<>();
         learners.values().removeIf(progress -> {
@@ -85,9 +84,7 @@ public final class LeaderTerm {
         return removed;
     }
 
-    /**
-     * Notes that the worker runs on that disk; returns its members on other disks, which are no longer sent anything.
-     */
+    /** Marks the members that are earlier disks of the given member's worker as replaced, and returns them. */
     public List<Progress> markReplacedDisks(Member current) {
         List<Progress> removed = new ArrayList<>();
         for (Progress progress : members) {
@@ -100,7 +97,7 @@ public final class LeaderTerm {
         return removed;
     }
 
-    /** What is known of a member or a learner; null for anybody else. */
+    /** Returns the progress of a member or learner, or null if it is neither. */
     @Nullable
     public Progress find(Member wanted) {
         for (Progress progress : members) {
@@ -120,7 +117,7 @@ public final class LeaderTerm {
         return count;
     }
 
-    /** The last index that each other member has acknowledged; -1 if its disk is gone. */
+    /** Returns each other member's match index; -1 if its disk was replaced. */
     public long[] acknowledged() {
         long[] indexes = new long[members.size()];
         for (int i = 0; i < indexes.length; i++) {
@@ -130,7 +127,7 @@ public final class LeaderTerm {
         return indexes;
     }
 
-    /** When the last request that each other member granted was sent. */
+    /** Returns, for each other member, when the last lease request that it granted was sent. */
     public long[] grantedNanos() {
         long[] nanos = new long[members.size()];
         for (int i = 0; i < nanos.length; i++) {

@@ -6,15 +6,20 @@ import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader knows, in its term, about one other replica. Action {@code Heard}. */
+/**
+ * A leader's view of one follower or learner, like {@code tracker.Progress} in etcd's raft. It lives for one term, so
+ * only acknowledgements of that term count. Action {@code Heard}.
+ *
+ * <p>A member starts in {@code REPLICATE} mode and a learner in {@code PROBE}. A mismatch or a timeout leads to {@code
+ * PROBE}, an acknowledgement back to {@code REPLICATE}, and a need for trimmed entries or a repair to {@code SNAPSHOT}.
+ */
 public final class Progress {
-    /** How entries are sent to the replica. */
     enum Mode {
-        /** One message at a time, until it is known where the logs agree. */
+        /** One append at a time, until the point where the logs match is known. */
         PROBE,
-        /** One message after another, without waiting for answers. */
+        /** Appends are pipelined, up to the in-flight window. */
         REPLICATE,
-        /** A snapshot is on its way. */
+        /** A snapshot is in flight, and no entries are sent. */
         SNAPSHOT
     }
 
@@ -24,31 +29,43 @@ public final class Progress {
     public final Member member;
     public final boolean learner;
     Mode mode = Mode.REPLICATE;
+    /** The next index to send, Raft's nextIndex. Always above {@link #match}; advances on sending in REPLICATE mode. */
     long next;
+    /**
+     * The peer's log equals the leader's and is durable up to here, Raft's matchIndex. It is -1 until the first
+     * acknowledgement, and again if the peer may have lost entries; otherwise it never decreases.
+     */
     long match = -1;
+    /** The applied index that the peer reported. Appends are resent while it is below the commit index. */
     long applied;
+    /** The commit index in the last append. If it falls behind, an empty append follows. */
     long sentCommit;
+    /** When the last lease request that the peer granted was sent. Reset by a clock step. */
     public long grantedNanos = Rules.NEVER;
+    /** When the last lease request was sent, granted or not. */
     public long leaseSentNanos = Rules.NEVER;
 
+    /** The transfer in progress; non-null exactly in SNAPSHOT mode. */
     @Nullable
     public SnapshotSender snapshot;
-    /** The entries that are kept for the replica while it is sent a snapshot or lags. */
+    /** Retains log entries for the peer while it receives a snapshot or lags. */
     public Retention.@Nullable Pin pin;
-    /** How much should be kept while the next snapshot is sent, because less was not enough. */
+    /** The size to request for the next pin after the last one overflowed; otherwise 0. */
     long wantedBytes;
-    /** Whether the worker runs on another disk, so that nothing sent there reaches this replica. */
+    /** Whether the worker now runs on another disk. If so, the peer is sent nothing and its match does not count. */
     boolean diskReplaced;
 
-    /** When the oldest message that waits for an answer was sent, or when the last answer came. */
+    /** The start of the resend timeout: the oldest unanswered message, or the last reply. */
     private long waitsSinceNanos;
 
     private boolean awaitsReply;
     private boolean everSent;
     private long lastReplyNanos;
+    /** Multiplies the resend timeout. Doubles on each timeout; any reply resets it. */
     private long backoff = 1;
+    /** Divides the in-flight window. A timeout sets the maximum; each new acknowledgement halves it. */
     private long windowDivisor = 1;
-    /** The last index before the entries that were sent to it in this term. */
+    /** The end of the leader's log when this peer was added. */
     private final long sentAfter;
 
     Progress(Member member, boolean learner, long next) {
@@ -58,19 +75,19 @@ public final class Progress {
         this.sentAfter = next - 1;
     }
 
-    /** The last index that the replica is known to have; if none is known, the last before those that it was sent. */
+    /** Returns the index at which the in-flight window starts. */
     long acknowledged() {
         return match < 0 ? sentAfter : match;
     }
 
-    /** How many bytes may be on their way to the replica. */
+    /** Returns the limit on unacknowledged bytes. */
     long windowBytes(WorkerSettings settings) {
         return settings.inFlightBytes() / windowDivisor;
     }
 
     /**
-     * Notes that a message was sent. In a stream without answers the first unanswered message counts, so that the
-     * stream does not look alive.
+     * Records a send. In a pipeline only the first unanswered message starts the timeout, so that continued sending
+     * cannot hide a dead peer.
      */
     void sent(long nowNanos) {
         if (!everSent) {
@@ -90,12 +107,11 @@ public final class Progress {
         awaitsReply = false;
     }
 
-    /** How long the replica has been silent, counted from the first message if it has never answered. */
+    /** Returns the time since the last reply, or since the first message if there was none. */
     long silentNanos(long nowNanos) {
         return nowNanos - lastReplyNanos;
     }
 
-    /** When the next answer becomes overdue. */
     long resendAtNanos(WorkerSettings settings) {
         return waitsSinceNanos + settings.resendNanos() * backoff;
     }
@@ -104,7 +120,7 @@ public final class Progress {
         backoff = Math.min(backoff * 2, MAX_BACKOFF_FACTOR);
     }
 
-    /** Notes that an answer is overdue, and sends less at a time until acknowledgements come again. */
+    /** Backs off and shrinks the window after a timeout. */
     void overdue() {
         backOff();
         windowDivisor = MAX_WINDOW_DIVISOR;
@@ -118,7 +134,6 @@ public final class Progress {
         next = Math.max(next, match + 1);
     }
 
-    /** Goes back to one message at a time, from the first entry that the replica may lack. */
     void probeFrom(long index) {
         mode = Mode.PROBE;
         next = Math.max(index, match + 1);

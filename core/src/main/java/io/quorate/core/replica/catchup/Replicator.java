@@ -14,15 +14,21 @@ import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 
-/** Sends a leader's entries and snapshots to the other replicas, and keeps track of what they have. */
+/**
+ * Replicates a leader's log to its followers and learners: Raft's AppendEntries and InstallSnapshot.
+ *
+ * <p>Appends are pipelined within a window of entries and bytes, and resent after a timeout. There are no heartbeats:
+ * once every peer has applied the commit index, an idle partition sends nothing. A peer that needs trimmed entries gets
+ * a snapshot, and {@link Retention} pins the entries that follow it.
+ */
 public final class Replicator {
-    /** The most entries on their way to one replica. */
+    /** The maximum number of unacknowledged entries per peer. */
     public static final int MAX_IN_FLIGHT = 4_096;
 
-    /** How long a receiver may be silent before its transfer is given up. */
+    /** A snapshot transfer is aborted after this long without a reply. */
     private static final long MAX_SILENCE_NANOS = 30_000 * Now.NANOS_PER_MILLI;
 
-    /** How long a replica that lags may be silent before its entries are no longer kept, if it is sent no snapshot. */
+    /** The entries pinned for a lagging peer are released after this long without a reply. */
     public static final long MAX_LAG_SILENCE_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
     private final Replica replica;
@@ -40,19 +46,19 @@ public final class Replicator {
         this.retention = new Retention(replica, context, term);
     }
 
-    /** Forgets applied entries that nobody needs any more. */
+    /** Discards applied entries that no peer needs. */
     public void trimLog() {
         if (retention.trim()) {
             term.peers().stream().filter(retention::pinOverflowed).forEach(this::abortTransfer);
         }
     }
 
-    /** Like {@link #trimLog}, when memory has room for no more than {@code retainedBytes} of entries. */
+    /** Like {@link #trimLog}, under memory pressure. */
     public void trimLogTo(long retainedBytes) {
         retention.trimTo(retainedBytes);
     }
 
-    /** Sends what is new to every replica that can take it. */
+    /** Sends new entries to every peer whose window is open. */
     public void replicate() {
         term.peers().forEach(this::sendNew);
     }
@@ -80,7 +86,7 @@ public final class Replicator {
                         < progress.windowBytes(context.settings);
     }
 
-    /** Sends one message, beginning with the next entry; returns false if a snapshot is needed instead. */
+    /** Sends one append from the next index; returns false if a snapshot is needed instead. */
     private boolean sendOne(Progress progress) {
         ReplicaLog log = replica.log();
         if (progress.next <= log.base().index()) {
@@ -97,7 +103,7 @@ public final class Replicator {
 
     private void send(Progress progress, List<Entry> entries) {
         LogPosition previous = new LogPosition(replica.log().termAt(progress.next - 1), progress.next - 1);
-        Invariants.check(previous.term() >= 0, "entries follow a position that the log does not have");
+        Invariants.check(previous.term() >= 0, "the entry before an append is not in the log");
         progress.sent(context.nanos());
         progress.sentCommit = replica.commitIndex();
         if (tracer.isActive()) {
@@ -138,7 +144,7 @@ public final class Replicator {
         sendNew(progress);
     }
 
-    /** Has the controller told of a replica's first acknowledgement, and of a replica that has everything. */
+    /** Schedules a report to the controller when a peer first acknowledges or has fully caught up. */
     private void reportProgress(Progress progress, long index) {
         boolean first = progress.match < 0;
         boolean complete =
@@ -151,8 +157,8 @@ public final class Replicator {
     }
 
     /**
-     * Steps back to where the logs may agree. A hint below what the replica has acknowledged is either late, or the
-     * replica has lost entries. Either way its acknowledgements stop counting until it confirms them again.
+     * Rewinds to the index at which the logs may match. A hint below the match index means a delayed reply or a peer
+     * that has lost entries. In both cases its acknowledgements stop counting until it repeats them.
      */
     public void mismatch(Progress progress, long hint) {
         progress.replied(context.nanos());
@@ -168,7 +174,7 @@ public final class Replicator {
         context.wakeBy(progress.resendAtNanos(context.settings));
     }
 
-    /** Replaces a replica's state; a repair that is under way begins again. */
+    /** Replaces a peer's state with a snapshot, restarting a repair in progress. */
     public void repair(Progress progress) {
         if (progress.snapshot != null && progress.snapshot.isForced()) {
             release(progress);
@@ -178,7 +184,7 @@ public final class Replicator {
         }
     }
 
-    /** Sends the applied state. If too many transfers are under way, this one waits and is tried again. */
+    /** Starts a snapshot transfer, or schedules a retry if the worker's transfer budget is exhausted. */
     void sendSnapshot(Progress progress, boolean forced) {
         release(progress);
         if (!retention.pin(progress)) {
@@ -221,7 +227,7 @@ public final class Replicator {
         }
     }
 
-    /** Ends the transfer to a replica and keeps no more entries for it. */
+    /** Closes the peer's transfer and releases its pinned entries. */
     public void release(Progress progress) {
         close(progress);
         retention.unpin(progress);
@@ -234,16 +240,13 @@ public final class Replicator {
         }
     }
 
-    /**
-     * Schedules a notice of the commit, in case no further entry tells the followers. While entries keep being
-     * committed, later ones carry the news.
-     */
+    /** Schedules an empty append that carries the commit index, in case no further entry does. */
     public void commitAdvanced() {
         noticeAtNanos = context.nanos() + context.settings.commitNoticeNanos();
         context.wakeBy(noticeAtNanos);
     }
 
-    /** Sends again what was on its way to the worker, because it may have been lost with the link. */
+    /** Resends unacknowledged messages, which may have been lost with the previous connection. */
     public void linkUp(String worker) {
         for (Progress progress : term.peers()) {
             if (progress.member.worker().equals(worker)) {
@@ -286,7 +289,7 @@ public final class Replicator {
         }
     }
 
-    /** Sends a notice, or a snapshot if the follower waits for entries that are no longer kept. */
+    /** Sends the commit index, or a snapshot if the peer needs trimmed entries. */
     private void sendNotice(Progress progress) {
         if (progress.next <= replica.log().base().index()) {
             sendSnapshot(progress, false);
@@ -302,10 +305,7 @@ public final class Replicator {
         }
     }
 
-    /**
-     * Gives up what the replica was sent or should still be sent, because it has become useless. A repair begins again
-     * at once, other transfers when the replica asks for entries.
-     */
+    /** Aborts the peer's transfer. A repair restarts at once; any other transfer restarts after the next probe. */
     void abortTransfer(Progress progress) {
         boolean repairs = progress.snapshot != null && progress.snapshot.isForced();
         boolean sends = progress.snapshot != null;

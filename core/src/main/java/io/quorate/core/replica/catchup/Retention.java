@@ -5,15 +5,15 @@ import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
 
 /**
- * Decides which entries a leader keeps in memory for replicas that are sent a snapshot, or that lag and would otherwise
- * need one.
+ * Decides which entries a leader retains in memory for peers that are receiving a snapshot, or that lag and would
+ * otherwise need one.
  *
- * <p>Everything after the snapshot's position, or after the replica's last acknowledgement, is kept until the replica
- * has caught up. All such replicas of one worker share a budget. If the budget is not enough, a snapshot on its way is
- * useless and is given up, and the next one gets twice as much, if that is available.
+ * <p>Everything after the snapshot's position, or after the peer's match index, is pinned until the peer has caught up.
+ * All pins of a worker share one budget. If a pin overflows, its snapshot is useless and is aborted, and the next
+ * attempt requests twice as much.
  */
 public final class Retention {
-    /** Keeps the entries after an index, up to that many bytes. */
+    /** Retains the entries after an index, up to a limit in bytes. */
     public record Pin(long after, long bytes) {}
 
     private final Replica replica;
@@ -26,7 +26,7 @@ public final class Retention {
         this.term = term;
     }
 
-    /** Keeps the entries that are not applied yet for that replica; returns false if too much is kept for others. */
+    /** Pins the unapplied entries for the peer; returns false if the budget is exhausted. */
     boolean pin(Progress progress) {
         return pin(progress, replica.table().applied().index());
     }
@@ -39,7 +39,7 @@ public final class Retention {
         return granted > 0;
     }
 
-    /** Whether the replica is about to lose entries that it lacks, although it answers. */
+    /** Whether trimming would discard entries that a responsive peer still needs. */
     private boolean lags(Progress progress) {
         long match = progress.match;
         ReplicaLog log = replica.log();
@@ -61,9 +61,7 @@ public final class Retention {
         }
     }
 
-    /**
-     * Notes that the replica has everything up to its match. Nothing more is kept for it if that is near the log's end.
-     */
+    /** Releases the peer's pin if its match index is near the end of the log. */
     void caughtUp(Progress progress) {
         boolean near = replica.log().bytesAfter(progress.match) <= context.settings.retainedBytes();
         if (progress.pin != null && progress.snapshot == null && near) {
@@ -72,7 +70,7 @@ public final class Retention {
         }
     }
 
-    /** Forgets applied entries, except those that are kept; returns false if the log is too short to forget any. */
+    /** Discards applied entries that are not pinned; returns false if the log is too short to trim. */
     boolean trim() {
         if (replica.log().bytes() <= context.retainedBytes()) {
             return false;
@@ -82,7 +80,7 @@ public final class Retention {
         return true;
     }
 
-    /** Forgets what is more than any partition keeps, although a replica may lack it. */
+    /** Trims to the per-partition limit, except for pinned entries, even if a peer still needs more. */
     private void trimToLimit() {
         ReplicaLog log = replica.log();
         long retained = context.settings.retainedBytes();
@@ -101,7 +99,7 @@ public final class Retention {
         log.trim(last, retained);
     }
 
-    /** Whether entries that were kept for the replica are gone; if so, more will be kept the next time. */
+    /** Whether pinned entries were trimmed; if so, doubles the size of the next pin. */
     boolean pinOverflowed(Progress progress) {
         Pin pin = progress.pin;
         if (pin == null || neededAfter(progress, pin) >= replica.log().base().index()) {
@@ -111,9 +109,7 @@ public final class Retention {
         return true;
     }
 
-    /**
-     * Forgets what every answering replica has, except for {@code retainedBytes}, because memory has room for no more.
-     */
+    /** Discards the entries that every responsive peer has, except for the last {@code retainedBytes}. */
     void trimTo(long retainedBytes) {
         long last = replica.table().applied().index();
         for (Progress progress : term.peers()) {

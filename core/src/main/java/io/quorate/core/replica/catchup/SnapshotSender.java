@@ -9,7 +9,7 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers a leader's applied state to one replica, one piece at a time. Each piece is repeated until it is taken. */
+/** Sends a leader's applied state to one peer, one chunk at a time. Each chunk is resent until it is acknowledged. */
 public final class SnapshotSender {
     private final Replica replica;
     private final WorkerContext context;
@@ -21,7 +21,7 @@ public final class SnapshotSender {
     private final int idempotencyRecords;
     private final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
-    /** Whether the next piece is already being read, as a piece may be acknowledged more than once. */
+    /** Whether the next chunk is being read. Guards against duplicate acknowledgements. */
     private boolean reading;
 
     private long sentBytes;
@@ -48,8 +48,8 @@ public final class SnapshotSender {
     }
 
     /**
-     * Whether an acknowledgement ends the transfer. A receiver under repair also acknowledges what it had before, so
-     * all pieces have to be sent first.
+     * Whether a log acknowledgement completes the transfer. A peer under repair also acknowledges its old log, so all
+     * chunks must have been sent first.
      */
     boolean isEndedBy(long acknowledgedIndex) {
         boolean allSent = current != null && current.last();
@@ -89,7 +89,7 @@ public final class SnapshotSender {
         }
     }
 
-    /** Notes that the receiver took the piece, and reads the next one. */
+    /** Reads the next chunk once the current one is acknowledged. */
     void acknowledged(int sequence) {
         if (current != null && sequence == current.sequence() && !current.last() && !reading) {
             reading = true;

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The times at which a leader heard of each step of one write, on its monotonic clock. */
+/** The timings of one write, on the leader's monotonic clock. */
 final class WriteTrace {
     private static final long NANOS_PER_MICRO = 1_000;
 
@@ -50,7 +50,7 @@ final class WriteTrace {
         return revision == null ? 0 : revision.index();
     }
 
-    /** Whether the write's entry is at or after {@code from} and before {@code to}. */
+    /** Whether the write's index is in {@code [from, to)}. */
     boolean isWithin(long from, long to) {
         return revision != null && revision.index() >= from && revision.index() < to;
     }
@@ -59,7 +59,7 @@ final class WriteTrace {
         return revision != null && revision.index() <= index;
     }
 
-    /** Notes that the write is being sent to a replica; returns whether this is the first time. */
+    /** Records a send to a peer; returns whether it is the first. */
     boolean sending(Member to, long nanos) {
         ReplicaTrace replica = of(to);
         boolean first = replica.sentNanos == Rules.NEVER;
@@ -90,19 +90,19 @@ final class WriteTrace {
         }
     }
 
-    /** Whether the outcome is that of this write in this log. A repetition gets the outcome of an older write. */
+    /** Whether the outcome belongs to the traced entry. A retry gets the outcome of an earlier entry. */
     boolean explains(Outcome.Applied applied) {
         return applied.revision().equals(revision) && committedNanos != Rules.NEVER;
     }
 
-    /** Notes the outcome, which waits for reports until {@code patientUntilNanos} at most. */
+    /** Records the outcome, which waits for the peers' reports until the deadline. */
     void responded(Outcome.Applied applied, long nanos, long reportDeadlineNanos) {
         outcome = applied;
         respondedNanos = nanos;
         respondByNanos = Math.min(respondByNanos, reportDeadlineNanos);
     }
 
-    /** How long the outcome waits for reports; {@link Long#MAX_VALUE} while there is none. */
+    /** Returns when the response is due; {@link Long#MAX_VALUE} while there is no outcome. */
     long respondByNanos() {
         return outcome == null ? Long.MAX_VALUE : respondByNanos;
     }

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers a leader's writes, and explains those whose clients asked how they went: which replica did what, and when.
+ * Traces the writes whose clients asked for an explanation, and attaches the per-replica timings to the response.
  *
- * <p>Other writes are not timed, and nothing is kept or sent for them. A follower is told beforehand to trace such an
- * entry, and reports when it has applied it. The answer waits for these reports, for a quarter of a second at most.
+ * <p>Other writes cost nothing. A follower is asked in advance to trace the entry, and reports when it has applied it.
+ * The response waits at most 250 ms for these reports.
  */
 public final class WriteTracer {
-    /** How many writes of one leader are explained at once; further ones are answered without an explanation. */
+    /** The maximum number of concurrent traces per leader; further writes get no explanation. */
     static final int MAX_TRACES = 64;
 
     private static final long REPORT_TIMEOUT_NANOS = 250 * Now.NANOS_PER_MILLI;
@@ -37,19 +37,18 @@ public final class WriteTracer {
         this.term = term;
     }
 
-    /** Whether any write is to be explained. */
+    /** Whether any write is being traced. */
     public boolean isActive() {
         return !traces.isEmpty();
     }
 
-    /** Traces a write that its answer, due by that time, has to explain. */
+    /** Starts tracing a write whose response is due at the given time. */
     public void startTrace(Origin origin, long respondByNanos) {
         if (traces.size() < MAX_TRACES) {
             traces.put(origin, new WriteTrace(context.nanos(), respondByNanos));
         }
     }
 
-    /** Notes that a write is in the log. */
     public void appended(PendingWrite write) {
         WriteTrace trace = traces.get(write.origin);
         if (trace != null) {
@@ -57,9 +56,7 @@ public final class WriteTracer {
         }
     }
 
-    /**
-     * Notes that entries are about to be sent to another replica, and asks it to trace those that are to be explained.
-     */
+    /** Records that entries are about to be sent to a peer, and asks it to time the traced ones. */
     void sending(Progress progress, long firstIndex, int count) {
         for (WriteTrace trace : traces.values()) {
             if (trace.isWithin(firstIndex, firstIndex + count) && trace.sending(progress.member, context.nanos())) {
@@ -70,14 +67,12 @@ public final class WriteTracer {
         }
     }
 
-    /** Notes that another replica has everything up to the index on disk. */
     public void acknowledged(Progress progress, long index) {
         traces.values().stream()
                 .filter(trace -> trace.isUpTo(index))
                 .forEach(trace -> trace.acknowledged(progress.member, context.nanos()));
     }
 
-    /** Takes another replica's report on an entry. */
     public void traced(Progress progress, Replication.Traced reply) {
         traces.values().stream()
                 .filter(trace -> trace.isWithin(reply.index(), reply.index() + 1))
@@ -85,14 +80,13 @@ public final class WriteTracer {
         respondToComplete();
     }
 
-    /** Notes that the leader's own disk has everything up to the index. */
+    /** Records that the leader's own log is durable up to the index. */
     public void durable(long index) {
         traces.values().stream()
                 .filter(trace -> trace.isUpTo(index))
                 .forEach(trace -> trace.acknowledged(context.self, context.nanos()));
     }
 
-    /** Notes that everything up to the index is committed. */
     public void committed(long index) {
         traces.values().stream()
                 .filter(trace -> trace.isUpTo(index))

@@ -1,6 +1,6 @@
 /**
- * Bringing the other replicas up to a leader's log. {@code LeaderTerm} has what is known of each ({@code Progress}) and
- * counts acknowledgements. {@code Replicator} sends entries, or a snapshot if they are no longer kept.
+ * The leader's side of replication. {@code LeaderTerm} tracks each peer's {@code Progress}; {@code Replicator} sends
+ * entries, or a snapshot if they have been trimmed.
  */
 @NullMarked
 package io.quorate.core.replica.catchup;

@@ -14,22 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * What the commands of a write do together. Each sees the results of those before it, and either all are done or none.
- */
+/** The all-or-nothing result of a write's commands. Each command sees the effects of the previous ones. */
 public sealed interface AtomicEvaluation {
     /**
-     * All commands are done.
+     * All commands succeed.
      *
-     * @param changes one for each key that changes
-     * @param items the result of each command
+     * @param changes one per changed key
+     * @param items one per command
      */
     record Accepted(List<Change> changes, List<ItemResult> items) implements AtomicEvaluation {}
 
-    /** One command is refused, so none is done. */
+    /** One command is rejected, so none takes effect. */
     record Rejected(Outcome outcome) implements AtomicEvaluation {}
 
-    /** @param recordOf finds the record of a key; empty if it has expired */
+    /** @param recordOf returns a key's record; empty if it is missing or expired */
     static AtomicEvaluation of(
             List<Command> commands, Evaluation evaluation, Function<Bytes, Optional<Record>> recordOf) {
         Map<Bytes, Optional<Record>> after = new LinkedHashMap<>();

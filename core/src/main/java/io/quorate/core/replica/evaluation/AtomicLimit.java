@@ -9,19 +9,16 @@ import io.quorate.core.replica.table.EntrySizes;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Limits how much the commands of one write may change and read together, because it all goes into one entry and one
- * answer.
- */
+/** Limits the bytes that an atomic write changes and reads, because they must fit into one entry and one response. */
 public final class AtomicLimit {
     private static final int MAX_BYTES = 2 << 20;
 
-    /** What a named write reads is kept for as long as its name, so the limit is lower. */
+    /** The lower limit for the results of an idempotent write, which are stored in its idempotency record. */
     private static final int MAX_RECORDED_BYTES = 64 << 10;
 
     private AtomicLimit() {}
 
-    /** The reason why a write is too large; empty if it is not. */
+    /** Returns the rejection if the write is too large. */
     public static Optional<Outcome> rejection(WriteRequest request, List<Change> changes, List<ItemResult> items) {
         if (!request.isAtomic()) {
             return Optional.empty();
@@ -29,11 +26,11 @@ public final class AtomicLimit {
         long read = EntrySizes.ofResults(items);
         long changed = changes.stream().mapToLong(EntrySizes::of).sum();
         if (read + changed > MAX_BYTES) {
-            return tooLarge("the commands of this write change and read, together, more than " + MAX_BYTES + " bytes");
+            return tooLarge("the commands of this write change and read more than " + MAX_BYTES + " bytes in total");
         }
         return read > MAX_RECORDED_BYTES && request.name().isPresent()
-                ? tooLarge("what a named write reads is kept in case it is repeated, and this write reads more than "
-                        + MAX_RECORDED_BYTES + " bytes: read less with it, or send it without a name")
+                ? tooLarge("an idempotent write stores its results for retries and may read at most "
+                        + MAX_RECORDED_BYTES + " bytes: read less, or send it without an idempotency key or session")
                 : Optional.empty();
     }
 

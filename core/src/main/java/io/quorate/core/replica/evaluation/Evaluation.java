@@ -12,24 +12,24 @@ import io.quorate.api.Value;
 import io.quorate.core.log.ClockOffset;
 import java.util.Optional;
 
-/** Evaluates a command against what is there: the state machine of a key. */
+/** The state machine of one key: evaluates a command against the current record. */
 public final class Evaluation {
-    /** What a command does. */
+    /** The effect of a command. */
     public sealed interface Verdict {
         /**
-         * The key gets this record.
+         * Stores the record.
          *
-         * @param result what the answer has besides the revision
+         * @param result returned to the client along with the revision
          */
         record Store(Record record, Optional<Bytes> result) implements Verdict {}
 
-        /** Nothing changes; the answer tells what is there. */
+        /** Changes nothing and returns the current record. */
         record Read() implements Verdict {}
 
         /** The key is removed, whether or not it exists. */
         record Remove() implements Verdict {}
 
-        /** Nothing changes, and the answer says why. */
+        /** Changes nothing and returns the reason. */
         record Reject(Outcome outcome) implements Verdict {}
     }
 
@@ -50,7 +50,7 @@ public final class Evaluation {
         this.offset = offset;
     }
 
-    /** Whether the command has the same effect whatever is there. Only whether it replaces something may differ. */
+    /** Whether the command is a blind write: its effect does not depend on the current record. */
     public static boolean isBlind(Command command) {
         return switch (command) {
             case Command.Put put ->
@@ -61,11 +61,7 @@ public final class Evaluation {
         };
     }
 
-    /**
-     * Evaluates a command.
-     *
-     * @param current what is there; empty if it has expired
-     */
+    /** @param current empty if the key is missing or expired */
     public Verdict of(Command command, Optional<Record> current) {
         if (!command.condition().holds(current)) {
             return conditionFailed(current);
@@ -79,7 +75,7 @@ public final class Evaluation {
                 current.<Verdict>map(record -> retime(retime, record)).orElseGet(() -> conditionFailed(current));
             case Command.Replicate replicate -> replicate(replicate, current);
             case Command.OpenSession _, Command.Clear _ ->
-                throw new IllegalArgumentException("the command is for a whole partition, not for one key");
+                throw new IllegalArgumentException("the command applies to a partition, not to a key");
         };
     }
 
@@ -103,7 +99,7 @@ public final class Evaluation {
                 : lifetime.expiresMillis(logTimeMillis, current);
     }
 
-    /** A stored record as the client sees it. */
+    /** Converts a stored record's times to wall-clock time. */
     Record toWallTime(Record stored) {
         return offset.toWallTime(stored);
     }
@@ -116,13 +112,13 @@ public final class Evaluation {
         Optional<Long> before =
                 current.map(record -> number(record.value().bytes())).orElse(Optional.of(0L));
         if (before.isEmpty()) {
-            return notAnInteger("the value of the key is not a whole number of 64 bits");
+            return notAnInteger("the value of the key is not a 64-bit integer");
         }
         long sum = before.get() + command.amount();
         boolean overflows = ((before.get() ^ sum) & (command.amount() ^ sum)) < 0;
         if (overflows) {
             return notAnInteger(
-                    "the sum of %d and %d is not a whole number of 64 bits".formatted(before.get(), command.amount()));
+                    "the sum of %d and %d overflows a 64-bit integer".formatted(before.get(), command.amount()));
         }
         Bytes text = Bytes.utf8(Long.toString(sum));
         Value value = current.map(record -> new Value(
@@ -135,7 +131,7 @@ public final class Evaluation {
         return new Verdict.Reject(new Outcome.NotApplied(Problem.NOT_AN_INTEGER, detail));
     }
 
-    /** The number that the bytes spell, if they are exactly what adding would write. */
+    /** Parses a decimal integer, accepting only the canonical form. */
     private static Optional<Long> number(Bytes bytes) {
         if (bytes.isEmpty() || bytes.length() > MAX_DIGITS) {
             return Optional.empty();

@@ -18,9 +18,9 @@ import io.quorate.core.wire.IdempotencyRecordCodecV1;
 import java.util.Optional;
 
 /**
- * Remembers writes that their clients may repeat. A repetition gets the outcome of the first attempt and does nothing
- * more. That holds under the next leader too, because the log and the state carry the outcomes. None is forgotten
- * early.
+ * Stores and replays the outcomes of idempotent writes. A retry gets the outcome of the first attempt and has no
+ * effect. This survives a failover, because the records are part of the replicated state. No record is evicted before
+ * it expires.
  */
 public final class IdempotencyRecords {
     private final WorkerSettings settings;
@@ -31,18 +31,19 @@ public final class IdempotencyRecords {
         this.configuration = configuration;
     }
 
-    /** The reason why no further write can be remembered; empty if one can. */
+    /** Returns the rejection if the partition has no room for another record. */
     public Optional<Outcome> rejection(int count) {
         return count < settings.maxIdempotencyRecords()
                 ? Optional.empty()
                 : Optional.of(new Outcome.NotApplied(
                         Problem.IDEMPOTENCY_FULL,
-                        "the partition remembers %d idempotency keys and sessions and takes no more until some are %d s old; "
+                        ("the partition has reached its limit of %d idempotency keys and sessions, and"
+                                                + " keys expire after %d s; ")
                                         .formatted(count, settings.idempotencyMillis() / 1_000)
-                                + "writes without one are taken"));
+                                + "writes without an idempotency key are still accepted"));
     }
 
-    /** What to remember of a write with this name, once it is committed. */
+    /** Returns the idempotency record for a write. */
     public static IdempotencyRecord outcome(WriteName name, PendingWrite write) {
         return new IdempotencyRecord(
                 name.fingerprint(),
@@ -53,7 +54,7 @@ public final class IdempotencyRecords {
                 write.result);
     }
 
-    /** The change that remembers the outcome. It is logged in one entry with the write's effect. */
+    /** Returns the change that stores the record. It is logged in the same entry as the write's effect. */
     public Change store(IdempotencyKey idempotency, IdempotencyRecord outcome, Revision revision, long logTimeMillis) {
         return new Change.RecordOutcome(
                 idempotency.id(),
@@ -65,13 +66,13 @@ public final class IdempotencyRecords {
                         ""));
     }
 
-    /** The answer to a repetition. */
+    /** Returns the outcome for a retry. */
     public Outcome replay(IdempotencyKey idempotency, Record record) {
         return replay(
                 idempotency, IdempotencyRecordCodecV1.decode(record.value().bytes()));
     }
 
-    /** The answer to a repetition of a write whose first attempt ended like this. */
+    /** Returns the outcome for a retry, given that of the first attempt. */
     public Outcome replay(WriteName name, IdempotencyRecord first) {
         if (first.fingerprint() != name.fingerprint()) {
             return new Outcome.NotApplied(Problem.IDEMPOTENCY_REUSED, reused(name));
@@ -80,7 +81,7 @@ public final class IdempotencyRecords {
             case CONDITION_FAILED -> new Outcome.ConditionFailed(first.revision(), first.item());
             case NOT_AN_INTEGER ->
                 new Outcome.NotApplied(
-                        Problem.NOT_AN_INTEGER, "what was there was not a number that could be added to");
+                        Problem.NOT_AN_INTEGER, "the value of the key was not a 64-bit integer, or the sum overflowed");
             case APPLIED ->
                 new Outcome.Applied(
                         first.revision(),
@@ -95,12 +96,12 @@ public final class IdempotencyRecords {
     private static String reused(WriteName name) {
         return switch (name) {
             case IdempotencyKey _ ->
-                "the idempotency key was sent before with another write to this key; nothing was written: "
-                        + "send a new idempotency key with a new write";
+                "the idempotency key was already used for a different write to this key; nothing was"
+                        + " written: use a new idempotency key for each write";
             case SessionSequence(Session session, long sequence, long _, long _) ->
-                "number %d of session %s was sent before with another write; nothing was written: "
+                ("sequence number %d of session %s was already used for a different write; nothing was" + " written: ")
                                 .formatted(sequence, session)
-                        + "give each write of a session a number of its own";
+                        + "use a new sequence number for each write";
         };
     }
 

@@ -17,28 +17,26 @@ import io.quorate.core.wire.SessionStateCodecV1;
 import java.util.Optional;
 
 /**
- * Decides about the numbered writes of a session. One record in the state has all that is remembered of the session,
- * and is written again with each write. An unknown session has ended or never existed, so its writes are refused.
+ * Deduplicates the writes of client sessions by sequence number, like the client sessions of the Raft dissertation. A
+ * session is one record in the replicated state, rewritten with each write. An unknown session has expired or never
+ * existed, so its writes are rejected.
  *
  * <p>The record's {@linkplain Record#origin() origin} is the user who owns the session. It is empty when an anonymous
  * client or a leader of release 0.2.0 wrote the record; the next authenticated writer then becomes the owner.
  */
 public final class Sessions {
-    /**
-     * A session that remembers more than this, in bytes, takes no further write until its client has some of the
-     * answers.
-     */
+    /** A session with a larger state accepts no writes until its client acknowledges some responses. */
     static final int MAX_STATE_BYTES = 64 << 10;
 
-    /** What to do with a write. */
+    /** How to handle a write. */
     public sealed interface Verdict {
-        /** The write is new and is taken. */
+        /** The write is new. */
         record Accept() implements Verdict {}
 
-        /** The session's state has the answer. It holds whoever leads, once that state is committed. */
+        /** The session's state determines the outcome, which is final once that state is committed. */
         record Replay(Outcome outcome) implements Verdict {}
 
-        /** The write is not taken at present. */
+        /** The write is rejected, and the rejection is not recorded. */
         record Reject(Outcome outcome) implements Verdict {}
     }
 
@@ -50,29 +48,29 @@ public final class Sessions {
         this.rules = rules;
     }
 
-    /** The change that opens a session for this user. */
+    /** Returns the change that opens a session for the user. */
     public Change open(String user, Revision revision, long logTimeMillis) {
         return new Change.RecordOutcome(
                 IdempotencyIds.ofSession(revision), record(SessionState.NEW, user, revision, logTimeMillis));
     }
 
-    /** Whether the session has ended by that log time, so that its writes are refused. */
+    /** Whether the session has expired at that log time. */
     public boolean hasEnded(Record session, long logTimeMillis) {
         return rules.hasEnded(session.expiresMillis(), logTimeMillis);
     }
 
-    /** The answer to a write of a session that has ended or is unknown. */
+    /** Returns the outcome of a write in an expired or unknown session. */
     public Outcome ended(SessionSequence write) {
         return new Outcome.NotApplied(
                 Problem.SESSION_ENDED,
-                "session %s has ended, as it was not written in for %d s, or there never was one: open another one"
+                "session %s has ended after %d s without a write, or never existed: open a new session"
                         .formatted(write.session(), settings.sessionIdleMillis() / 1_000));
     }
 
     /**
-     * Decides what to do with a write of a session that has not ended.
+     * Evaluates a write in a live session.
      *
-     * @param user empty for an anonymous client, which gets this far only while it may do everything
+     * @param user empty for an anonymous client, which gets here only while it has full access
      */
     public Verdict evaluate(String user, SessionSequence write, Record session, IdempotencyRecords records) {
         if (!user.isEmpty() && !session.origin().isEmpty() && !user.equals(session.origin())) {
@@ -84,7 +82,8 @@ public final class Sessions {
         Optional<IdempotencyRecord> outcome = state.outcome(write.sequence());
         if (write.sequence() < state.lowest()) {
             return new Verdict.Replay(new Outcome.Unknown(
-                    "session %s has answers to all writes below number %d and has forgotten what became of number %d; it is not done again"
+                    ("session %s has acknowledged all writes below sequence number %d and discarded the"
+                                    + " outcome of %d; the write is not applied again")
                             .formatted(write.session(), state.lowest(), write.sequence()),
                     true));
         }
@@ -96,12 +95,13 @@ public final class Sessions {
         return full
                 ? new Verdict.Reject(new Outcome.NotApplied(
                         Problem.OVERLOADED,
-                        "session %s remembers the outcomes of %d writes, more than %d bytes: say with the next write which of them are answered"
+                        ("session %s stores the outcomes of %d writes, more than %d bytes: acknowledge"
+                                        + " the received responses with the next write")
                                 .formatted(write.session(), state.outcomes().size(), MAX_STATE_BYTES)))
                 : new Verdict.Accept();
     }
 
-    /** The change that remembers a write's outcome in its session. It is logged with the write's effect. */
+    /** Returns the change that records a write's outcome in its session. It is logged with the write's effect. */
     public Change renew(
             String user,
             SessionSequence write,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A write that the leader has taken but not evaluated yet. */
+/** A write that the leader has received but not yet evaluated. */
 public final class WriteAttempt {
     public final Origin origin;
     public final WriteRequest request;
@@ -26,12 +26,12 @@ public final class WriteAttempt {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** Notes what the store has of one of the write's keys. */
+    /** Records the result of a load from the store. */
     public void loaded(Space space, Bytes key, Optional<Record> record) {
         observed(space, key, record.<Lookup>map(Lookup.Found::new).orElse(Lookup.Absent.ABSENT));
     }
 
-    /** Notes what memory has of a key. It is newer than what the store had, and may move to the store soon. */
+    /** Records a key's state in memory, which is newer than a loaded one and may be flushed and evicted soon. */
     public void observed(Space space, Bytes key, Lookup found) {
         switch (space) {
             case KEYS -> keys.put(key, found);
@@ -39,7 +39,7 @@ public final class WriteAttempt {
         }
     }
 
-    /** What was last found of one of the write's keys. */
+    /** Returns the last observed state of one of the write's keys. */
     public Lookup known(Space space, Bytes key) {
         return switch (space) {
             case KEYS -> keys.getOrDefault(key, Lookup.NotInMemory.NOT_IN_MEMORY);

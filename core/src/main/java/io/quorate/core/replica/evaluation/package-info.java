@@ -1,6 +1,6 @@
 /**
- * What a write does. {@code AtomicEvaluation.of} evaluates its commands against what is there. {@code IdempotencyRecords} and
- * {@code Sessions} know the outcome of a named write that is sent again.
+ * Command evaluation. {@code AtomicEvaluation.of} evaluates a write against the current state; {@code
+ * IdempotencyRecords} and {@code Sessions} replay the outcomes of retried writes.
  */
 @NullMarked
 package io.quorate.core.replica.evaluation;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares a follower's stored state with its leader's at the same log index.
  *
- * <p>A checksum entry goes through the log. When it is applied, each side flushes and takes a digest of its store. A
- * follower that differs asks for a snapshot to replace its state.
+ * <p>When a checksum entry is applied, each side flushes and computes a digest of its store. A follower whose digest
+ * differs requests a snapshot.
  */
 public final class ConsistencyCheck {
     private final Replica replica;
@@ -33,7 +33,7 @@ public final class ConsistencyCheck {
         this.follower = follower;
     }
 
-    /** On a follower: asks its leader for a comparison; returns whether there is a leader to ask. */
+    /** On a follower: requests a check; returns false if there is no leader. */
     public boolean start(long comparison) {
         Optional<Member> leader = follower.leader();
         leader.ifPresent(member -> {
@@ -47,12 +47,12 @@ public final class ConsistencyCheck {
         return leader.isPresent();
     }
 
-    /** On a leader: notes who will want the digest of this comparison. */
+    /** On a leader: records which worker gets the digest. */
     public void requestedBy(String worker, long comparison) {
         requesters.put(comparison, worker);
     }
 
-    /** Called when the checksum entry is applied: takes the digest of exactly this state, if anybody wants it. */
+    /** Called when the checksum entry is applied. Computes the digest of exactly this state, if it was requested. */
     public void reached(long comparison, long index) {
         if (requesters.containsKey(comparison) || activeCheck == comparison) {
             replica.flush();
@@ -75,7 +75,6 @@ public final class ConsistencyCheck {
         }
     }
 
-    /** On a follower: takes the leader's digest. */
     public void leaderReplied(Replication.ChecksumReply reply) {
         if (reply.comparison() == activeCheck) {
             leaderDigest = reply.digest();
@@ -95,7 +94,7 @@ public final class ConsistencyCheck {
         requestRepair();
     }
 
-    /** On a follower: asks for the leader's state if its own is known to differ. */
+    /** On a follower: requests a snapshot if the digests differ. */
     void requestRepair() {
         if (!awaitsRepair()) {
             return;
@@ -106,12 +105,12 @@ public final class ConsistencyCheck {
                         new Replication.RepairRequest(replica.partition, replica.term(), member, digestIndex))));
     }
 
-    /** Whether the follower has asked for a snapshot to replace a state that differs at the same log position. */
+    /** Whether the follower is waiting for a snapshot because the digests differ. */
     boolean awaitsRepair() {
         return ownDigest != null && leaderDigest != null && digestIndex == leaderIndex;
     }
 
-    /** Notes that the repairing snapshot, of that many bytes, was installed. */
+    /** Finishes the check after the snapshot was installed. */
     void repaired(long bytes) {
         if (awaitsRepair()) {
             finish(true, bytes);

@@ -7,13 +7,13 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
 /**
- * Repairs a replica if part of its stored state does not read back, by replacing that state with its leader's.
+ * Repairs a replica with unreadable stored state by fetching a snapshot from its leader.
  *
- * <p>The replica's log is whole, so what it has acknowledged and its answers to fences stay true. It serves nobody,
- * unless it leads: then it serves what does read back until the controller has found another leader.
+ * <p>The replica's log is intact, so its acknowledgements and fence replies remain valid. A damaged follower serves no
+ * reads. A damaged leader serves the readable keys until the controller has elected another leader.
  */
 public final class CorruptionRepair {
-    /** How long to wait before asking again. A leader that is asked while it is sending starts over. */
+    /** The delay between repair requests. Each request restarts a transfer in progress. */
     private static final long RETRY_NANOS = 5_000 * Now.NANOS_PER_MILLI;
 
     private final Replica replica;
@@ -39,7 +39,7 @@ public final class CorruptionRepair {
         }
     }
 
-    /** Asks the leader for its state, unless that is already on its way. */
+    /** Requests a snapshot, unless one is being received. */
     public void poll() {
         if (!replica.isDamaged()) {
             return;

@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** Reports what became of the entries that a follower's leader asked about. No other entries are timed. */
+/** Times the entries that the leader asked this follower to trace. */
 public final class EntryTraces {
-    /** The most entries that are traced at once; the oldest make room for new ones. */
+    /** The maximum number of concurrent traces; the oldest is evicted. */
     static final int MAX_TRACES = 64;
 
     private static final class PendingTrace {
@@ -41,7 +41,6 @@ public final class EntryTraces {
         pending.addLast(new PendingTrace(trace));
     }
 
-    /** Notes that an entry arrived. */
     void received(long index) {
         for (PendingTrace each : pending) {
             if (each.trace.index() == index && each.receivedNanos == Rules.NEVER) {
@@ -50,7 +49,7 @@ public final class EntryTraces {
         }
     }
 
-    /** Notes how far the log is on disk and applied, and reports the entries that are both. */
+    /** Records the durable and applied indexes, and reports the entries that have reached both. */
     void advanced(long onDisk, long applied) {
         long now = context.nanos();
         for (PendingTrace each : pending) {
@@ -74,7 +73,6 @@ public final class EntryTraces {
         return pending.isEmpty();
     }
 
-    /** Drops all traces, because another leader asks for its own. */
     void clear() {
         pending.clear();
     }

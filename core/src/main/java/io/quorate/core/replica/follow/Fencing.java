@@ -7,9 +7,11 @@ import io.quorate.core.replica.state.WorkerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's promises to leaders, and its answers to fences. Actions {@code Grant} and {@code AnswerFence}.
+ * The follower's side of leases and elections. Actions {@code Grant} and {@code AnswerFence}.
  *
- * <p>A fence is answered once the term is on disk and every lease that was granted has run out or was given up.
+ * <p>Granting a lease is a promise not to help elect another leader while it lasts. The reply to a fence, the
+ * counterpart of a Raft vote, is therefore sent only once the new term is durable and every granted lease has expired
+ * or been released.
  */
 public final class Fencing {
     private final Replica replica;
@@ -25,8 +27,8 @@ public final class Fencing {
     }
 
     /**
-     * Assumes, after a restart, that a lease was granted just before, because nothing is remembered of it. Action
-     * {@code Crash} of the leases.
+     * Assumes that a lease was granted just before the restart, because grants are not persisted. Action {@code Crash}
+     * in Lease.tla.
      */
     public void assumePromise() {
         if (context.rules.promisedBeforeStart()) {
@@ -34,16 +36,16 @@ public final class Fencing {
         }
     }
 
-    /** Promises the leader of {@code term} to answer no fence until the lease has run out, clock drift included. */
+    /** Promises not to reply to a fence until the lease has expired, allowing for clock drift. */
     void promise(long term) {
         promisedTerm = Math.max(promisedTerm, term);
         promisedUntilNanos = Math.max(promisedUntilNanos, context.nanos() + context.settings.promiseNanos());
     }
 
     /**
-     * Answers the controller as soon as nothing stands in the way.
+     * Replies to the controller as soon as that is safe.
      *
-     * @param leasesReleasedTerm the leaders of terms up to this one have given up their leases
+     * @param leasesReleasedTerm the leaders up to this term have released their leases
      */
     public void requestFence(String controller, long leasesReleasedTerm) {
         releasedTerm = Math.max(releasedTerm, leasesReleasedTerm);
@@ -59,12 +61,12 @@ public final class Fencing {
         return waitingController != null && hasPromised();
     }
 
-    /** Drops an older fence that still waits, because a newer term makes it pointless. */
+    /** Discards the pending fence of an older term. */
     public void termRaised() {
         waitingController = null;
     }
 
-    /** Answers the fence if nothing stands in the way any more; returns whether one still waits. */
+    /** Replies to the pending fence if that is safe; returns whether it is still pending. */
     public boolean poll() {
         if (waitingController == null) {
             return false;

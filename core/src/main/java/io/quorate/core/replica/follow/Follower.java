@@ -15,9 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role that takes entries from the leader of the replica's term. Actions {@code Accept} and {@code Acknowledge}.
+ * The follower role, the receiving side of Raft's AppendEntries. Actions {@code Accept} and {@code Acknowledge}.
  *
- * <p>What a leader confirmed counts for one term only, so a new term begins with nothing confirmed.
+ * <p>The end of the log may be the conflicting tail of an older term. The follower therefore acknowledges and applies
+ * only entries that the current leader has confirmed and that are durable here. A new term starts with nothing
+ * confirmed.
  */
 public final class Follower {
     private final Replica replica;
@@ -25,7 +27,9 @@ public final class Follower {
     private final Fencing fencing;
     private final EntryTraces traces;
     private @Nullable Member leader;
+    /** The log equals the current leader's up to this index. */
     private long confirmed;
+    /** The highest commit index received in this term; may be above {@link #confirmed}. */
     private long leaderCommit;
 
     public Follower(Replica replica, WorkerContext context, Fencing fencing) {
@@ -58,7 +62,6 @@ public final class Follower {
         traces.clear();
     }
 
-    /** Follows this leader, which is the only one of the replica's term. */
     void follow(Member leaderOfTerm) {
         if (!leaderOfTerm.equals(leader)) {
             leader = leaderOfTerm;
@@ -67,9 +70,9 @@ public final class Follower {
     }
 
     /**
-     * Takes the entries that this replica lacks. If its disk is behind or its memory is used up, it ignores entries as
-     * if they had been lost on their way, and asks for no others; the leader sends them again when no acknowledgement
-     * comes. It still learns what is committed, because that frees memory.
+     * Appends the missing entries. If the disk is behind or memory is exhausted, it applies backpressure by silently
+     * dropping them, and the leader resends them after a timeout. It still processes the commit index, because applying
+     * entries frees memory.
      */
     public void append(Append append) {
         follow(append.leader());
@@ -102,7 +105,6 @@ public final class Follower {
         advance();
     }
 
-    /** Notes that everything up to this index is as the leader of this term has it. */
     void confirm(long index) {
         confirmed = Math.max(confirmed, index);
     }
@@ -116,7 +118,7 @@ public final class Follower {
             if (!context.rules.conflicts(log.termAt(entry.index()), entry.term())) {
                 return;
             }
-            Invariants.check(entry.index() > replica.commitIndex(), "a committed entry would be cut");
+            Invariants.check(entry.index() > replica.commitIndex(), "a committed entry would be truncated");
             log.truncateFrom(entry.index());
         }
         long sequence = replica.persist(new LogRecord.EntryWritten(replica.partition, entry));
@@ -127,8 +129,8 @@ public final class Follower {
     }
 
     /**
-     * The last index at which the logs may agree: the end of this log if it is too short, otherwise the last committed
-     * entry before the mismatch, where they certainly do.
+     * Returns the last index at which the logs may match: the end of this log if it is too short, otherwise the last
+     * committed entry before the mismatch.
      */
     private long hint(LogPosition previous) {
         long last = replica.log().last().index();
@@ -141,7 +143,7 @@ public final class Follower {
                 confirmed, log.durableIndex(), log.last().index());
     }
 
-    /** Applies what the leader's commit index allows. */
+    /** Applies the entries that are committed, confirmed and durable. */
     public void advance() {
         replica.committed(Math.min(leaderCommit, acknowledged()));
         if (!traces.isEmpty()) {

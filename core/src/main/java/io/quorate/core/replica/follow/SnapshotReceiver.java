@@ -9,9 +9,9 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a snapshot piece by piece and makes it the replica's state. Action {@code InstallSnapshot}. */
+/** Receives a snapshot in chunks and installs it as the replica's state. Action {@code InstallSnapshot}. */
 public final class SnapshotReceiver {
-    /** The answer to a piece that does not continue what is here, so that the leader begins again. */
+    /** The reply to a chunk of an unknown transfer; the leader starts over. */
     public static final int RESTART = -1;
 
     private final Replica replica;
@@ -44,10 +44,7 @@ public final class SnapshotReceiver {
         return first != null;
     }
 
-    /**
-     * Ends the transfer, because its term or its replica has ended. An installation that has begun is finished all the
-     * same.
-     */
+    /** Cancels the transfer after a term change or a drop. An installation in progress still completes. */
     public void cancel() {
         if (first != null && installing == null) {
             first = null;
@@ -83,8 +80,8 @@ public final class SnapshotReceiver {
     }
 
     /**
-     * Whether the replica holds the snapshot's position. If so, it ignores the snapshot and keeps the entries that
-     * follow, unless it asked for a repair.
+     * Whether the snapshot is redundant: the replica has its position and requested no repair. Installing it would
+     * discard later entries that may have been acknowledged.
      */
     private boolean alreadyHas(SnapshotChunk chunk) {
         LogPosition position = chunk.position();
@@ -102,7 +99,7 @@ public final class SnapshotReceiver {
                 && position.index() >= replica.table().applied().index();
     }
 
-    /** Refuses a repair that no longer fits, and asks for another one if it is still wanted. */
+    /** Rejects an outdated repair, and requests another if one is still needed. */
     private void reject(SnapshotChunk chunk) {
         acknowledgeChunk(chunk.transfer(), RESTART);
         consistencyCheck.requestRepair();
@@ -132,9 +129,7 @@ public final class SnapshotReceiver {
         }
     }
 
-    /**
-     * Drops a snapshot that was overtaken, because the entries applied while its pieces were staged must not be lost.
-     */
+    /** Discards a snapshot that the log overtook while it was being staged, so that no applied entry is lost. */
     private void abandon(SnapshotChunk overtaken) {
         first = null;
         replica.store().submit(new Effect.AbandonSnapshot(replica.partition, transfer));

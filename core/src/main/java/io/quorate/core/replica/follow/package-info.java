@@ -1,7 +1,6 @@
 /**
- * Following a leader. {@code Follower.append} takes the leader's entries and acknowledges them. {@code Fencing} keeps
- * the promises made to leaders, and answers the controller. {@code SnapshotReceiver} takes the leader's state to
- * replace what is missing or damaged here.
+ * The follower's side of replication. {@code Follower} appends and acknowledges entries, {@code Fencing} honours
+ * granted leases and replies to fences, and {@code SnapshotReceiver} replaces missing or damaged state.
  */
 @NullMarked
 package io.quorate.core.replica.follow;

@@ -11,7 +11,7 @@ import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Map;
 
-/** What a leader does for a backup: it passes every committed entry on, and tells where its log ends. */
+/** Streams a leader's committed entries to the backup and reports its commit position. */
 public final class BackupFeed {
     private static final long CONFIRM_NANOS = 2_000 * Now.NANOS_PER_MILLI;
 
@@ -27,8 +27,8 @@ public final class BackupFeed {
     }
 
     /**
-     * Passes on what is applied, if a backup runs. A new leader begins with what the target may lack of its
-     * predecessor's entries, as far back as memory has them.
+     * Emits newly applied entries while a backup runs. A new leader starts with the entries of its predecessor that the
+     * target may be missing, as far back as memory has them.
      */
     void emitApplied() {
         Map<Integer, LogPosition> backedUp = context.backedUp;
@@ -46,7 +46,7 @@ public final class BackupFeed {
         }
     }
 
-    /** Tells the last committed entry under the rule of a read: a deposed leader would leave acknowledged writes out. */
+    /** Reports the last committed entry once the lease confirms it; a deposed leader would omit acknowledged writes. */
     public void reportEnd(BackupMessage.Round round) {
         emitApplied();
         Effect end =

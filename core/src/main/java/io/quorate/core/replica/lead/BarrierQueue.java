@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Requests that arrived before the leader's barrier was committed. None of them is in a log. */
 final class BarrierQueue {
-    /** Takes the requests once the leader serves. */
+    /** Receives the requests once the leader is established. */
     interface RequestHandler {
         void handle(Origin origin, ClientRequest request, long deadlineNanos);
     }
@@ -31,7 +31,7 @@ final class BarrierQueue {
 
     void add(Origin origin, ClientRequest request, long deadlineNanos) {
         if (waiting.size() >= context.settings.maxWaiting()) {
-            String detail = "too many requests wait for partition " + replica.partition;
+            String detail = "too many requests are queued in partition " + replica.partition;
             replica.responder().respond(origin, request.rejected(Problem.OVERLOADED, detail));
         } else {
             waiting.addLast(new Waiting(origin, request, deadlineNanos));

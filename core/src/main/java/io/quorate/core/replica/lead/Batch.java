@@ -23,16 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The entry that a leader is gathering, on top of those in its log that are not applied. What arrives in one turn of
- * the event loop becomes one entry.
- *
- * <p>An entry changes a key at most once, so that (term, index) names one version of a key.
+ * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
  */
 final class Batch {
-    /** The most changes of one entry. */
     static final int MAX_CHANGES = 1_024;
 
-    /** An entry is closed when it is larger than this, in bytes. */
     static final int MAX_BYTES = 1 << 20;
 
     private final Replica replica;
@@ -69,39 +64,38 @@ final class Batch {
         }
     }
 
-    /** The index of the entry being gathered. */
+    /** Returns the index of the open entry. */
     long index() {
         return replica.log().last().index() + 1;
     }
 
-    /** The revision that the changes of that entry get. */
+    /** Returns the revision of the open entry. */
     Revision revision() {
         return new Revision(term, index());
     }
 
-    /** What memory will know of the key once everything logged and gathered is applied. */
+    /** Looks a key up in memory, including the uncommitted entries and the open one. */
     Lookup lookup(Space space, Bytes key) {
         Lookup uncommitted =
                 context.rules.countsUncommitted() ? tail.lookup(space, key) : Lookup.NotInMemory.NOT_IN_MEMORY;
         return uncommitted instanceof Lookup.NotInMemory ? replica.table().lookup(space, key) : uncommitted;
     }
 
-    /** How many idempotency keys and sessions there will be then. */
+    /** Returns the number of idempotency keys and sessions, including uncommitted ones. */
     int idempotencyRecords() {
         return replica.table().idempotencyRecords() + tail.idempotencyRecords();
     }
 
-    /** Drops what an applied entry did, because the tables have it. */
     void applied(Entry entry) {
         tail.applied(entry);
     }
 
-    /** The last index that any change was given. */
+    /** Returns the index of the last entry that has a change, whether open or closed. */
     long lastAssignedIndex() {
         return changes.isEmpty() ? index() - 1 : index();
     }
 
-    /** The log time that a change gets if it is made now. */
+    /** Returns the log time of a change made now. */
     long logTimeMillis() {
         if (changes.isEmpty()) {
             logTimeMillis = clock.next();
@@ -110,7 +104,7 @@ final class Batch {
         return logTimeMillis;
     }
 
-    /** Evaluates commands for the entry being gathered. */
+    /** Returns an evaluator for the open entry. */
     Evaluation evaluation() {
         long logTime = logTimeMillis();
         return new Evaluation(revision(), logTime, offset);
@@ -127,8 +121,8 @@ final class Batch {
     }
 
     /**
-     * Advances log time to a time that the leader's clock has reached; returns the index from which on log time is at
-     * least that.
+     * Advances log time to a time that the leader's clock has reached; returns an index whose log time is at least
+     * that.
      */
     long advanceTimeTo(long wantedMillis) {
         long assignedMillis = changes.isEmpty() ? closedMillis : logTimeMillis;
@@ -138,9 +132,7 @@ final class Batch {
         return lastAssignedIndex();
     }
 
-    /**
-     * Makes sure that one entry can take a change of each of the keys, and of an idempotency key or session besides.
-     */
+    /** Closes the open entry unless it has room for changes to these keys and to the idempotency record. */
     void makeRoomFor(List<Bytes> wanted, Optional<Bytes> id) {
         boolean conflicts = id.isPresent() && ids.contains(id.get());
         for (Bytes key : wanted) {
@@ -151,13 +143,12 @@ final class Batch {
         }
     }
 
-    /** Removes a record that has expired. */
     void expire(Change.Expire expire) {
         makeRoomFor(expire);
         add(expire);
     }
 
-    /** Removes a record that the store found to have expired, if that is still so. */
+    /** Removes a record that the store reported as expired, unless it has changed since. */
     void expired(Expiries.Due due) {
         Change.Expire expire = new Change.Expire(due.space(), due.key());
         makeRoomFor(expire);
@@ -189,7 +180,7 @@ final class Batch {
         };
     }
 
-    /** Adds a change for which there is room. */
+    /** Adds a change; the caller has made room for it. */
     void add(Change change) {
         tail.add(index(), change);
         switch (change) {
@@ -208,7 +199,7 @@ final class Batch {
         bytes += EntrySizes.of(change);
     }
 
-    /** Appends the entry to the log. */
+    /** Appends the open entry to the log. */
     void close() {
         if (changes.isEmpty()) {
             return;

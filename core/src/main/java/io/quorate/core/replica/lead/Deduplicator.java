@@ -21,8 +21,8 @@ import io.quorate.core.replica.table.Lookup;
 import java.util.Optional;
 
 /**
- * Makes sure that each of a leader's named writes is done only once. One that was decided before gets the same answer,
- * one whose outcome is open waits for it, and one that its session has forgotten is not done again.
+ * Applies each idempotent write at most once. A retry gets the recorded outcome, waiting for it to commit if necessary.
+ * A write whose outcome its session has discarded is not applied again.
  */
 final class Deduplicator {
     private final int partition;
@@ -53,7 +53,7 @@ final class Deduplicator {
         this.sessions = new Sessions(context.settings, context.rules);
     }
 
-    /** Takes a write with that name, unless it was taken before. */
+    /** Accepts the write unless it is a retry. */
     void admit(WriteAttempt attempt, WriteName name) {
         if (name instanceof SessionSequence sequence && sequence.session().partition() != partition) {
             responder.respond(attempt.origin, ofOtherPartition(sequence));
@@ -96,7 +96,7 @@ final class Deduplicator {
         }
     }
 
-    /** Answers with what the log says, once everything that is in it now is applied. */
+    /** Responds with a logged outcome once the current log is applied. */
     private void replay(WriteAttempt attempt, Outcome outcome) {
         rejections.addFinal(attempt, outcome, batch.lastAssignedIndex());
         writes.respondToCommitted();
@@ -112,8 +112,8 @@ final class Deduplicator {
     }
 
     /**
-     * Decides about a numbered write. The end of a session is reported only once log time has reached it, so that no
-     * later leader takes the session's writes.
+     * Handles a session write. A session is reported as ended only once log time has reached its expiry, so that no
+     * later leader accepts its writes.
      */
     private void admitSequenced(WriteAttempt attempt, SessionSequence write, Optional<Record> session) {
         if (session.isEmpty()) {
@@ -130,7 +130,6 @@ final class Deduplicator {
         }
     }
 
-    /** Opens a session. */
     void open(WriteAttempt attempt) {
         Optional<Outcome> full = records.rejection(batch.idempotencyRecords());
         if (full.isPresent()) {
@@ -141,8 +140,8 @@ final class Deduplicator {
     }
 
     /**
-     * The change that remembers a write's outcome. It is logged in one entry with the write's effect, or alone if the
-     * write was refused.
+     * Returns the change that records a write's outcome. It is logged with the write's effect, or alone for a rejected
+     * write.
      */
     Change recordOutcome(WriteAttempt attempt, WriteName name, PendingWrite write, long logTimeMillis) {
         IdempotencyRecord outcome = IdempotencyRecords.outcome(name, write);

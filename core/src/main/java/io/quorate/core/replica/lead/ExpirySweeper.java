@@ -10,12 +10,11 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
 /**
- * Removes what has expired, through the leader's log. The store finds the records, so nothing is done and no memory is
- * used for those that have not expired. There is a pause between two searches. But if a search did not find everything,
- * the next one follows as soon as the store can know what was removed.
+ * Deletes expired records through the leader's log. The store finds them, so unexpired records cost no memory or work
+ * here. Searches are paced, but after a full result the next one starts as soon as the deletions are applied.
  */
 public final class ExpirySweeper {
-    /** The most records that one search finds. */
+    /** The maximum number of records per search. */
     public static final int MAX_FOUND = 1_024;
 
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
@@ -29,7 +28,7 @@ public final class ExpirySweeper {
     private long notBeforeNanos;
     private long notBeforeIndex;
 
-    /** Searches at once, because a new leader does not know what the store has. */
+    /** The first search is due at once, because a new leader does not know the earliest expiry. */
     ExpirySweeper(Replica replica, WorkerContext context, Batch batch) {
         this.replica = replica;
         this.context = context;
@@ -59,7 +58,7 @@ public final class ExpirySweeper {
         }
     }
 
-    /** Searches if something has expired; called while the leader serves. */
+    /** Starts a search if a record may have expired. Called only on an established leader. */
     void tick() {
         boolean awaitsCommit = replica.table().applied().index() < notBeforeIndex;
         if (searching || awaitsCommit || nextMillis == Record.NEVER) {
@@ -84,7 +83,7 @@ public final class ExpirySweeper {
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + millis * Now.NANOS_PER_MILLI));
     }
 
-    /** Takes the result of the search. */
+    /** Handles the result of a search. */
     void found(long logTimeMillis, Expiries expiries) {
         searching = false;
         expiries.due().forEach(batch::expired);

@@ -25,13 +25,26 @@ import io.quorate.core.replica.state.WorkerContext;
 import java.util.List;
 
 /**
- * The role that leads a partition in one term. Actions {@code AppendBarrier}, {@code Commit} and {@code Establish}.
+ * The leader of a partition for one term. Actions {@code AppendBarrier}, {@code Commit} and {@code Establish}.
  *
- * <p>A leader begins with a barrier entry of its own term, and knows nothing of the other replicas. It serves once the
- * barrier is committed.
+ * <p>Like a Raft leader with its no-op entry, it first appends a barrier. Committing the barrier also commits all
+ * inherited entries, so the leader serves only from then on: it is <em>established</em>. An entry is committed once W
+ * members, always including the leader, have it on disk.
+ *
+ * <p>This class dispatches events and advances the commit index. Its collaborators are:
+ * <ul>
+ * <li>Replication: {@link LeaderTerm} tracks the peers, {@link Replicator} sends to them, and {@link StallDetector}
+ *     detects a lost quorum.
+ * <li>Writes: {@link Writes} evaluates them into the {@link Batch}, {@link WriteResponder} responds, and {@link
+ *     WriteTracer} adds timings on request.
+ * <li>Reads: {@link Reads}, {@link Scans} and {@link Watches} use the {@link Lease} to prove that no other leader
+ *     exists.
+ * <li>Others: {@link BarrierQueue} holds early requests, {@link ExpirySweeper} deletes expired keys, and {@link
+ *     BackupFeed} streams committed entries to a backup.
+ * </ul>
  */
 public final class Leader {
-    /** A learner that lacks no more entries than this is close enough to become a member. */
+    /** A learner within this many entries of the end of the log can be promoted. */
     private static final long CLOSE_ENTRIES = 256;
 
     private final Replica replica;
@@ -80,7 +93,6 @@ public final class Leader {
         establishIfReady();
     }
 
-    /** Feeds exactly these learners besides the members. */
     public void updateLearners(List<Member> wanted) {
         term.updateLearners(wanted).forEach(replicator::release);
         context.changed.set(replica.partition);
@@ -103,7 +115,7 @@ public final class Leader {
         return established;
     }
 
-    /** Takes a client's request; {@link Responder} receives the answer. */
+    /** Handles a client request. The response goes to the replica's {@link Responder}. */
     public void handleRequest(Origin origin, ClientRequest request, long deadlineNanos) {
         if (!established) {
             barrierQueue.add(origin, request, deadlineNanos);
@@ -117,12 +129,12 @@ public final class Leader {
         }
     }
 
-    /** Whether the leader would answer a read at that time without asking anybody. */
+    /** Whether the leader would serve a read from its lease at that time. */
     public boolean wouldReadAt(long nanos) {
         return established && lease.holdsAt(nanos);
     }
 
-    /** Takes the result of a search for what has expired. */
+    /** Handles the result of the store's search for expired records. */
     public void expired(long logTimeMillis, Expiries expiries) {
         sweeper.found(logTimeMillis, expiries);
     }
@@ -132,14 +144,14 @@ public final class Leader {
         batch.add(new Change.Checksum(comparison));
     }
 
-    /** Ends a turn of the event loop: closes the entry being gathered and sends what is new. */
+    /** Ends an event loop iteration: closes the open entry and replicates it. */
     public void flush() {
         batch.close();
         stall.batchFlushed();
         replicator.replicate();
     }
 
-    /** Commits what W members have, and answers the requests that waited for it. */
+    /** Advances the commit index, and responds to the requests that waited for it. */
     public void advance() {
         if (tracer.isActive()) {
             tracer.durable(replica.log().durableIndex());
@@ -205,17 +217,14 @@ public final class Leader {
         }
     }
 
-    /**
-     * Sends this state to a replica whose own differs or is damaged. If a transfer is under way, it did not fit, and it
-     * begins again.
-     */
+    /** Sends a snapshot to a peer whose state has diverged or is damaged. */
     public void repair(String worker) {
         term.peers().stream()
                 .filter(progress -> progress.member.worker().equals(worker))
                 .forEach(replicator::repair);
     }
 
-    /** Does everything that is due. */
+    /** Runs the timers. */
     public void tick() {
         batch.logOffset();
         replicator.tick();
@@ -230,12 +239,11 @@ public final class Leader {
         stall.tick();
     }
 
-    /** Whether something waits for the quorum to answer. */
     public boolean awaitsQuorum() {
         return stall.awaitsQuorum();
     }
 
-    /** Whether its quorum has not answered for longer than it should. */
+    /** Whether the quorum has not replied within the stall timeout. */
     public boolean isStalled() {
         return stall.isStalled();
     }

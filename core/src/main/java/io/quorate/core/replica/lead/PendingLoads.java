@@ -14,11 +14,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Writes that wait for what only the store knows. Those on one key wait in the order in which they came.
+ * Writes that wait for a key to be loaded from the store, in arrival order per key.
  *
- * <p>While a load is under way, what it finds stays true of every key that memory does not have: later changes are in
- * memory, because no flush issued after the load is carried out before it ends. A write that needs several loads looks
- * at memory again, for all of its keys, each time one of them ends.
+ * <p>A loaded record is current unless memory has the key: later changes stay in memory, because flushes issued after a
+ * load wait for it. A write that needs several loads rechecks memory for all its keys after each one.
  */
 final class PendingLoads {
     private record StoreKey(Space space, Bytes key) {}
@@ -27,7 +26,7 @@ final class PendingLoads {
     private final Consumer<WriteAttempt> resume;
     private final Map<StoreKey, Deque<WriteAttempt>> waiting = new LinkedHashMap<>();
 
-    /** @param resume continues a write when more is known */
+    /** @param resume continues a write after a load */
     PendingLoads(Replica replica, Consumer<WriteAttempt> resume) {
         this.replica = replica;
         this.resume = resume;
@@ -37,7 +36,7 @@ final class PendingLoads {
         return waiting.containsKey(new StoreKey(space, key));
     }
 
-    /** Has the write wait until the key is loaded, behind those that already wait for it. */
+    /** Queues the write until the key is loaded. */
     void await(Space space, Bytes key, WriteAttempt attempt) {
         StoreKey storeKey = new StoreKey(space, key);
         Deque<WriteAttempt> queue = waiting.get(storeKey);
@@ -64,7 +63,7 @@ final class PendingLoads {
         }
     }
 
-    /** Hands back all waiting writes; none of them is in a log. */
+    /** Returns all waiting writes to their gateways; none of them is in a log. */
     void stepDown() {
         waiting.values().forEach(this::notLeader);
         waiting.clear();

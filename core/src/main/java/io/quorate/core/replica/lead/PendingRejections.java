@@ -10,13 +10,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Answers that depend on what the leader found and for which nothing was written. Each is given once everything that it
- * depends on is applied, and it is certain that nobody else led when it was found.
+ * Responses that depend on the leader's state but log nothing, such as a failed condition. Each waits until the entries
+ * that it depends on are applied and, like a read, until the lease proves that no other leader existed.
  */
 final class PendingRejections {
     private record Rejection(Origin origin, Outcome outcome, long afterIndex, long foundNanos, long deadlineNanos) {}
 
-    /** Marks an outcome that is final, whoever leads. */
+    /** Marks an outcome that needs no lease. */
     private static final long FINAL = Long.MIN_VALUE;
 
     private final Replica replica;
@@ -30,15 +30,12 @@ final class PendingRejections {
         this.responder = responder;
     }
 
-    /** Answers with {@code outcome}, which was found at {@code foundNanos} in the state after {@code afterIndex}. */
+    /** Queues an outcome that was evaluated at {@code foundNanos} on the state after {@code afterIndex}. */
     void add(WriteAttempt attempt, Outcome outcome, long afterIndex, long foundNanos) {
         waiting.addLast(new Rejection(attempt.origin, outcome, afterIndex, foundNanos, attempt.deadlineNanos));
     }
 
-    /**
-     * Answers with what an entry up to {@code afterIndex} says. Once that entry is applied, the answer holds whoever
-     * leads.
-     */
+    /** Queues a logged outcome, which is final under any leader once {@code afterIndex} is applied. */
     void addFinal(WriteAttempt attempt, Outcome outcome, long afterIndex) {
         add(attempt, outcome, afterIndex, FINAL);
     }

@@ -28,10 +28,10 @@ import java.util.function.Consumer;
  */
 final class Reads {
     /**
-     * A look-up that is repeated once log time has advanced far enough.
+     * A lookup that is retried once log time has advanced far enough.
      *
      * @param index of the entry with that log time
-     * @param reject refuses the request with a reason
+     * @param reject rejects the request with a reason
      */
     record AtLogTime(long index, Origin origin, long deadlineNanos, Runnable retry, Consumer<String> reject) {}
 
@@ -55,7 +55,7 @@ final class Reads {
     void read(Origin origin, Bytes key, long deadlineNanos) {
         if (lease.waiting() + awaitingLogTime.size() + replica.storeReads().loadsInFlight()
                 >= context.settings.maxWaiting()) {
-            reject(origin, Problem.OVERLOADED, "too many reads wait in partition " + replica.partition);
+            reject(origin, Problem.OVERLOADED, "too many reads are queued in partition " + replica.partition);
             return;
         }
         lease.renew();
@@ -109,14 +109,14 @@ final class Reads {
                 detail -> reject(read.origin(), Problem.NO_QUORUM, detail)));
     }
 
-    /** Repeats the look-up as soon as the entry is applied. */
+    /** Retries the lookup as soon as the entry is applied. */
     void atLogTime(AtLogTime wait) {
         awaitingLogTime.addLast(wait);
         context.wakeBy(wait.deadlineNanos());
         advanced();
     }
 
-    /** Repeats the look-ups whose log time has come. */
+    /** Retries the lookups whose entry has been applied. */
     void advanced() {
         long applied = replica.table().applied().index();
         while (!awaitingLogTime.isEmpty() && awaitingLogTime.getFirst().index() <= applied) {
@@ -132,7 +132,7 @@ final class Reads {
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 
-    /** Refuses the requests that have waited for log time for too long. */
+    /** Rejects the requests that timed out waiting for log time. */
     void tick() {
         if (!awaitingLogTime.isEmpty()) {
             rejectOverdue();
@@ -145,7 +145,7 @@ final class Reads {
                 .toList();
         awaitingLogTime.removeAll(late);
         late.forEach(wait -> wait.reject()
-                .accept("the quorum of partition " + replica.partition + " did not confirm the time of the log"));
+                .accept("the quorum of partition " + replica.partition + " did not confirm a key's expiry in time"));
         awaitingLogTime.forEach(wait -> context.wakeBy(wait.deadlineNanos()));
     }
 

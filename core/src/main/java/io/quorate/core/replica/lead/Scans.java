@@ -19,17 +19,16 @@ import io.quorate.core.replica.table.ScannedPage;
 import java.util.List;
 
 /**
- * A leader's scans. Each page shows the state at one applied index. Like a read, it is answered only if nobody else
- * led.
+ * A leader's scans. Each page is a consistent view at one applied index, and is confirmed by the lease like a read.
  *
  * <p>A page with a record that has expired by the leader's clock but not by log time is read again once log time has
- * caught up, so that no later leader finds what one reader did not.
+ * caught up, so that no later leader returns a record that a client saw expire.
  */
 final class Scans {
-    /** The most pages of a partition that are being read or wait to be answered. */
+    /** The maximum number of concurrent page reads per partition. */
     static final int MAX_IN_FLIGHT = 16;
 
-    /** @param arrivedMillis the log time that an entry would have got when the scan arrived */
+    /** @param arrivedMillis the log time at which the scan arrived */
     private record PendingScan(
             Origin origin, ScanRequest request, long arrivedNanos, long arrivedMillis, long deadlineNanos) {}
 
@@ -55,7 +54,7 @@ final class Scans {
             respond(
                     origin,
                     new ScanOutcome.NotServed(
-                            Problem.OVERLOADED, "too many scans wait in partition " + replica.partition));
+                            Problem.OVERLOADED, "too many scans are in progress in partition " + replica.partition));
             return;
         }
         inFlight++;

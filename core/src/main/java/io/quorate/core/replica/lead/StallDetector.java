@@ -4,16 +4,16 @@ import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerContext;
 
-/** Knows whether a leader's quorum answers in time. */
+/**
+ * Detects a stalled leader: one whose writes or reads have waited too long for the quorum. Like etcd's CheckQuorum,
+ * except that the leader does not step down: it rejects new writes and reports to the controller.
+ */
 final class StallDetector {
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
     private long waitingSinceNanos;
-    /**
-     * The end of the log after the last turn. Entries of the present turn do not count as waiting yet, however many
-     * there are.
-     */
+    /** The end of the log after the previous event loop iteration. Newer entries do not count as waiting yet. */
     private long lastFlushedIndex;
 
     StallDetector(Replica replica, WorkerContext context, Lease lease) {
@@ -29,7 +29,6 @@ final class StallDetector {
         return replica.commitIndex() < lastFlushedIndex;
     }
 
-    /** Notes that the entries of this turn are in the log. */
     void batchFlushed() {
         boolean wasIdle = !writesWait();
         lastFlushedIndex = replica.log().last().index();
@@ -40,7 +39,6 @@ final class StallDetector {
         }
     }
 
-    /** Notes that the quorum has answered, because more is committed. */
     void commitAdvanced() {
         waitingSinceNanos = context.nanos();
     }
@@ -51,12 +49,10 @@ final class StallDetector {
         }
     }
 
-    /** Whether something waits for the quorum to answer. */
     boolean awaitsQuorum() {
         return writesWait() || lease.waitingSinceNanos() != Long.MAX_VALUE;
     }
 
-    /** Whether the quorum has not answered for longer than it should. */
     boolean isStalled() {
         long now = context.nanos();
         long readsSince = lease.waitingSinceNanos();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the leader's uncommitted entries say about keys. Conditions are evaluated against this before the applied state.
+ * The key versions in the leader's uncommitted entries. Conditions are evaluated against them before the applied state.
  */
 final class UncommittedTail {
     private record Version(long index, Optional<Record> record) {}
@@ -20,7 +20,7 @@ final class UncommittedTail {
     private final Map<Bytes, Version> ids = new HashMap<>();
     private int idempotencyRecords;
 
-    /** The index of the last entry that removed all clients' keys; 0 for none. */
+    /** The index of the last uncommitted entry that cleared all keys; 0 for none. */
     private long cleared;
 
     void add(long index, Change change) {
@@ -51,7 +51,7 @@ final class UncommittedTail {
         versions(space).put(key, new Version(index, record));
     }
 
-    /** Forgets what the entry did, because the applied state has it. */
+    /** Removes the entry's versions, which the applied state now has. */
     void applied(Entry entry) {
         for (Change change : entry.changes()) {
             idempotencyRecords -= idempotencyRecords(change);
@@ -82,7 +82,7 @@ final class UncommittedTail {
         };
     }
 
-    /** How many idempotency keys and sessions these entries add to the state. */
+    /** Returns the net number of idempotency keys and sessions that the tail adds. */
     int idempotencyRecords() {
         return idempotencyRecords;
     }

@@ -23,30 +23,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A leader's watches. Changes are read from the committed entries that its log keeps in memory. Those are the same in
- * every replica, so a watch can continue at any later leader.
+ * A leader's watches. Changes come from the committed entries retained in memory. These are identical on all replicas,
+ * so a watch can resume on any later leader.
  *
- * <p>Changes are shown without a lease, because what is committed stays committed, whoever leads. But only a leader
- * that can prove that it leads may say that there was no change, or that a position is unknown.
+ * <p>Returning changes needs no lease, because committed entries are final. Reporting that nothing changed, or that a
+ * position is unknown, does.
  */
 final class Watches {
-    /** The most watches of a partition that wait for a change. */
+    /** The maximum number of waiting watches per partition. */
     static final int MAX_WAITING = 1_024;
 
-    /** An answer ends after this many changes were looked at, whether or not they were asked for. */
+    /** The maximum number of changes examined per response, whether or not they match. */
     static final int MAX_EXAMINED = 20_000;
 
-    /** How long the leader has to prove that it leads. */
+    /** The timeout for confirming leadership. */
     private static final long CONFIRM_NANOS = 1_000 * Now.NANOS_PER_MILLI;
 
-    /**
-     * A waiting watch is answered once the entries that have passed it make up one part in this many of what is kept.
-     */
+    /** A waiting watch gets a progress response once it has skipped more than the retained bytes divided by this. */
     private static final int SKIPPED_DIVISOR = 4;
 
     /**
-     * @param startIndex the entry after which the watch began
-     * @param examinedIndex the last entry that had nothing for it
+     * @param startIndex the entry after which the watch started
+     * @param examinedIndex the last entry examined without a match
      */
     private record Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex, long examinedIndex) {}
 
@@ -96,10 +94,7 @@ final class Watches {
         return term >= 0 && term != after.term();
     }
 
-    /**
-     * Refuses a position that this log does not have, if nobody else leads. A later leader may know it; if there is
-     * none, it belongs to another log.
-     */
+    /** Rejects a position that is not in this log, after confirming leadership: a newer leader might have it. */
     private void unknown(Origin origin, Revision after, long deadlineNanos) {
         lease.confirm(new Lease.Claim(
                 origin,
@@ -108,7 +103,8 @@ final class Watches {
                 () -> reject(
                         origin,
                         Problem.POSITION_GONE,
-                        "the log of partition %d has no entry %s: the position is from another cluster, or from what was here before"
+                        ("the log of partition %d has no entry %s: the position is from another cluster"
+                                        + " or an earlier history of this one")
                                 .formatted(replica.partition, after)),
                 detail -> reject(origin, Problem.NO_QUORUM, detail)));
     }
@@ -119,7 +115,10 @@ final class Watches {
 
     private void await(Waiting watch) {
         if (waiting.size() >= MAX_WAITING) {
-            reject(watch.origin(), Problem.OVERLOADED, "too many watches wait in partition " + replica.partition);
+            reject(
+                    watch.origin(),
+                    Problem.OVERLOADED,
+                    "too many watches are waiting in partition " + replica.partition);
             return;
         }
         waiting.removeIf(other -> other.origin().equals(watch.origin()));
@@ -128,7 +127,7 @@ final class Watches {
         context.wakeBy(watch.untilNanos());
     }
 
-    /** Answers the watches that waited for what has been applied. */
+    /** Polls the waiting watches after entries were applied. */
     void advanced() {
         if (waiting.isEmpty()) {
             return;
@@ -138,10 +137,7 @@ final class Watches {
         before.forEach(watch -> poll(watch).ifPresent(waiting::add));
     }
 
-    /**
-     * Answers with the changes after the last entry looked at. If there are none and the watch may wait, it is
-     * returned.
-     */
+    /** Responds with the new changes, or returns the watch if there are none and it may keep waiting. */
     private Optional<Waiting> poll(Waiting watch) {
         WatchRequest request = watch.request();
         long end = context.rules.watchedUpTo(
@@ -168,8 +164,8 @@ final class Watches {
     }
 
     /**
-     * Ends the watch at an entry that removed all keys and names none of them. The client has to read anew what there
-     * is, but is first shown the changes before that entry.
+     * Ends the watch at an entry that cleared all keys without listing them. The client first receives the earlier
+     * changes, and must then re-read the keys.
      */
     private void cleared(Waiting watch, List<KeyChange> before, long index) {
         if (before.isEmpty()) {
@@ -188,8 +184,8 @@ final class Watches {
     }
 
     /**
-     * Whether the watch may go on waiting. If it has waited long, in time or in entries that passed it, it is told its
-     * position, so that it can continue elsewhere.
+     * Whether the watch may keep waiting. After too much time or too many skipped entries it is sent its position, so
+     * that it can resume before those entries are trimmed.
      */
     private boolean mayWait(Waiting watch, long examined) {
         long skipped =
@@ -219,7 +215,7 @@ final class Watches {
             case Change.Put put -> new KeyChange.Put(put.key(), offset.toWallTime(put.record()), item, timeMillis);
             case Change.Delete delete -> new KeyChange.Deleted(delete.key(), revision, item, timeMillis);
             case Change.Expire expire -> new KeyChange.Expired(expire.key(), revision, item, timeMillis);
-            default -> throw new IllegalStateException("only changes of a key are shown");
+            default -> throw new IllegalStateException("not a change of a key");
         };
     }
 
@@ -238,7 +234,7 @@ final class Watches {
                         new ClientReply.Watched(new WatchOutcome.Changes(changes, upTo, context.self.worker())));
     }
 
-    /** Answers the watches that have waited long enough. */
+    /** Responds to the watches whose wait has elapsed. */
     void tick() {
         if (waiting.isEmpty()) {
             return;
@@ -263,7 +259,7 @@ final class Watches {
         }
     }
 
-    /** Answers that nothing has changed, once the leader has proved that it leads. */
+    /** Responds with no changes, after confirming leadership. */
     private void respondUnchanged(Waiting watch) {
         Revision examined = revisionAt(watch.examinedIndex());
         lease.confirm(new Lease.Claim(

@@ -10,7 +10,7 @@ import io.quorate.core.replica.state.Responder;
 import io.quorate.core.replica.state.WorkerContext;
 import java.util.Optional;
 
-/** Says why a leader does not even begin a write: it would wait in vain, or there is no room. */
+/** Admission control for writes: rejects those that cannot commit in time, and applies backpressure. */
 final class WriteLimits {
     private final Replica replica;
     private final WorkerContext context;
@@ -27,10 +27,10 @@ final class WriteLimits {
         this.responder = responder;
     }
 
-    /** The reason for refusing a write; empty if it can be taken now. */
+    /** Returns the rejection, or empty if the write is admitted. */
     Optional<Outcome> rejection(WriteRequest request, long deadlineNanos) {
         if (context.nanos() >= deadlineNanos) {
-            return notApplied(Problem.NO_QUORUM, "the deadline passed before the leader could take the write");
+            return notApplied(Problem.NO_QUORUM, "the deadline passed before the leader could process the write");
         }
         if (stall.isStalled()) {
             return notApplied(
@@ -51,18 +51,17 @@ final class WriteLimits {
         if (context.memoryIsShort() && !addsNoData(request)) {
             return notApplied(
                     Problem.OVERLOADED,
-                    "worker %s is short of memory until it has written more to its store"
-                            .formatted(context.self.worker()));
+                    "worker %s is short of memory until it has flushed to its store".formatted(context.self.worker()));
         }
         boolean full = context.logIsFull()
                 || replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()
                 || replica.uncommittedBytes() > context.settings.maxUncommittedBytes();
         return full
-                ? notApplied(Problem.OVERLOADED, "too many writes wait in partition " + replica.partition)
+                ? notApplied(Problem.OVERLOADED, "too many writes are queued in partition " + replica.partition)
                 : responder.rejection(request);
     }
 
-    /** Whether the write adds no data. A named write that reads does, because what it reads is kept. */
+    /** An idempotent write that reads does add data, because its results are recorded. */
     private static boolean addsNoData(WriteRequest request) {
         return WriteRequest.isOfWholePartition(request.command())
                 || request.commands().stream()

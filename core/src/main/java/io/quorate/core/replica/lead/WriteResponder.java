@@ -18,11 +18,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Answers a leader's writes. If a client wants more replicas than the write quorum to have its write on disk, the
- * answer waits until they do.
+ * Responds to writes. If the client asked for more acknowledgements than the write quorum, the response waits for them.
  *
- * <p>Such a write is applied when any other would be. If its deadline comes first, it is answered with the
- * acknowledgements that there are.
+ * <p>Such a write commits like any other. At its deadline, the response reports the acknowledgements received so far.
  */
 final class WriteResponder {
     private static final long MAX_MARGIN_NANOS = 50 * Now.NANOS_PER_MILLI;
@@ -45,7 +43,7 @@ final class WriteResponder {
         this.tracer = tracer;
     }
 
-    /** The reason why a write cannot wait for that many replicas; empty if it can. */
+    /** Returns the rejection if the requested number of acknowledgements is out of range. */
     Optional<Outcome> rejection(WriteRequest request) {
         int min = term.configuration().writeQuorum();
         int max = term.configuration().members().size();
@@ -56,11 +54,12 @@ final class WriteResponder {
                 ? Optional.empty()
                 : Optional.of(new Outcome.NotApplied(
                         Problem.BAD_REQUEST,
-                        "w=%d is refused: a write waits for at least WRITE_QUORUM=%d of its %d replicas, and w may only raise that, to %d or all"
+                        ("w=%d is out of range: a write waits for at least WRITE_QUORUM=%d of its %d"
+                                        + " replicas, and w may only raise that, to %d or all")
                                 .formatted(request.acks(), min, max, max)));
     }
 
-    /** Notes what the client of a write wants; {@link #respond} answers it. */
+    /** Records a write's options for {@link #respond}. */
     void register(Origin origin, WriteRequest request, long deadlineNanos) {
         long margin = Math.min(MAX_MARGIN_NANOS, Math.max(0, deadlineNanos - context.nanos()) / 8);
         if (request.explain()) {
@@ -72,7 +71,6 @@ final class WriteResponder {
         }
     }
 
-    /** Notes that a write is in the log. */
     void appended(PendingWrite write) {
         if (tracer.isActive()) {
             tracer.appended(write);
@@ -98,20 +96,20 @@ final class WriteResponder {
         }
     }
 
-    /** Whether the write was handed on twice, and is already applied and to be answered later. */
+    /** Whether a write that was forwarded twice is already applied and awaiting acknowledgements. */
     private boolean waits(Origin origin) {
         return !applied.isEmpty()
                 && applied.stream().anyMatch(each -> each.origin().equals(origin));
     }
 
-    /** Answers the writes that enough replicas have on disk by now. */
+    /** Responds to the writes that have enough acknowledgements. */
     void acknowledged() {
         if (!applied.isEmpty()) {
             respondIf(each -> acks(each) >= each.wanted().acks());
         }
     }
 
-    /** Answers the writes that can wait no longer. */
+    /** Responds to the writes whose deadline has arrived. */
     void tick() {
         tracer.tick();
         if (!applied.isEmpty()) {
@@ -120,7 +118,7 @@ final class WriteResponder {
         }
     }
 
-    /** Answers all applied writes, because from now on other leaders hear from the replicas. */
+    /** Responds to all applied writes, because no further acknowledgements will arrive. */
     void stepDown() {
         respondIf(_ -> true);
         inFlight.clear();

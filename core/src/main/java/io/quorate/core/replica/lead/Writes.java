@@ -31,12 +31,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A leader's writes. They are evaluated in the order in which they arrive, gathered into entries, and answered once
- * committed and applied. Action {@code AppendWrite}.
+ * A leader's write path: evaluate in arrival order, batch into entries, respond once committed and applied. Unlike in
+ * etcd, the log holds the effects of commands, not the commands. Action {@code AppendWrite}.
  *
  * <p>A command that depends on the key's state is evaluated against the uncommitted tail on top of the applied state.
- * If only the store knows the key, later commands on that key queue behind the load, unless all keys were removed
- * meanwhile. A command that depends on nothing is appended at once.
+ * If the key is not in memory, later commands on it queue behind the load, unless all keys were cleared meanwhile. A
+ * blind write is appended at once.
  */
 final class Writes {
     private final Replica replica;
@@ -98,7 +98,7 @@ final class Writes {
         }
     }
 
-    /** Opens a session. An entry opens no more than one, because its position is the session's name. */
+    /** Opens a session. An entry opens at most one, because its position is the session ID. */
     void open(WriteAttempt attempt, Sessions sessions) {
         batch.makeRoomFor(List.of(), Optional.of(IdempotencyIds.ofSession(batch.revision())));
         batch.add(sessions.open(attempt.origin.user(), batch.revision(), batch.logTimeMillis()));
@@ -113,7 +113,7 @@ final class Writes {
         batch.close();
     }
 
-    /** Takes a write that was not taken before. */
+    /** Accepts a write that is not a retry. */
     void accept(WriteAttempt attempt) {
         WriteRequest request = attempt.request;
         boolean blind = !request.isRepeatable() && !request.isAtomic() && Evaluation.isBlind(request.command());
@@ -134,7 +134,7 @@ final class Writes {
         }
     }
 
-    /** What will be there once everything in the log is applied. */
+    /** Returns the key's state as of the end of the log. */
     Lookup known(WriteAttempt attempt, Space space, Bytes key) {
         Lookup inMemory = batch.lookup(space, key);
         if (!(inMemory instanceof Lookup.NotInMemory)) {
@@ -143,7 +143,7 @@ final class Writes {
         return attempt.known(space, key);
     }
 
-    /** Appends the write at once. Whether it replaced something is looked up while the disk works. */
+    /** Appends the write at once. Whether the key existed is looked up while the entry is being replicated. */
     private void appendBlind(WriteAttempt attempt, Lookup before) {
         Command command = attempt.request.command();
         batch.makeRoomFor(List.of(command.key()), Optional.empty());
@@ -154,7 +154,7 @@ final class Writes {
                     case Evaluation.Verdict.Store store -> new Change.Put(command.key(), store.record());
                     case Evaluation.Verdict.Remove _ -> new Change.Delete(command.key());
                     case Evaluation.Verdict.Read _, Evaluation.Verdict.Reject _ ->
-                        throw new IllegalStateException("a blind write is not refused");
+                        throw new IllegalStateException("a blind write cannot be rejected");
                 });
         PendingWrite write = new PendingWrite(attempt.origin, revision);
         inLog(write);
@@ -176,8 +176,8 @@ final class Writes {
     }
 
     /**
-     * Ends a look-up that failed. Nobody can tell whether the write replaced something: a record that cannot be read
-     * may have expired, and a replica that was deleted knows nothing any more.
+     * Handles a failed lookup. Whether the key existed is then unknown: an unreadable record may have expired, and a
+     * dropped replica has no data.
      */
     private void loadFailed(PendingWrite write) {
         write.loadFailed();
@@ -213,7 +213,9 @@ final class Writes {
         }
     }
 
-    /** Advances log time to the expiry of the write's expired keys, because the refusal reveals that they are gone. */
+    /**
+     * Advances log time past the expiry of the write's expired keys, because the rejection reveals that they are gone.
+     */
     private void advanceTimePastExpiries(WriteAttempt attempt, long logTimeMillis) {
         for (Command command : attempt.request.commands()) {
             found(attempt, command.key())
@@ -262,7 +264,7 @@ final class Writes {
         }
     }
 
-    /** Answers with what was found, if nobody else leads. Nothing is logged. */
+    /** Rejects the write without logging it, after confirming leadership. */
     void reject(WriteAttempt attempt, Outcome outcome) {
         rejections.add(attempt, outcome, batch.lastAssignedIndex(), context.nanos());
         respondToCommitted();
@@ -273,7 +275,6 @@ final class Writes {
         responder.appended(write);
     }
 
-    /** Answers everything that is committed and applied. */
     void respondToCommitted() {
         long applied = replica.table().applied().index();
         while (!inLog.isEmpty() && inLog.getFirst().revision.index() <= applied) {
@@ -294,7 +295,9 @@ final class Writes {
                 term.configuration().writeQuorum());
     }
 
-    /** Leaves the writes that are in the log to the next leaders, and hands back the others. */
+    /**
+     * Orphans the logged writes, whose outcome depends on the next leader, and returns the others to their gateways.
+     */
     void stepDown() {
         long last = replica.log().last().index();
         for (PendingWrite write : inLog) {

@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Whether a leader is certain to be the only one. Actions {@code RequestLease} and {@code TakeGrant}.
+ * The leader lease, which proves that no other leader exists. Actions {@code RequestLease} and {@code TakeGrant}.
  *
- * <p>While the lease holds, an answer is given at once. Otherwise it waits until W members have granted a request that was
- * sent after the client's request arrived.
+ * <p>While the lease is valid, reads need no messages, like etcd's lease-based reads. Otherwise a read waits until W
+ * members have granted a request sent after the read arrived, like ReadIndex. The lease is renewed only on demand. It
+ * counts from when the request was sent and a member's promise from when it was received, so the promise outlasts it.
  */
 public final class Lease {
     /**
-     * An answer that may be given only if nobody else led when it was found.
+     * A response that is valid only if no other leader existed when it was computed.
      *
-     * @param sinceNanos a quorum must have confirmed the leader at that time or later
-     * @param respond gives the answer
-     * @param reject refuses the request with a reason
+     * @param sinceNanos a quorum must have confirmed the leader at or after this time
+     * @param reject rejects the request with a reason
      */
     public record Claim(
             Origin origin, long sinceNanos, long deadlineNanos, Runnable respond, Consumer<String> reject) {}
@@ -47,12 +47,11 @@ public final class Lease {
         this.steps = new ClockSteps(context.now());
     }
 
-    /** How many answers wait. */
     public int waiting() {
         return waiting.size();
     }
 
-    /** Answers the claim as soon as it is certain that nobody else led. */
+    /** Runs the claim's response as soon as leadership is confirmed. */
     public void confirm(Claim claim) {
         if (confirmedAt() >= claim.sinceNanos() || holds()) {
             claim.respond().run();
@@ -68,7 +67,7 @@ public final class Lease {
         return context.rules.leaseHolds(confirmedAt(), context.nanos(), context.settings.leaseNanos());
     }
 
-    /** Whether the leader would answer a read at that time without asking anybody. */
+    /** Whether the lease is valid at that time. */
     public boolean holdsAt(long nanos) {
         return context.rules.leaseHolds(confirmedAt(nanos), nanos, context.settings.leaseNanos());
     }
@@ -83,8 +82,8 @@ public final class Lease {
     }
 
     /**
-     * Forgets all grants after a clock step. While a machine is suspended its monotonic clock stands still, but leases
-     * run out elsewhere.
+     * Voids all grants after a clock step. A suspended machine's monotonic clock stops, while its peers' promises
+     * expire.
      */
     private void forgetAfterClockStep() {
         if (steps.stepped(context.now())) {
@@ -92,7 +91,7 @@ public final class Lease {
         }
     }
 
-    /** Keeps the lease alive while reads arrive, by asking again when half of it has passed. */
+    /** Renews the lease once half of it has elapsed. Called for each read. */
     public void renew() {
         long now = context.nanos();
         long half = context.settings.leaseNanos() / 2;
@@ -139,7 +138,7 @@ public final class Lease {
         }
     }
 
-    /** Asks again for grants that were lost, and refuses the requests that are too late. */
+    /** Resends lease requests and rejects overdue claims. */
     public void tick() {
         if (!waiting.isEmpty()) {
             rejectOverdue();
@@ -161,7 +160,7 @@ public final class Lease {
                         + Responder.SEE_STATUS));
     }
 
-    /** Since when the oldest answer has waited; {@link Long#MAX_VALUE} if none does. */
+    /** Returns when the oldest claim was queued; {@link Long#MAX_VALUE} if there is none. */
     public long waitingSinceNanos() {
         return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().queuedNanos();
     }

@@ -1,6 +1,6 @@
 /**
- * The lease of a leader. {@code Lease.confirm} gives an answer once it is certain that nobody else led when it was found;
- * {@code Rules.leaseHolds} judges. The promises of the others are kept by {@code Fencing} in {@code follow}.
+ * The leader's side of leases. {@code Rules.leaseHolds} defines validity, and {@code follow.Fencing} is the follower's
+ * side.
  */
 @NullMarked
 package io.quorate.core.replica.lease;

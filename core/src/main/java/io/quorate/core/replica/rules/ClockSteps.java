@@ -3,8 +3,7 @@ package io.quorate.core.replica.rules;
 import io.quorate.core.cluster.Now;
 
 /**
- * Notices when the wall clock and the monotonic clock diverge: either somebody set the wall clock, or the machine was
- * suspended and the monotonic clock stood still.
+ * Detects divergence of the wall clock from the monotonic clock: the wall clock was set, or the machine was suspended.
  */
 public final class ClockSteps {
     private static final long MAX_STEP_MILLIS = 50;
@@ -16,7 +15,7 @@ public final class ClockSteps {
         this.wallOffsetMillis = now.wallOffsetMillis();
     }
 
-    /** Whether the clocks diverged since this was last asked. */
+    /** Whether the clocks diverged since the last call. */
     public boolean stepped(Now now) {
         long offset = now.wallOffsetMillis();
         boolean stepped = Math.abs(offset - wallOffsetMillis) > MAX_STEP_MILLIS;
@@ -27,7 +26,7 @@ public final class ClockSteps {
         return stepped;
     }
 
-    /** When that was last noticed, on the monotonic clock; {@link Rules#NEVER} if it never was. */
+    /** Returns the monotonic time of the last detected step, or {@link Rules#NEVER}. */
     public long lastNanos() {
         return lastNanos;
     }

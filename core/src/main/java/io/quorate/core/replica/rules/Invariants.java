@@ -1,6 +1,6 @@
 package io.quorate.core.replica.rules;
 
-/** Checks what must always hold. A failure is a bug, and ends the process before it can do harm. */
+/** Checks invariants. A violation is a bug, and stops the process before it can corrupt data. */
 public final class Invariants {
     private Invariants() {}
 

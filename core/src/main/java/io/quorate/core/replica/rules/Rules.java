@@ -8,24 +8,21 @@ import io.quorate.core.message.Directive;
 import java.util.Arrays;
 
 /**
- * The small rules of a replica on which safety rests. Each method is the product's rule; a simulation overrides one to
- * show what it is for. docs/protocol.md has the reasons, and names the actions mentioned here.
+ * The safety rules of a replica, one method each, so that the simulation can override one to inject a bug and check
+ * that it is detected. Actions are those of the TLA+ specification; docs/protocol.md gives the reasons.
  */
 public interface Rules {
-    /** The product's rules. */
     Rules STANDARD = new Rules() {};
 
-    /** Earlier than every other moment; stands for "never". */
+    /** A time earlier than any other. */
     long NEVER = Long.MIN_VALUE;
 
     /**
-     * The index up to which a leader's log is committed: W members, including the leader with its own disk, have
-     * everything up to it. Action {@code Commit}.
+     * Returns the commit index: the highest index that W members, including the leader, have on disk. As in Raft,
+     * entries of earlier terms are committed only together with one of the current term. Action {@code Commit}.
      *
-     * @param ownDurable the last index on the leader's own disk
-     * @param others the last index that each other member acknowledged in this term, -1 for none, in any order; the
-     *     rule may reorder them
-     * @param barrier the first index of this term; nothing is committed before it is
+     * @param others the match indexes of the other members, -1 for none; may be reordered
+     * @param barrier the first index of this term
      * @return 0 if this term has committed nothing yet
      */
     default long committed(Configuration configuration, long ownDurable, long[] others, long barrier) {
@@ -38,16 +35,15 @@ public interface Rules {
         return candidate >= barrier ? candidate : 0;
     }
 
-    /** Whether a leader whose log is committed up to this index serves clients. Action {@code Establish}. */
+    /** Whether the leader may serve clients. Action {@code Establish}. */
     default boolean serves(long commitIndex, long barrier) {
         return commitIndex >= barrier;
     }
 
     /**
-     * The last index that a follower acknowledges: everything up to it is confirmed in this term and on disk. Action
-     * {@code Acknowledge}.
+     * Returns the index that a follower acknowledges. Action {@code Acknowledge}.
      *
-     * @param confirmed the last index that Appends of this term confirmed or wrote
+     * @param confirmed the last index known to match the current leader's log
      * @param durable the last index on this disk
      * @param last the last index of the log
      */
@@ -55,20 +51,19 @@ public interface Rules {
         return Math.min(confirmed, durable);
     }
 
-    /** Whether an acknowledgement given in one term counts for the leader of another. */
+    /** Whether an acknowledgement counts for the leader of {@code term}. */
     default boolean counts(long acknowledgedIn, long term) {
         return acknowledgedIn == term;
     }
 
     /**
-     * The latest moment, on the leader's monotonic clock, at which W members, including the leader, had surely not yet
-     * answered a fence of a later term. {@code HasLease} of the protocol.
+     * Returns the latest time, on the leader's monotonic clock, at which W members, including the leader, had not yet
+     * replied to a fence of a later term. {@code HasLease} in the specification.
      *
      * <p>After Gray and Cheriton, "Leases" (1989): a grant counts from when its request was sent, a promise from when
      * it was received.
      *
-     * @param grants when the last request that each other member granted was sent, {@link #NEVER} for none, in any
-     *     order; the rule may reorder them
+     * @param grants when each other member's last granted request was sent, or {@link #NEVER}; may be reordered
      */
     default long confirmedAt(Configuration configuration, long nowNanos, long[] grants) {
         int needed = configuration.writeQuorum() - 1;
@@ -79,34 +74,29 @@ public interface Rules {
         return grants[grants.length - needed];
     }
 
-    /** Whether a lease confirmed at this moment still holds. */
     default boolean leaseHolds(long confirmedAt, long nowNanos, long leaseNanos) {
         return confirmedAt != NEVER && nowNanos - confirmedAt < leaseNanos;
     }
 
-    /** Whether a worker that starts assumes that it granted a lease just before it stopped. */
+    /** Whether a starting worker assumes that it granted a lease just before it stopped. */
     default boolean promisedBeforeStart() {
         return true;
     }
 
     /**
-     * Whether a replica obeys an order to lead. The order is for exactly one term and one incarnation: a leader that
-     * restarted has forgotten what it appended and whom it answered, so it never leads again in its term. Action
-     * {@code Lead}.
-     *
-     * @param term the replica's term
-     * @param incarnation this worker's incarnation
+     * Whether a replica accepts a directive to lead, which is valid for one term and one incarnation. A restarted
+     * leader may have lost entries that it had sent, so it never leads again in the same term. Action {@code Lead}.
      */
     default boolean acceptsLead(Directive.Lead directive, long term, long incarnation) {
         return directive.term() == term && directive.incarnation() == incarnation;
     }
 
     /**
-     * Whether a follower's entry conflicts with the leader's at the same index. If so, it is cut together with
-     * everything after it. An equal entry cuts nothing, because what follows it may have been acknowledged already.
-     * Action {@code Accept}.
+     * Whether a follower's entry conflicts with the leader's at the same index, so that the log is truncated from
+     * there. A matching entry truncates nothing, because later entries may have been acknowledged. Action {@code
+     * Accept}.
      *
-     * @param held the term of the entry in this log
+     * @param held the term of the follower's entry
      * @param sent the term of the leader's entry
      */
     default boolean conflicts(long held, long sent) {
@@ -114,11 +104,10 @@ public interface Rules {
     }
 
     /**
-     * The index up to which a replica applies its log as soon as it restarts. Later entries may exist in this log
-     * alone, so they wait until the leader of a term says that they are committed. Action {@code Crash}.
+     * Returns the index up to which a restarted replica applies its log. Later entries may be uncommitted, so they wait
+     * for a leader's commit index. Action {@code Crash}.
      *
-     * @param known the greatest commit index that an entry of the log carries
-     * @param last the last index of the log
+     * @param known the highest commit index recorded in an entry of the log
      */
     default long committedAtStart(long known, long last) {
         return Math.min(known, last);
@@ -132,17 +121,14 @@ public interface Rules {
         return true;
     }
 
-    /**
-     * Whether an entry may end between the changes of one write. If a leader were lost there, only some of them would
-     * be done.
-     */
+    /** Whether the changes of one write may span entries. A failover could then commit only some of them. */
     default boolean mayCloseBetween() {
         return false;
     }
 
     /**
-     * Whether a leader that finds a record expired by its clock, but not by log time, advances log time before it
-     * answers. Otherwise the next leader, whose clock may be behind, would find the record again. Action {@code Read}.
+     * Whether a leader advances log time before it reports a record as expired by its own clock. Otherwise a successor
+     * with a slower clock would return the record again. Action {@code Read}.
      */
     default boolean waitsForLogTime() {
         return true;
@@ -153,61 +139,44 @@ public interface Rules {
         return continuedMillis;
     }
 
-    /**
-     * The last entry that a watch may see.
-     *
-     * @param applied the last entry that is committed and applied
-     * @param last the last entry of the log
-     */
+    /** Returns the last index that a watch may see. */
     default long watchedUpTo(long applied, long last) {
         return applied;
     }
 
-    /**
-     * The entry after which a watch begins.
-     *
-     * @param seen the last entry that the watch has seen
-     * @param barrier the first entry of the leader's term
-     */
+    /** Returns the index after which a watch resumes. */
     default long watchedAfter(long seen, long barrier) {
         return seen;
     }
 
     /**
-     * Whether all entries after the last one that a watch has seen are still kept.
+     * Whether all entries after {@code seen} are retained.
      *
-     * @param base the last entry that is no longer kept
+     * @param base the last trimmed entry
      */
     default boolean isRetained(long seen, long base) {
         return seen >= base;
     }
 
-    /** Whether the entry ends every watch, because it removed all keys without naming them. */
+    /** Whether the entry ends every watch, because it cleared all keys without listing them. */
     default boolean endsWatches(Entry entry) {
         return entry.changes().stream().anyMatch(Change.Clear.class::isInstance);
     }
 
-    /**
-     * Whether a replica's state contains everything that a leader's answer showed.
-     *
-     * @param applied the last position in the replica's state
-     * @param shown the last position in the leader's state
-     */
+    /** Whether a replica's applied state includes the position in a leader's reply. */
     default boolean reaches(LogPosition applied, LogPosition shown) {
         return applied.compareTo(shown) >= 0;
     }
 
     /**
-     * The lowest number of a session's writes that is not forgotten; a write below it is never done again.
-     *
-     * @param stored the lowest number according to the session's state
-     * @param fromClient the lowest number that the client sent with a write, which may be older
+     * Returns the lowest sequence number whose outcome a session retains; a write below it is never applied again. The
+     * client's value may be outdated.
      */
     default long lowest(long stored, long fromClient) {
         return Math.max(stored, fromClient);
     }
 
-    /** Whether a session has ended by that log time. From then on all its writes are refused, even the first one. */
+    /** Whether a session has expired at that log time. All its writes are then rejected, even first attempts. */
     default boolean hasEnded(long endsMillis, long logTimeMillis) {
         return endsMillis <= logTimeMillis;
     }

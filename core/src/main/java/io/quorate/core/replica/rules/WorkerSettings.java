@@ -6,26 +6,23 @@ import io.quorate.core.cluster.Now;
 /**
  * The settings of a worker's core.
  *
- * @param leaseNanos L: how long a granted lease lasts, from when its request was sent
- * @param driftPerMille the most by which two monotonic clocks drift apart, in thousandths
- * @param stallNanos a leader that has not reached its quorum for this long reports it and takes no more writes
- * @param resendNanos how long to wait before an unacknowledged message is sent again
- * @param commitNoticeNanos how long to wait before followers are told of the last commit if there is nothing else to
- *     send
- * @param retainedBytes entries that each replica keeps in memory for followers that lag
- * @param transferBytes entries that the whole worker keeps in memory for replicas that are sent a snapshot or lag,
- *     until they have caught up
- * @param appendBytes entries in one message, approximately; a single entry may be larger
- * @param inFlightBytes entries of a partition that were sent to one replica and are not acknowledged, approximately
- * @param requestBytes clients' requests under way on this worker; the same limit applies to its leaders' entries that
- *     wait for their quorum
- * @param maxBacklogBytes records that wait for this worker's disk. Above this, it ignores entries of other leaders,
- *     which send them again; above twice as many, it refuses client writes
- * @param maxUncommittedBytes entries of a partition that wait for their quorum; further writes are refused
- * @param maxWaiting requests that wait in one partition for a leader, a lease or a load
- * @param idempotencyMillis how long the outcome of a repeatable write is remembered, in log time
- * @param maxIdempotencyRecords how many such outcomes and sessions a partition remembers; further ones are refused
- * @param sessionIdleMillis a session ends after this much log time without a write
+ * @param leaseNanos L, the lease duration, counted from when the request was sent
+ * @param driftPerMille ρ, the maximum drift between two monotonic clocks
+ * @param stallNanos after this long without a quorum, a leader reports a stall and rejects writes
+ * @param resendNanos the initial resend timeout
+ * @param commitNoticeNanos the delay before an empty append carries the commit index
+ * @param retainedBytes applied entries retained per replica for lagging followers
+ * @param transferBytes entries pinned per worker for peers that receive a snapshot or lag
+ * @param appendBytes entries per message; a single entry may be larger
+ * @param inFlightBytes unacknowledged entries per partition and peer
+ * @param requestBytes in-flight client requests per worker; also limits its leaders' uncommitted entries
+ * @param maxBacklogBytes records queued for the disk. Above this the worker drops appends from other leaders; above
+ *     twice this it rejects client writes
+ * @param maxUncommittedBytes uncommitted entries per partition; further writes are rejected
+ * @param maxWaiting requests per partition that wait for a leader, a lease or a load
+ * @param idempotencyMillis the TTL of an idempotency record, in log time
+ * @param maxIdempotencyRecords idempotency records and sessions per partition
+ * @param sessionIdleMillis a session expires after this much log time without a write
  */
 public record WorkerSettings(
         long leaseNanos,
@@ -44,7 +41,7 @@ public record WorkerSettings(
         long idempotencyMillis,
         int maxIdempotencyRecords,
         long sessionIdleMillis) {
-    /** The product's settings. */
+    /** The production settings. */
     public static final WorkerSettings STANDARD = new WorkerSettings(
             600 * Now.NANOS_PER_MILLI,
             10,
@@ -63,12 +60,12 @@ public record WorkerSettings(
             100_000,
             Session.IDLE_MILLIS);
 
-    /** The approximate sum of {@link #STANDARD}'s limits, including copies on their way. */
+    /** The approximate sum of {@link #STANDARD}'s limits, including in-flight copies. */
     public static final long STANDARD_WORK_BYTES = 256L << 20;
 
     /**
-     * These settings for a worker with this much memory besides its tables. Limits in bytes shrink in proportion,
-     * except {@code retainedBytes} and {@code appendBytes}; requests may take a quarter.
+     * Scales these settings to the memory available besides the memtables. Byte limits shrink in proportion, except
+     * {@code retainedBytes} and {@code appendBytes}; requests get a quarter.
      */
     public WorkerSettings within(long workBytes) {
         double share = Math.min(1, (double) workBytes / STANDARD_WORK_BYTES);
@@ -91,7 +88,7 @@ public record WorkerSettings(
                 sessionIdleMillis);
     }
 
-    /** How long a member that grants a lease is bound, from when it received the request: L·(1+ρ)/(1−ρ), rounded up. */
+    /** Returns how long a grant binds a member, from receipt of the request: L·(1+ρ)/(1−ρ), rounded up. */
     public long promiseNanos() {
         return leaseNanos / (1_000 - driftPerMille) * (1_000 + driftPerMille) + 1_000;
     }

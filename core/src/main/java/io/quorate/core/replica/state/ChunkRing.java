@@ -7,25 +7,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packed part of a log: a ring of pieces without gaps, oldest first.
- *
- * <p>Every write adds to it, removes from it and looks into it, so it consists of two arrays rather than a tree.
+ * The packed part of a log: a ring buffer of consecutive chunks, oldest first. It uses two arrays rather than a tree,
+ * because every write touches it.
  */
 final class ChunkRing {
     private static final int INITIAL_CAPACITY = 16;
     private static final int MAX_FREE_BYTES = 64 << 10;
 
-    /** Indexed by place modulo their length, which is a power of two. */
+    /** Indexed by position modulo the length, which is a power of two. */
     private @Nullable PackedEntries[] chunks = new PackedEntries[INITIAL_CAPACITY];
 
     private long[] firstIndexes = new long[INITIAL_CAPACITY];
 
-    /** Places only grow: the first piece is at {@code begin}, the last one just before {@code end}. */
+    /** Positions only increase; the chunks are at {@code [begin, end)}. */
     private long begin;
 
     private long end;
 
-    /** Removed pieces, to be filled again; large ones are not worth their memory. */
+    /** Removed chunks for reuse, up to {@link #MAX_FREE_BYTES}. */
     private final Deque<PackedEntries> freeList = new ArrayDeque<>();
 
     private int freeBytes;
@@ -38,16 +37,16 @@ final class ChunkRing {
         return (int) position & (chunks.length - 1);
     }
 
-    /** The oldest piece; there has to be one. */
+    /** Returns the oldest chunk; the ring must not be empty. */
     PackedEntries first() {
         return at(begin);
     }
 
     private PackedEntries at(long position) {
-        return Objects.requireNonNull(chunks[slot(position)], "a piece of the log is no longer kept");
+        return Objects.requireNonNull(chunks[slot(position)], "the log chunk has been trimmed");
     }
 
-    /** The piece that has the entry with this index, which must not have been removed. */
+    /** Returns the chunk with this index, which must not have been trimmed. */
     PackedEntries containing(long index) {
         long low = begin;
         long high = end - 1;

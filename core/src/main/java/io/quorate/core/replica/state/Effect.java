@@ -17,51 +17,48 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.table.FrozenTable;
 import io.quorate.core.replica.table.MemoryRange;
 
-/** Something that a worker's core wants done. Effects are carried out in the order in which they were given. */
+/** I/O that a worker's core requests, like the contents of etcd's {@code Ready}. Effects are executed in order. */
 public sealed interface Effect {
     /** Append the record to the shared log under this sequence number, and report when it is durable. */
     record Persist(long sequence, LogRecord record) implements Effect {}
 
-    /** Let the shared log forget everything below the sequence number. */
+    /** Let the shared log discard everything below the sequence number. */
     record ReleaseLog(long belowSequence) implements Effect {}
 
-    /** Send the request on the link that this worker dialled. */
+    /** Send the request on the outbound connection to the worker. */
     record SendRequest(String worker, Replication.Request request) implements Effect {}
 
-    /** Send the reply on the link that the other worker dialled. */
+    /** Send the reply on the inbound connection from the worker. */
     record SendReply(String worker, Replication.Reply reply) implements Effect {}
 
-    /** Answer an order on the link that the controller dialled. */
+    /** Reply to a directive on the inbound connection from the controller. */
     record ReplyToController(String controller, DirectiveReply answer) implements Effect {}
 
-    /** Send a client's request to the worker that leads. */
+    /** Forward a client request to another worker. */
     record SendForward(String worker, ForwardedRequest request) implements Effect {}
 
-    /** Answer a forwarded request. */
+    /** Reply to a forwarded request. */
     record SendForwardReply(String worker, ForwardedReply reply) implements Effect {}
 
-    /** Answer a request that this worker took. */
+    /** Respond to a client of this worker. */
     record Respond(long requestId, ClientReply answer) implements Effect {}
 
     /** Read the key from the store on the pool, then call {@code WorkerCore.loaded}. */
     record Load(int partition, long load, Space space, Bytes key) implements Effect {}
 
-    /** Lay what memory knows over what the store has, on the pool, then call {@code WorkerCore.scanned}. */
+    /** Merge the memtables with the store on the pool, then call {@code WorkerCore.scanned}. */
     record Scan(int partition, long load, ScanRequest request, MemoryRange memory) implements Effect {}
 
     /** Add a committed entry to the backup. */
     record BackUp(int partition, Entry entry) implements Effect {}
 
-    /** Answer a backup's round with the partition's last committed entry. */
+    /** Reply to a backup round with the partition's last committed position. */
     record ReportEnd(BackupMessage.Round round, int partition, LogPosition end) implements Effect {}
 
     /** Send the next heartbeat at once. */
     record ReportNow() implements Effect {}
 
-    /**
-     * Work for the store, done in order for each partition. The comment on each kind names the call that reports its
-     * end.
-     */
+    /** Store operations, executed in order per partition. */
     sealed interface StoreWork extends Effect {
         int partition();
     }
@@ -69,27 +66,27 @@ public sealed interface Effect {
     /** Write the table and the meta record, then call {@code WorkerCore.flushed}. */
     record Flush(int partition, ReplicaMeta meta, FrozenTable table) implements StoreWork {}
 
-    /** Open a snapshot of the stored state, then call {@code WorkerCore.pieceRead} with the first piece. */
+    /** Open a snapshot of the stored state, then call {@code WorkerCore.chunkRead} with the first chunk. */
     record OpenSnapshot(int partition, long transfer) implements StoreWork {}
 
-    /** Read the next piece of an open snapshot, then call {@code WorkerCore.pieceRead}. */
+    /** Read the next chunk of an open snapshot, then call {@code WorkerCore.chunkRead}. */
     record ReadChunk(int partition, long transfer) implements StoreWork {}
 
     /** Close an open snapshot; no call follows. */
     record CloseSnapshot(int partition, long transfer) implements StoreWork {}
 
-    /** Open a snapshot of the stored state, which ends with that entry, for whoever called {@code ReplicaBackupService.lend}. */
+    /** Open a snapshot at that position for the caller of {@code ReplicaBackupService.openSnapshot}. */
     record OpenBackupSnapshot(
             int partition, long requestId, LogPosition position, long logTimeMillis, ClockOffset clockOffset)
             implements StoreWork {}
 
-    /** Stage a piece, then call {@code WorkerCore.pieceStaged}. The first piece replaces whatever was staged before. */
+    /** Stage a chunk, then call {@code WorkerCore.chunkStaged}. The first chunk replaces anything staged before. */
     record StageChunk(int partition, long transfer, int sequence, Bytes chunk) implements StoreWork {}
 
-    /** Make the staged pieces the replica's state, then call {@code WorkerCore.snapshotInstalled}. */
+    /** Install the staged chunks as the replica's state, then call {@code WorkerCore.snapshotInstalled}. */
     record InstallSnapshot(int partition, long transfer, ReplicaMeta meta) implements StoreWork {}
 
-    /** Discard the staged pieces; no call follows. */
+    /** Discard the staged chunks; no call follows. */
     record AbandonSnapshot(int partition, long transfer) implements StoreWork {}
 
     /** Compute the digest of the stored state, then call {@code WorkerCore.digested}. */
@@ -101,7 +98,7 @@ public sealed interface Effect {
     /** Sync everything that was written to the store, then call {@code WorkerCore.storeSynced}. */
     record SyncStore(long checkpoint) implements Effect {}
 
-    /** Answer {@code WorkerCore.pull}: how many partitions were compared with their leaders, and what that repaired. */
+    /** Report the result of {@code WorkerCore.pull}. */
     record PullDone(long requestId, int partitions, int behind, int repaired, long bytes, long millis)
             implements Effect {}
 }

@@ -6,13 +6,13 @@ import io.quorate.core.log.ClockOffset;
 import java.util.OptionalLong;
 
 /**
- * A replica's clock for log time, by which TTLs count down. It never goes back, and steps of the wall clock do not move
- * it: they change its {@link #offset}.
+ * A replica's clock for log time, by which TTLs count down. It never goes back, and steps of the wall clock only change
+ * its {@link #offset}.
  *
  * <p>The clock runs at a fixed distance from the worker's {@link SteadyClock}. A follower learns that distance from the
- * log time that its leader sends with every append, and keeps it when it becomes the leader. A replica that has heard
- * no leader since its worker started begins from its wall clock plus the offset of its last entry, so that TTLs also
- * run during an outage. See docs/adr/0031-log-time-ignores-clock-steps.md.
+ * log time in every append, and keeps it when it becomes the leader. A replica that has received no append since
+ * startup uses its wall clock plus the offset of its last entry, so that TTLs also run during an outage. See
+ * docs/adr/0031-log-time-ignores-clock-steps.md.
  */
 public final class LogClock {
     /** The clocks of two nodes are assumed to drift apart by at most one part in this many. */
@@ -37,8 +37,8 @@ public final class LogClock {
     }
 
     /**
-     * Takes the log time at which the leader of a term sent a message. A delayed message understates the time, so the
-     * greatest sample of a term counts, until drift can explain the difference.
+     * Samples the log time at which a leader sent a message. A delayed message understates the time, so the highest
+     * sample of a term wins, until drift can explain the difference.
      */
     public void observe(long term, long logTimeMillis) {
         long sample = logTimeMillis - context.steadyMillis();

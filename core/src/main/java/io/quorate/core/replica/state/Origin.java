@@ -1,14 +1,14 @@
 package io.quorate.core.replica.state;
 
-/** Where a client's request came from, and so where its answer goes. */
+/** The source of a client request, to which the response is sent. */
 public sealed interface Origin {
-    /** Nobody waits for an answer. */
+    /** The origin of an internal request that needs no response. */
     Origin NONE = new Local(Long.MIN_VALUE, "");
 
     /** The authenticated user who sent the request; empty for an anonymous client. */
     String user();
 
-    /** This worker took the request from a client. */
+    /** A client of this worker. */
     record Local(long requestId, String user) implements Origin {}
 
     /** Another worker forwarded the request. */

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Writes that were in the log when their leader stopped leading.
+ * Writes that were in the log when their leader stepped down.
  *
- * <p>Their fate is known as soon as an entry at their index is applied. If it is the same entry, the write was applied;
- * if it is another, the write never will be. If the write was applied before its key had been looked up, nobody knows
- * any more whether it replaced something. It is then answered as unknown, because a wrong answer would be worse.
+ * <p>The outcome is known once an entry at the write's index is applied: if it has the same term the write was applied,
+ * and otherwise it never will be. If an applied write's key had not been looked up yet, whether it existed can no
+ * longer be determined, so the outcome is reported as unknown.
  */
 public final class OrphanedWrites {
     public static final Outcome UNKNOWN =
@@ -56,7 +56,7 @@ public final class OrphanedWrites {
                 configuration.writeQuorum(), configuration.members().size(), configuration.writeQuorum());
     }
 
-    /** A snapshot skipped these indexes, so this replica cannot know what became of the writes there. */
+    /** Reports the writes up to the index as unknown, because a snapshot or a drop skipped their entries. */
     void skippedThrough(long index) {
         var skipped = byIndex.headMap(index, true);
         skipped.values().forEach(list -> list.forEach(orphan -> responder.written(orphan.write().origin, UNKNOWN)));

@@ -9,11 +9,10 @@ import io.quorate.core.wire.WireLimits;
 import java.util.List;
 
 /**
- * Several consecutive entries of one term, packed into one piece. A log keeps thousands of entries that are rarely
- * read. The garbage collector follows five objects for a piece, instead of ten for each entry.
+ * A chunk of consecutive entries of one term, in encoded form. A log retains thousands of rarely read entries, and the
+ * garbage collector traces five objects per chunk instead of ten per entry.
  *
- * <p>A piece can be filled again, with newer entries. Entries are kept for so long that new objects for them would
- * all become old ones, which are expensive to copy and to collect.
+ * <p>Chunks are reused, because new ones would live long enough to be promoted to the old generation.
  */
 final class PackedEntries {
     private static final int ARRAY_BYTES = ReplicaLog.CHUNK_ENTRIES * (Integer.BYTES + 2 * Long.BYTES);
@@ -22,16 +21,16 @@ final class PackedEntries {
     private long term;
     private long firstIndex;
     private ByteWriter encoded = new ByteWriter(0, 0);
-    /** What {@link #encoded} was made for, in bytes. */
+    /** The capacity of {@link #encoded}, in bytes. */
     private int capacity;
-    /** Where each entry's encoding begins. This array and the next two are indexed by an entry's place in the piece. */
+    /** The start of each entry's encoding. This array and the next two are indexed by position in the chunk. */
     private final int[] starts = new int[ReplicaLog.CHUNK_ENTRIES];
 
     private final long[] sequences = new long[ReplicaLog.CHUNK_ENTRIES];
-    /** The bytes of all the log's entries up to and including each one. */
+    /** The cumulative size of the log up to and including each entry. */
     private final long[] offsets = new long[ReplicaLog.CHUNK_ENTRIES];
 
-    /** Replaces what is in this piece by 1 to {@link ReplicaLog#CHUNK_ENTRIES} consecutive entries of one term. */
+    /** Replaces the contents with 1 to {@link ReplicaLog#CHUNK_ENTRIES} consecutive entries of one term. */
     void fill(List<ReplicaLog.Slot> slots) {
         int bytes = bytesOf(slots);
         if (bytes > capacity || bytes < capacity / 2) {
@@ -51,7 +50,7 @@ final class PackedEntries {
         }
     }
 
-    /** The exact size for entries that know their encoding, as most do. */
+    /** An upper bound, exact for entries with a cached encoding. */
     private static int bytesOf(List<ReplicaLog.Slot> slots) {
         long bytes = 0;
         for (ReplicaLog.Slot slot : slots) {
@@ -60,7 +59,7 @@ final class PackedEntries {
         return (int) Math.min(bytes, WireLimits.MAX_ENCODED_BYTES);
     }
 
-    /** What it takes as long as it is not filled again; 0 before it was filled. */
+    /** Returns the allocated size; 0 before the first fill. */
     int memoryBytes() {
         return capacity == 0 ? 0 : capacity + ARRAY_BYTES;
     }

@@ -6,15 +6,15 @@ import io.quorate.api.Revision;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A write that is in the leader's log and not answered yet. */
+/** A write that is in the leader's log and awaits its response. */
 public final class PendingWrite {
     private static final Outcome LOAD_FAILED = new Outcome.Unknown(
-            "what the key held before this write does not read back; read the key to see the write");
+            "the previous value of the key is unreadable; read the key to see the result of the write");
 
     public final Origin origin;
     public final Revision revision;
     public final Optional<Bytes> result;
-    /** The answer if the write was refused. Only the refusal was logged, so that it is remembered. */
+    /** Present if the write was rejected; only its idempotency record was logged. */
     public final Optional<Outcome> rejection;
     /** Whether the key existed before; null until it has been looked up. */
     @Nullable
@@ -31,7 +31,7 @@ public final class PendingWrite {
         this.rejection = rejection;
     }
 
-    /** A write that may or may not replace something; the key has yet to be looked up. */
+    /** Creates a blind write whose key has not been looked up yet. */
     public PendingWrite(Origin origin, Revision revision) {
         this(origin, revision, Optional.empty(), Optional.empty());
     }
@@ -48,13 +48,12 @@ public final class PendingWrite {
         return write;
     }
 
-    /** Ends the look-up without a result. */
     public void loadFailed() {
         existed = true;
         loadFailed = true;
     }
 
-    /** The answer to the client once the write is applied. */
+    /** Returns the client's outcome once the write is applied. */
     public Outcome outcome(int acks, int replicas, int quorum) {
         if (loadFailed) {
             return LOAD_FAILED;

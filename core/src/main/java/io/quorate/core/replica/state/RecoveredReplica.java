@@ -4,12 +4,12 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
 
 /**
- * A replica as the store and the log had it when the worker started.
+ * A replica as recovered from the store and the shared log at startup.
  *
- * @param log entries after the applied one; none of them is applied before a commit index covers it
+ * @param log entries after {@code applied} wait until a commit index covers them
  * @param applied the last position that the store contains
- * @param idempotencyRecords how many idempotency keys and sessions the store contains
- * @param commitIndex a safe lower bound, carried by entries of the replica's own log
+ * @param idempotencyRecords the number of idempotency keys and sessions in the store
+ * @param commitIndex a safe lower bound, taken from the replica's own entries
  */
 public record RecoveredReplica(
         int partition,
@@ -26,7 +26,6 @@ public record RecoveredReplica(
         return position.index() < applied.index() || log.matches(position);
     }
 
-    /** The last position of the log. */
     public LogPosition last() {
         return log.last();
     }

@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Rebuilds a worker's replicas from what the store has of them and then from the shared log's records, in order. Action
- * {@code Crash}.
+ * Crash recovery: rebuilds a worker's replicas from the store, then replays the shared log. Action {@code Crash}.
  *
- * <p>An entry with another term replaces what was read before at its index, and discards everything after it. An entry
- * that does not continue what is there belongs to a history that a snapshot or a truncation ended, and is skipped.
+ * <p>An entry with a different term replaces the one at its index and truncates the rest. An entry that does not
+ * continue the log predates a snapshot or a truncation, and is skipped.
  *
- * <p>What the store has applied is not applied again. But the last of those entries stay in the replica's log if they
- * are found there, so that replicas and watches that are behind can continue as if the worker had not restarted.
+ * <p>Entries that the store has applied are not applied again, but the most recent ones are retained so that lagging
+ * peers and watches can resume after the restart.
  */
 public final class Recovery {
     private final Map<Integer, ReplicaBuilder> replicas = new TreeMap<>();
@@ -37,7 +36,7 @@ public final class Recovery {
         long commitIndex;
         final List<Read> entries = new ArrayList<>();
 
-        /** The last entries that the store has applied, as far as the shared log still has them without a gap. */
+        /** The most recent applied entries that the shared log still has without a gap. */
         ReplicaLog retained = new ReplicaLog(LogPosition.START);
 
         void restart(int newGeneration, LogPosition base) {
@@ -61,7 +60,7 @@ public final class Recovery {
             retained.pack(index);
         }
 
-        /** The log to which the entries that are not applied are appended. */
+        /** Returns the log to which the unapplied entries are appended. */
         ReplicaLog appliedLog() {
             boolean complete =
                     retained.holds(applied.index()) && retained.last().equals(applied);
@@ -73,7 +72,7 @@ public final class Recovery {
         }
     }
 
-    /** Takes in what the store knows of a replica; called before any record is read. */
+    /** Adds a replica's metadata from the store; called before any record is read. */
     public void stored(ReplicaMeta meta) {
         ReplicaBuilder builder = of(meta.partition());
         builder.generation = meta.generation();
@@ -86,7 +85,7 @@ public final class Recovery {
         builder.commitIndex = meta.applied().index();
     }
 
-    /** Takes in the next record of the shared log. */
+    /** Replays the next record of the shared log. */
     public void read(long sequence, LogRecord record) {
         ReplicaBuilder builder = of(record.partition());
         switch (record) {
@@ -183,7 +182,7 @@ public final class Recovery {
                 Math.min(builder.commitIndex, builder.last().index()));
     }
 
-    /** The replicas that were deleted; their terms and generations are kept. */
+    /** The dropped replicas, whose terms and generations are retained. */
     public List<ReplicaMeta> dropped() {
         List<ReplicaMeta> dropped = new ArrayList<>();
         replicas.forEach((partition, builder) -> {

@@ -11,15 +11,15 @@ import java.util.Optional;
 
 /** One partition on one worker: its term, its log and its applied state, whatever its role. */
 public final class Replica implements WorkerContext.DurabilityListener {
-    /** The role that a replica plays. The replica tells it what happens. */
+    /** The replica's callbacks into its current role. */
     public interface Role {
         /** An entry was applied. */
         void applied(Entry entry);
 
-        /** More of the log, or the term, reached the disk. */
+        /** More of the log, or the term, became durable. */
         void durable();
 
-        /** Asks the role to trim the log: applied entries that nobody needs any more are forgotten. */
+        /** Discards applied entries that are no longer needed. */
         void trimLog();
     }
 
@@ -101,7 +101,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return generation;
     }
 
-    /** The greatest generation that the store may hold once it has done all its work. */
+    /** Returns the highest generation that the store may hold once its queued work is done. */
     public int lastGeneration() {
         return installing ? generation + 1 : generation;
     }
@@ -110,17 +110,15 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return commitIndex;
     }
 
-    /** Estimate of the bytes of entries that wait for a quorum. */
     public long uncommittedBytes() {
         return log.bytesAfter(commitIndex);
     }
 
-    /** Whether a snapshot is being installed as the replica's state. */
     public boolean isInstalling() {
         return installing;
     }
 
-    /** Whether part of the stored state does not read back. */
+    /** Whether part of the stored state is unreadable. */
     public boolean isDamaged() {
         return damaged;
     }
@@ -133,24 +131,23 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return termSequence <= context.durableSequence();
     }
 
-    /** Persists a greater term. */
     public void raiseTerm(long newTerm) {
         Invariants.check(newTerm > term, "a new term is not greater than the last");
         term = newTerm;
         termWrittenAt(persist(new LogRecord.TermRaised(partition, newTerm)));
     }
 
-    /** Notes that the record with this sequence number makes the replica's term durable. */
+    /** Records the sequence number of the log record that makes the term durable. */
     public void termWrittenAt(long sequence) {
         termSequence = sequence;
     }
 
-    /** Writes the record; the replica is told when it is durable. */
+    /** Writes the record to the shared log; {@link #durable} is called once it is synced. */
     public long persist(LogRecord record) {
         return context.persist(record, this);
     }
 
-    /** Notes how much of the log is on disk. Action {@code Sync}. */
+    /** Action {@code Sync}. */
     @Override
     public boolean recordDurable(long sequence) {
         boolean advanced = sequence > durableSequence;
@@ -193,7 +190,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return frozen;
     }
 
-    /** The table whose flush gives the store everything applied so far; empty if the store already has it. */
+    /** Returns the table whose flush brings the store to the applied index; empty if the store is already there. */
     public Optional<FrozenTable> flushForCheckpoint() {
         boolean complete = table.applied().equals(flushedPosition) && flushedTerm >= term;
         return complete ? table.newestUnflushed() : Optional.of(flush());
@@ -216,12 +213,11 @@ public final class Replica implements WorkerContext.DurabilityListener {
         return log.sequenceAfter(table.applied().index());
     }
 
-    /** Estimate of the bytes of the entries that are not applied. */
     public long unappliedBytes() {
         return log.bytesAfter(table.applied().index());
     }
 
-    /** Writes the unapplied entries again, in their order, at the end of the shared log. */
+    /** Rewrites the unapplied entries, in order, at the end of the shared log. */
     public void rewriteUnapplied() {
         for (long index = table.applied().index() + 1; index <= log.last().index(); index++) {
             log.rewritten(index, persist(new LogRecord.EntryWritten(partition, log.entryAt(index))));
@@ -234,9 +230,9 @@ public final class Replica implements WorkerContext.DurabilityListener {
     }
 
     /**
-     * Takes over the state of an installed snapshot.
+     * Adopts the state of an installed snapshot.
      *
-     * @param keepSuffix whether the log continues the snapshot, so that its later entries are kept
+     * @param keepSuffix whether the log continues the snapshot, so that its later entries are retained
      */
     public void installed(ReplicaMeta meta, boolean keepSuffix) {
         installing = false;
@@ -254,7 +250,7 @@ public final class Replica implements WorkerContext.DurabilityListener {
         context.changed.set(partition);
     }
 
-    /** Ends the replica's requests and its work on the store, because it is deleted. */
+    /** Cancels the replica's requests and store work, because it is being dropped. */
     public void retire() {
         orphans.skippedThrough(Long.MAX_VALUE);
         storeReads.drop();

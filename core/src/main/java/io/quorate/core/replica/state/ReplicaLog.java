@@ -8,16 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The end of a replica's log, which is kept in memory, and how much of the log is on this disk.
+ * The in-memory suffix of a replica's log, and its durable index.
  *
- * <p>Entries up to {@link #base} have been applied and are no longer kept. Later ones are kept for replicas and watches
- * that are behind. The applied ones are packed in pieces; the last ones, which go to every replica, are not.
+ * <p>Entries up to {@link #base} have been applied and trimmed. Later applied entries are retained for lagging peers
+ * and watches, packed into chunks. The newest entries, which are still being replicated, are not packed.
  */
 public final class ReplicaLog {
-    /** The number of entries that are packed together. */
     static final int CHUNK_ENTRIES = 8;
 
-    /** A piece ends earlier if its entries take more than this, in bytes. */
+    /** A chunk ends early at this size. */
     private static final long CHUNK_BYTES = 64 << 10;
 
     private LogPosition base;
@@ -32,8 +31,7 @@ public final class ReplicaLog {
     private long offsetBeforeSlots;
 
     /**
-     * An entry that is not packed. Its offset is the bytes of all entries up to and including it, counted from an
-     * arbitrary start.
+     * An unpacked entry. Its offset is the cumulative size of the log up to and including it, from an arbitrary origin.
      */
     record Slot(Entry entry, long sequence, long offset) {}
 
@@ -65,7 +63,7 @@ public final class ReplicaLog {
         return lastOffset() - baseOffset;
     }
 
-    /** Estimate of the bytes of those entries after {@code index} that are in memory. */
+    /** Returns the estimated size of the retained entries after {@code index}. */
     public long bytesAfter(long index) {
         return lastOffset() - offset(index);
     }
@@ -135,11 +133,11 @@ public final class ReplicaLog {
 
     public void append(Entry entry, long sequence) {
         Invariants.check(entry.index() == last().index() + 1, "an entry leaves a gap in the log");
-        Invariants.check(entry.previousTerm() == last().term(), "an entry continues another log");
+        Invariants.check(entry.previousTerm() == last().term(), "an entry's previous term does not match the log");
         slots.add(new Slot(entry, sequence, lastOffset() + EntrySizes.of(entry)));
     }
 
-    /** Notes that the entry was written again; only the newer record counts from then on. */
+    /** Records the new sequence number of a rewritten entry. */
     void rewritten(long index, long sequence) {
         if (isPacked(index)) {
             chunk(index).rewritten(index, sequence);
@@ -158,10 +156,7 @@ public final class ReplicaLog {
         durableIndex = Math.min(durableIndex, index - 1);
     }
 
-    /**
-     * Forgets applied entries, oldest first, while more than {@code retainedBytes} are kept. A piece is forgotten as a
-     * whole.
-     */
+    /** Discards applied entries, oldest first and in whole chunks, down to {@code retainedBytes}. */
     public void trim(long appliedIndex, long retainedBytes) {
         long end = lastOffset();
         while (!packed.isEmpty()) {
@@ -188,7 +183,7 @@ public final class ReplicaLog {
         durableIndex = Math.max(durableIndex, base.index());
     }
 
-    /** Packs applied entries once there are enough for a piece. */
+    /** Packs applied entries once there are enough for a chunk. */
     void pack(long appliedIndex) {
         int begin = 0;
         while (slots.size() - begin >= CHUNK_ENTRIES
@@ -214,7 +209,7 @@ public final class ReplicaLog {
         return end;
     }
 
-    /** Notes that everything up to {@code sequence} is on disk; returns whether that moved the durable index. */
+    /** Marks records up to {@code sequence} as durable; returns whether the durable index advanced. */
     public boolean durableUpTo(long sequence) {
         long before = durableIndex;
         while (holds(durableIndex + 1) && sequence(durableIndex + 1) <= sequence) {
@@ -223,7 +218,7 @@ public final class ReplicaLog {
         return durableIndex != before;
     }
 
-    /** Starts over after a snapshot. */
+    /** Empties the log after a snapshot. */
     void reset(LogPosition newBase) {
         packed.clear();
         slots.clear();
@@ -234,7 +229,7 @@ public final class ReplicaLog {
         durableIndex = newBase.index();
     }
 
-    /** Whether an entry, which has to be in memory, is packed. */
+    /** The entry must be in memory. */
     private boolean isPacked(long index) {
         return index <= beforeSlots.index();
     }
@@ -251,7 +246,6 @@ public final class ReplicaLog {
         return (int) (index - beforeSlots.index() - 1);
     }
 
-    /** The last entries that it holds. */
     public List<Entry> lastEntries(int limit) {
         return from(Math.max(base.index(), last().index() - limit) + 1, Long.MAX_VALUE);
     }

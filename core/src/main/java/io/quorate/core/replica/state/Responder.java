@@ -4,14 +4,16 @@ import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
 import io.quorate.core.message.ClientReply;
 
-/** Receives the answers to clients' requests. */
+/** Receives the responses to client requests. */
 public interface Responder {
-    /** Ends a refusal for lack of a leader or a quorum. Only the controllers know why a partition is unavailable. */
+    /**
+     * The suffix of errors for a missing leader or quorum. Only the controllers know why a partition is unavailable.
+     */
     String SEE_STATUS = "; if this persists, 'quorate status' shows the cause and what to do";
 
     void respond(Origin origin, ClientReply answer);
 
-    /** The replica does not lead, and the request is in no log. */
+    /** Returns a request that is in no log, so that it can be retried on the leader. */
     void notLeader(Origin origin, long term);
 
     default void written(Origin origin, Outcome outcome) {

@@ -5,10 +5,10 @@ import java.util.Deque;
 import java.util.TreeSet;
 
 /**
- * Keeps a replica's work on the store in order.
+ * Orders a replica's store operations.
  *
- * <p>A load under way must not see what is flushed after it began, so store work waits for the loads that were issued
- * before it. Loads are short, and later ones delay nothing.
+ * <p>A load must not see a flush issued after it, so each operation waits for the loads issued before it. Loads are
+ * short, and later ones delay nothing.
  */
 public final class StoreQueue {
     private record Waiting(long afterLoad, Effect.StoreWork work) {}

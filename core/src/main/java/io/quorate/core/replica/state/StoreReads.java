@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a replica has asked its store for and is waiting for. */
+/** A replica's in-flight loads and scans. */
 public final class StoreReads {
     /**
-     * A scan copies what it needs from the active table. If that has more keys than this, it is frozen first and left
-     * to the pool.
+     * A scan copies its range from the active memtable. A larger table is frozen first, so that the pool does the work.
      */
     private static final int MAX_ACTIVE_KEYS = 4_096;
 
@@ -34,9 +33,9 @@ public final class StoreReads {
     }
 
     /**
-     * Asks the store for a key that memory does not know.
+     * Loads a key that is not in memory.
      *
-     * @param onDropped called if there is no answer, because the key cannot be read or the replica was deleted
+     * @param onDropped called instead if the key is unreadable or the replica is dropped
      */
     public void load(Space space, Bytes key, Consumer<Optional<Record>> onLoaded, Runnable onDropped) {
         long load = context.nextLoad();
@@ -73,7 +72,7 @@ public final class StoreReads {
         }
     }
 
-    /** Ends a load or scan whose data does not read back. */
+    /** Fails a load or scan whose data is unreadable. */
     public void failed(long load) {
         Load loading = loads.remove(load);
         Scan scanning = scans.remove(load);

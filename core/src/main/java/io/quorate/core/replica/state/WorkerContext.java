@@ -19,27 +19,24 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the replicas of one worker share: its identity, the time of the input being handled, and the effects so far. */
+/** The state that a worker's replicas share: its identity, the time of the current input, and the pending effects. */
 public final class WorkerContext {
-    /**
-     * How many replicas at once may have more than the usual entries kept for them, because they are sent a snapshot or
-     * lag.
-     */
+    /** The maximum number of peers for which entries are pinned at once. */
     private static final int MAX_TRANSFERS = 4;
 
-    /** However many replicas there are, each keeps this part of the usual entries as long as there is memory. */
+    /** Each replica retains at least the configured bytes divided by this, memory permitting. */
     private static final int MIN_RETAINED_DIVISOR = 4;
 
-    /** Writes records and is told when they are durable. */
+    /** Is notified when its records are durable. */
     interface DurabilityListener {
-        /** Notes that everything up to this sequence number is durable; returns whether that is news. */
+        /** Records the durable sequence number; returns whether it advanced. */
         boolean recordDurable(long sequence);
 
-        /** Acts on it; called once every user of the disk has noted it. */
+        /** Called after every listener has recorded the new sequence number. */
         void durable();
     }
 
-    /** What the worker still accepts, given the memory that is left. */
+    /** The level of memory backpressure. */
     public enum MemoryHeadroom {
         /** The worker accepts everything. */
         ENOUGH,
@@ -49,9 +46,7 @@ public final class WorkerContext {
         NONE
     }
 
-    /**
-     * How a comparison ended: both sides were equal, or the replica took over the leader's state, of that many bytes.
-     */
+    /** The result of a consistency check; {@code bytes} is the size of the repair snapshot. */
     public record Compared(int partition, long comparison, boolean repaired, long bytes) {}
 
     private record PendingRecord(long sequence, long bytes, DurabilityListener listener) {}
@@ -60,27 +55,25 @@ public final class WorkerContext {
     public final long incarnation;
     public final WorkerSettings settings;
     public final Rules rules;
-    /** Encodes what is kept encoded, one thing at a time. */
+    /** A shared scratch buffer for encoding. */
     final ByteWriter writer = new ByteWriter();
 
-    /** Partitions that the controller should hear of with the next heartbeat. */
+    /** Partitions to report with the next heartbeat. */
     public final BitSet changed = new BitSet();
-    /** Partitions that only appended and applied more entries; the controller hears of them once in a while. */
+    /** Partitions whose log merely advanced; reported less often. */
     public final BitSet progressed = new BitSet();
-    /**
-     * Partitions whose leader has waited for its quorum. Those that no longer wait are removed when this is looked at.
-     */
+    /** Partitions whose leader may be waiting for its quorum. Cleared lazily. */
     public final BitSet waiting = new BitSet();
     /** Whether a replica was deleted since the last full report. */
     public boolean fullReportDue;
 
     /**
-     * Whether a controller has registered this start. Until then the disk may be an old copy, so the worker obeys no
-     * order, answers no leader and adds nothing to its log.
+     * Whether a controller has registered this incarnation. Until then the disk may be stale, so the worker ignores
+     * directives, replies to no leader and appends nothing to its log.
      */
     public boolean registered;
 
-    /** Up to where a backup has the partitions, as far as that is known; null while none runs. */
+    /** The position up to which the backup covers each partition; null while no backup runs. */
     public @Nullable Map<Integer, LogPosition> backedUp;
 
     private List<Effect> effects = new ArrayList<>();
@@ -115,7 +108,7 @@ public final class WorkerContext {
         this.retainedBytes = settings.retainedBytes();
     }
 
-    /** Notes that the partition is led here and has something to send at the end of the turn. */
+    /** Schedules a flush of the partition's leader for the end of this event loop iteration. */
     public void touch(int partition) {
         touched.set(partition);
     }
@@ -171,7 +164,7 @@ public final class WorkerContext {
         return drained;
     }
 
-    /** Writes the record, and tells its user when it is durable. */
+    /** Writes the record, and notifies the listener when it is durable. */
     long persist(LogRecord record, DurabilityListener listener) {
         long writtenBefore = writtenBytes;
         long sequence = persist(record);
@@ -232,12 +225,12 @@ public final class WorkerContext {
         return diskLow;
     }
 
-    /** Whether the shared log is too long, or too much waits for the disk, to take client writes. */
+    /** Whether the shared log or the disk backlog is too large to accept client writes. */
     public boolean logIsFull() {
         return logFull || backlogBytes > 2 * settings.maxBacklogBytes();
     }
 
-    /** Whether so much waits for the disk that only what cannot be sent again should be written. */
+    /** Whether the disk backlog is so large that appends from other leaders should be dropped. */
     public boolean diskIsBehind() {
         return backlogBytes > settings.maxBacklogBytes();
     }
@@ -251,14 +244,12 @@ public final class WorkerContext {
         return headroom != MemoryHeadroom.ENOUGH;
     }
 
-    /**
-     * Whether entries of other leaders are ignored, to be sent again later: the disk is behind, or memory is used up.
-     */
+    /** Whether appends from other leaders are dropped because the disk is behind or memory is exhausted. */
     public boolean dropsAppends() {
         return diskIsBehind() || headroom == MemoryHeadroom.NONE;
     }
 
-    /** How many snapshots this worker has begun to install. */
+    /** Returns the number of snapshot installations started. */
     public long installs() {
         return installs;
     }
@@ -267,7 +258,7 @@ public final class WorkerContext {
         installs++;
     }
 
-    /** Notes that a comparison that this worker asked for has ended. */
+    /** Records the result of a consistency check that this worker requested. */
     public void compared(Compared comparison) {
         comparisons.add(comparison);
     }
@@ -278,20 +269,20 @@ public final class WorkerContext {
         return taken;
     }
 
-    /** How many bytes of applied entries each replica keeps that all others have, for watches and for its successor. */
+    /** Returns the bytes of fully replicated entries that each replica retains for watches and for the next leader. */
     public long retainedBytes() {
         return retainedBytes;
     }
 
-    /** Notes how many replicas there are: they share half of the memory for entries. */
+    /** Divides half of the memory for entries among this many replicas. */
     public void replicas(int count) {
         long share = settings.transferBytes() / 2 / Math.max(1, count);
         retainedBytes = Math.clamp(share, settings.retainedBytes() / MIN_RETAINED_DIVISOR, settings.retainedBytes());
     }
 
     /**
-     * Reserves memory for the entries that are kept for a replica that is sent a snapshot or lags. Returns the bytes
-     * wanted, or fewer if others have them, but at least an equal share; 0 if no share is left.
+     * Reserves memory for a pin. Returns the bytes granted, which are at least an equal share of the budget, or 0 if no
+     * share is left.
      */
     public long startTransfer(long wantedBytes) {
         long share = settings.transferBytes() / MAX_TRANSFERS;
@@ -305,7 +296,6 @@ public final class WorkerContext {
         transferBytes -= grantedBytes;
     }
 
-    /** Counts a client's request. */
     public void countRequest() {
         requestCount++;
     }
@@ -314,7 +304,7 @@ public final class WorkerContext {
         return requestCount;
     }
 
-    /** Asks for a tick at that time at the latest. */
+    /** Requests a tick no later than that time. */
     public void wakeBy(long nanos) {
         wakeAtNanos = Math.min(wakeAtNanos, nanos);
     }

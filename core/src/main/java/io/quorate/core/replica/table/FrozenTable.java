@@ -8,10 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A memory table that takes no more changes. It is on its way to the store, and then serves as a read cache.
- * Thread-safe.
- */
+/** An immutable memtable that is flushed to the store and then serves as a read cache. Thread-safe. */
 public final class FrozenTable {
     private final MemTable layer;
 
@@ -19,12 +16,11 @@ public final class FrozenTable {
         this.layer = layer;
     }
 
-    /** A table without changes. */
     public static FrozenTable empty() {
         return new FrozenTable(new MemTable(0));
     }
 
-    /** Whether the store has to remove all clients' keys before it takes the changes. */
+    /** Whether the store must remove all client keys before it writes the changes. */
     public boolean clears() {
         return layer.clears();
     }

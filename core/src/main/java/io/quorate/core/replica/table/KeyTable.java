@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a replica's applied state that is in memory: an active table on top of frozen ones, on top of the store.
+ * The in-memory part of a replica's applied state. As in an LSM tree, an active memtable overlays frozen ones, which
+ * overlay the store.
  *
- * <p>A frozen table may be dropped only after it was flushed, so that active, frozen and store together are always the
- * whole state.
+ * <p>A frozen table is evicted only after it has been flushed, so the three together always hold the complete state.
  */
 public final class KeyTable {
     private static final int MAX_CACHED_TABLES = 3;
@@ -55,9 +55,7 @@ public final class KeyTable {
         this.idempotencyRecords = idempotencyRecords;
     }
 
-    /**
-     * Ignores what the store holds until this first flush has ended, because it may be the state of an earlier replica.
-     */
+    /** Ignores the store until this flush completes, because it may still hold a dropped replica's state. */
     public void ignoreStoreUntil(FrozenTable firstFlush) {
         initialFlush = firstFlush;
     }
@@ -80,7 +78,6 @@ public final class KeyTable {
         return idempotencyRecords;
     }
 
-    /** Estimate of the bytes that the store does not have yet. */
     public long unflushedBytes() {
         long sum = active.bytes();
         for (FrozenTable table : frozen) {
@@ -97,7 +94,7 @@ public final class KeyTable {
         return sum;
     }
 
-    /** What memory knows of the key, expired or not. */
+    /** Looks the key up in memory, whether or not it has expired. */
     public Lookup lookup(Space space, Bytes key) {
         Lookup known = active.get(space, key);
         if (known == null) {
@@ -162,12 +159,11 @@ public final class KeyTable {
         return table;
     }
 
-    /** The newest of the frozen tables that are not in the store yet, if there are any. */
     public Optional<FrozenTable> newestUnflushed() {
         return Optional.ofNullable(frozen.peekFirst());
     }
 
-    /** Notes that the store has this table, which becomes a cache. */
+    /** Turns a flushed table into a read cache. */
     public void flushed(FrozenTable table) {
         if (table == initialFlush) {
             initialFlush = null;
@@ -185,7 +181,7 @@ public final class KeyTable {
         return cached.isEmpty() ? 0 : cached.removeLast().bytes();
     }
 
-    /** Starts over from the state that a snapshot brought into the store. */
+    /** Resets the table after a snapshot was installed in the store. */
     public void reset(ReplicaMeta state) {
         active = new MemTable(seed);
         frozen.clear();
@@ -197,7 +193,7 @@ public final class KeyTable {
         idempotencyRecords = state.idempotencyRecords();
     }
 
-    /** Whether all keys were removed at once and the store has yet to remove them, with the next flushes. */
+    /** Whether a clear of all keys has not been flushed yet. */
     public boolean awaitsClearing() {
         return active.clears() || frozen.stream().anyMatch(FrozenTable::clears);
     }
@@ -207,7 +203,7 @@ public final class KeyTable {
         return active.size(Space.KEYS);
     }
 
-    /** What memory knows, and the store does not, of the keys that begin with the prefix. */
+    /** Returns the unflushed changes to the keys with the prefix. */
     public MemoryRange range(Bytes prefix) {
         return new MemoryRange(
                 logTimeMillis, active.startingWith(prefix), List.copyOf(frozen).reversed(), initialFlush != null);

@@ -2,17 +2,15 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Record;
 
-/** What memory knows of a key. */
+/** The result of looking a key up in memory. */
 public sealed interface Lookup {
-    /** The key has this record. */
     record Found(Record record) implements Lookup {}
 
-    /** The key does not exist. */
     record Absent() implements Lookup {
         public static final Absent ABSENT = new Absent();
     }
 
-    /** Memory does not know; only the store does. */
+    /** The store must be consulted. */
     record NotInMemory() implements Lookup {
         public static final NotInMemory NOT_IN_MEMORY = new NotInMemory();
     }

@@ -12,13 +12,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One memory table: the last state of the keys that changed while it was the active one.
+ * A memtable: the latest state of each key that changed while it was active.
  *
- * <p>Records are kept encoded. Millions of them stay in memory for long, and the garbage collector should not have to
- * follow each.
+ * <p>Records are stored encoded, so that the garbage collector need not trace millions of long-lived objects.
  */
 final class MemTable {
-    /** Stands for the record of a key that does not exist. No encoded record is empty. */
+    /** The tombstone. No encoded record is empty. */
     private static final ByteBuffer NO_RECORD = ByteBuffer.allocate(0);
 
     private final long seed;
@@ -41,7 +40,7 @@ final class MemTable {
         };
     }
 
-    /** What this table knows of the key; null if older tables or the store may know more. */
+    /** Returns the key's state, or null if older tables or the store must be consulted. */
     @Nullable
     Lookup get(Space space, Bytes key) {
         ByteBuffer state = of(space).get(key);
@@ -57,7 +56,7 @@ final class MemTable {
                 : Lookup.Absent.ABSENT;
     }
 
-    /** @param writer takes the encoding of the record on its way */
+    /** @param writer a scratch buffer */
     void put(Space space, Bytes key, Record record, ByteWriter writer, long sizeBytes) {
         writer.clear();
         RecordCodecV1.write(writer, record);
@@ -82,7 +81,7 @@ final class MemTable {
         return clears;
     }
 
-    /** Passes on the state of every wanted key, in no particular order. */
+    /** Visits the matching keys in no particular order. */
     void forEach(Space space, Predicate<Bytes> wanted, BiConsumer<Bytes, Lookup> action) {
         of(space).forEach((key, state) -> {
             if (wanted.test(key)) {

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What memory knew of a range of keys at one moment, to be laid over what the store had then. Thread-safe.
+ * A point-in-time view of a key range in the memtables, which a scan merges with the store. Thread-safe.
  *
- * <p>The store must not take any changes between that moment and the end of {@link #page}.
+ * <p>The store must not be written between the creation of the view and the end of {@link #page}.
  */
 public final class MemoryRange {
     private static final int MAX_CHUNK = 512;
@@ -35,9 +35,9 @@ public final class MemoryRange {
     private final boolean hidesStore;
 
     /**
-     * @param active what the active table knew of keys with the prefix
-     * @param frozen tables that are not in the store yet, oldest first
-     * @param hidesStore whether the store still has the state of another replica
+     * @param active the active table's keys with the prefix
+     * @param frozen the unflushed tables, oldest first
+     * @param hidesStore whether the store still holds a dropped replica's state
      */
     MemoryRange(long logTimeMillis, MemTable active, List<FrozenTable> frozen, boolean hidesStore) {
         this.logTimeMillis = logTimeMillis;
@@ -46,7 +46,7 @@ public final class MemoryRange {
         this.hidesStore = hidesStore || layers.stream().anyMatch(MemTable::clears);
     }
 
-    /** Reads the page that was asked for. All keys that begin with its prefix have to be in the range. */
+    /** Reads a page. The range must cover the request's prefix. */
     public ScannedPage page(ScanRequest request, Stored stored) {
         NavigableMap<Bytes, Lookup> memory = memory(request);
         PageBuilder page = new PageBuilder(request, logTimeMillis);

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A page of a scan while it is being filled. */
+/** Builds one page of a scan. */
 final class PageBuilder {
-    /** A page ends after this many keys were looked at, whether or not they exist. */
+    /** The maximum number of keys examined per page, including deleted and expired ones. */
     static final int MAX_EXAMINED = 20_000;
 
-    /** A page ends after this many bytes were looked at, whether or not they were asked for. */
+    /** The maximum number of bytes examined per page, whether or not they are returned. */
     static final int MAX_BYTES_EXAMINED = 4 << 20;
 
     private static final int RECORD_BYTES = 64;
@@ -58,7 +58,7 @@ final class PageBuilder {
         bytes += bytes(key, record);
     }
 
-    /** Estimate of the most that the record takes in an answer. */
+    /** Returns an upper estimate of the record's size in a response. */
     private static long bytes(Bytes key, Record record) {
         return key.length() + record.bytes() + RECORD_BYTES;
     }

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a scan of a replica found.
+ * One page of a scan.
  *
- * @param records in ascending order; empty if only the count was wanted
- * @param count how many keys were found
+ * @param records in ascending order; empty if only the count was requested
  * @param next the key at which to continue; empty at the end
- * @param expiresMillis the log time at which the first of the keys expires
+ * @param expiresMillis the earliest expiry among the keys, in log time
  */
 public record ScannedPage(List<KeyedRecord> records, int count, Optional<Bytes> next, long expiresMillis) {}

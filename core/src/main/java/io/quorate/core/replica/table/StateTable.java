@@ -12,12 +12,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last state of each key, as bytes in a few large arrays. However many keys there are, the garbage collector has no
- * object to follow or copy for each.
+ * A map from keys to encoded states, stored in a few large arrays so that the garbage collector has no per-key objects
+ * to trace.
  *
- * <p>A hash table with open addressing and linear probing. States are stored one after the other in chunks, each with
- * its key. A newer state overwrites the older one if it has the same length; otherwise it is appended, and the space of
- * the older one is lost. Nothing is ever removed. Thread-safe only once no more keys are put.
+ * <p>It is a hash table with open addressing and linear probing. Each key and state is appended to a chunk. A new state
+ * of the same length overwrites the old one; otherwise it is appended and the old space is wasted. Nothing is ever
+ * removed. Thread-safe only after the last put.
  */
 final class StateTable {
     private static final int INITIAL_SLOTS = 16;
@@ -33,8 +33,8 @@ final class StateTable {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
     /**
-     * A place has the position within a chunk in its low 16 bits and the chunk's index in the 24 above. The last index
-     * is not used, because a slot holds its place plus one.
+     * An address has the position within a chunk in its low 16 bits and the chunk index in the next 24. The last index
+     * is unused, because a slot holds the address plus one.
      */
     private static final int POSITION_BITS = 16;
 
@@ -45,13 +45,13 @@ final class StateTable {
 
     private final long seed;
     private final List<byte[]> chunks = new ArrayList<>();
-    /** The chunk that is being filled: its index, its length, and how much of it is used. */
+    /** The index, capacity and used length of the chunk being filled. */
     private int current;
 
     private int capacity;
     private int end;
 
-    /** Each slot has the upper bits of a key's hash and, below them, its place plus one; 0 marks a free slot. */
+    /** Each slot has the upper bits of a key's hash above its address plus one; 0 marks a free slot. */
     private long[] slots = {};
 
     private int size;
@@ -65,7 +65,7 @@ final class StateTable {
         return size;
     }
 
-    /** Gives the key a copy of that state, which the buffer has from its position to its limit. */
+    /** Stores a copy of the buffer's remaining bytes under the key. */
     void put(Bytes key, ByteBuffer state) {
         if (2 * size >= slots.length) {
             grow();
@@ -89,7 +89,7 @@ final class StateTable {
         return found == 0 ? null : state(found);
     }
 
-    /** Passes on every key with its state, in no particular order. */
+    /** Visits every key in no particular order. */
     void forEach(BiConsumer<Bytes, ByteBuffer> action) {
         for (long word : slots) {
             if (word != 0) {
@@ -145,7 +145,7 @@ final class StateTable {
         return fits;
     }
 
-    /** Returns the place where the state was written. */
+    /** Returns the address at which the state was written. */
     private long append(Bytes key, ByteBuffer state) {
         int bytes = HEADER_BYTES + key.length() + state.remaining();
         if (bytes > LARGE_BYTES) {
@@ -191,10 +191,7 @@ final class StateTable {
         }
     }
 
-    /**
-     * Where the search for a key begins: the upper bits of its hash, which its slot has too, scaled to the number of
-     * slots.
-     */
+    /** Returns the first slot to probe: the upper hash bits, which the slot also stores, scaled to the table size. */
     private int homeSlot(long hash) {
         return (int) (((hash >>> ADDRESS_BITS) * slots.length) >>> HASH_BITS);
     }

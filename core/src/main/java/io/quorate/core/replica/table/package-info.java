@@ -1,7 +1,4 @@
-/**
- * What a replica has of its keys in memory. {@code KeyTable.apply} takes in an entry, {@code KeyTable.lookup} answers
- * for a key, and {@code KeyTable.freeze} hands over to the store what has changed.
- */
+/** A replica's memtables. {@code KeyTable} applies entries, looks up keys, and freezes tables for flushing. */
 @NullMarked
 package io.quorate.core.replica.table;
 

@@ -1,4 +1,4 @@
-/** Tests of who leads a partition. */
+/** Tests of leader election. */
 @NullMarked
 package io.quorate.core.controller.leadership;
 

@@ -1,4 +1,4 @@
-/** Tests of who is alive. */
+/** Tests of failure detection. */
 @NullMarked
 package io.quorate.core.controller.liveness;
 

@@ -1,4 +1,4 @@
-/** Tests of where replicas go. */
+/** Tests of replica placement. */
 @NullMarked
 package io.quorate.core.controller.placement;
 

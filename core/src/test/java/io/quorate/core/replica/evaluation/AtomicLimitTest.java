@@ -4,7 +4,7 @@ import io.quorate.core.worker.ScenarioScript;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An entry is no larger than a log can take, whatever the commands of a write are. */
+/** No atomic write produces an entry that is too large for the log. */
 final class AtomicLimitTest {
     private static final String LARGE = "x".repeat(1_100_000);
 

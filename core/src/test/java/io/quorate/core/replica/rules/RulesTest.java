@@ -12,7 +12,7 @@ final class RulesTest {
         return Rules.STANDARD.committed(configuration(others.length + 1, quorum), own, others.clone(), barrier);
     }
 
-    /** The definition taken literally: the greatest index that W members have, including this disk. */
+    /** The definition taken literally: the highest index that W members have, including the leader. */
     private static long defined(int quorum, long own, long[] others, long barrier) {
         for (long index = own; index >= Math.max(barrier, 1); index--) {
             long wanted = index;

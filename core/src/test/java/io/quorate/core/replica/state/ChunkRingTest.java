@@ -27,7 +27,7 @@ class ChunkRingTest {
         chunks.add(slots);
     }
 
-    /** Forgets the only piece, and adds another one; returns whether that is the same object. */
+    /** Removes the only chunk and adds another; returns whether the object was reused. */
     private boolean isFilledAgain(List<Change> changes) {
         PackedEntries before = chunks.first();
         chunks.removeFirst();
