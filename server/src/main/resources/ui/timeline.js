@@ -15,7 +15,7 @@ export function Timeline({ explanation }) {
       ${takenBy === leader
         ? html`<b>${leader}</b> received the write as the leader of`
         : html`<b>${takenBy}</b> forwarded the write. It arrived after ${millis(explanation.arrivedMicros)} at <b>${leader}</b>, the leader of`}
-      ${" "}partition ${partition} in term ${term}: entry ${index}.
+      ${" "}partition ${partition} (term ${term}, entry ${index}).
       ${" "}It was durable on a quorum of ${quorum} after <b>${millis(explanation.committedMicros)}</b> and applied after ${millis(explanation.answeredMicros)}.
     </p>
     <ul aria-label="Timeline of each replica">

@@ -62,7 +62,6 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
             long simulatedMillis,
             Coverage coverage,
             Optional<Failure> failure) {
-        /** Returns the number of injected faults. */
         public int faults() {
             return coverage.injected();
         }
@@ -79,7 +78,6 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
         }
     }
 
-    /** Runs to the end, or to the first violation. */
     public Report run() {
         return run(simulation());
     }
@@ -109,12 +107,10 @@ public record SeedRun(long seed, long faultyMillis, Optional<InjectedBug> bug, O
         return List.copyOf(lines);
     }
 
-    /** Describes the seed's cluster topology. */
     public String topology() {
         return SimulatedCluster.Topology.of(seed).toString();
     }
 
-    /** Returns one line for each fault that the run injects. */
     public List<String> faultLines() {
         return plan().faults().stream()
                 .map(planned -> "%.3f s  fault %d: %s%s"

@@ -142,7 +142,6 @@ public final class CommittedLog {
         }
     }
 
-    /** Decodes the session state in a record. */
     public static SessionState session(Record record) {
         return SessionStateCodecV1.decode(record.value().bytes());
     }
@@ -186,7 +185,6 @@ public final class CommittedLog {
         return entries;
     }
 
-    /** Returns the keys that clients have written. */
     public List<StateKey> keys() {
         return keys;
     }

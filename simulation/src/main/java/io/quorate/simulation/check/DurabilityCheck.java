@@ -28,12 +28,10 @@ public final class DurabilityCheck {
         this.cluster = cluster;
     }
 
-    /** Records that a write was acknowledged to a client. */
     public void acknowledged(int partition, Revision revision) {
         committed(partition, new LogPosition(revision.term(), revision.index()));
     }
 
-    /** Records that a replica has applied all entries up to the position. */
     void committed(int partition, LogPosition position) {
         if (position.index() > last.getOrDefault(partition, LogPosition.START).index()) {
             last.put(partition, position);

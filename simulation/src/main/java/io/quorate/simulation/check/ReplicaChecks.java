@@ -75,7 +75,6 @@ public final class ReplicaChecks {
                 : times.get(partition).matchesStored(committed(partition).at(index), stored.get(), returned.get());
     }
 
-    /** Records that a worker writes an entry to its log. */
     public void written(int partition, Entry entry) {
         if (currentWorker != null) {
             times.get(partition).written(currentWorker, entry);

@@ -56,7 +56,6 @@ public final class TimeChecks {
         this.time = time;
     }
 
-    /** Records when a worker's process is first seen running. */
     void running(SimulatedWorker worker) {
         startedNanos.putIfAbsent(new WorkerProcess(worker.id, worker.processEpoch()), time.nanos());
     }

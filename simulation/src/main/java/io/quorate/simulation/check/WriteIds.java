@@ -19,7 +19,6 @@ public final class WriteIds {
         });
     }
 
-    /** Returns the ID of a write in a session. */
     static Bytes numbered(Bytes session, long sequence) {
         return Bytes.wrap(ByteBuffer.allocate(session.length() + Long.BYTES)
                 .put(session.asBuffer())

@@ -66,12 +66,10 @@ public final class Clients {
         this.recorder = new CallRecorder(partitioning);
     }
 
-    /** Returns the number of acknowledged writes. */
     public int applied() {
         return applied;
     }
 
-    /** Returns the number of served reads. */
     public int served() {
         return served;
     }

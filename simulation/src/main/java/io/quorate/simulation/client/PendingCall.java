@@ -38,7 +38,6 @@ public record PendingCall(
         Revision acknowledged,
         long establishedTerm,
         boolean faultFree) {
-    /** Returns the commands of a write; empty for a read. */
     List<Command> commands() {
         return write.map(WriteRequest::commands).orElse(List.of());
     }
@@ -60,7 +59,6 @@ public record PendingCall(
         return write.filter(WriteRequest::isRepeatable).isPresent();
     }
 
-    /** Returns the next attempt, addressed to the given worker. */
     PendingCall retry(long newRequestId, SimulatedWorker target, long nowNanos) {
         return new PendingCall(
                 newRequestId,

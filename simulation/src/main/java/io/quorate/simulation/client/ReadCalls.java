@@ -54,7 +54,6 @@ public final class ReadCalls {
         return ReadRequest.linearizable(key);
     }
 
-    /** Records that a write was just acknowledged. */
     void acknowledged(int partition, Revision revision) {
         long now = cluster.time.nanos();
         TreeMap<Long, Revision> known = acknowledged.computeIfAbsent(partition, _ -> new TreeMap<>());

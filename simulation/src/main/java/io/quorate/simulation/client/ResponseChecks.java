@@ -122,7 +122,6 @@ public final class ResponseChecks {
                 .anyMatch(replica -> replica.partition() == partition && replica.term() > term);
     }
 
-    /** Returns the result of each command of a write. */
     static List<ItemResult> items(PendingCall call, Outcome.Applied applied) {
         return ItemResultsV1.of(call.write().orElseThrow(), applied);
     }

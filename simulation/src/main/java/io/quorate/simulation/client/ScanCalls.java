@@ -60,7 +60,6 @@ final class ScanCalls {
         this.partitions = partitions;
     }
 
-    /** Records that the entry was acknowledged to a client. */
     void acknowledged(int partition, long index) {
         acknowledged.merge(partition, index, Math::max);
     }
@@ -176,7 +175,6 @@ final class ScanCalls {
         return new Record(nothing, record.revision(), record.modifiedMillis(), record.expiresMillis(), "");
     }
 
-    /** Checks at the end of a run that every scan got a response. */
     void check(long graceNanos) {
         for (Scan scan : inFlight.values()) {
             boolean due = cluster.time.nanos() - scan.sentNanos() > graceNanos;

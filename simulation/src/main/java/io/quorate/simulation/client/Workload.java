@@ -45,7 +45,6 @@ final class Workload {
         return key(random.nextInt(ALL_KEYS));
     }
 
-    /** Returns all keys that clients use. */
     static Stream<Bytes> keys() {
         return IntStream.range(0, ALL_KEYS).mapToObj(Workload::key);
     }

@@ -40,15 +40,12 @@ public final class Coverage {
         FENCE_AWAITS_LEASE,
         /** A key is being read from the store. */
         LOADING,
-        /** A checkpoint is in progress. */
         CHECKPOINT,
-        /** A snapshot is being sent. */
         SENDING_SNAPSHOT,
         /** Entries are retained for a replica that received a snapshot and has not caught up. */
         CATCHING_UP,
         /** Some chunks of a snapshot have arrived. */
         RECEIVING_SNAPSHOT,
-        /** A snapshot is being installed. */
         INSTALLING_SNAPSHOT,
         /** A term has no leader yet. */
         ELECTION,
@@ -66,26 +63,17 @@ public final class Coverage {
     public enum RareEvent {
         /** Inputs that arrived while a worker was busy were handled in one iteration. */
         INPUTS_BATCHED,
-        /** A term ended before it had a leader. */
         TERM_WITHOUT_LEADER,
-        /** A leader never committed its barrier. */
         LEADER_NEVER_ESTABLISHED,
-        /** A replica replacement completed. */
         REPLACEMENT_DONE,
-        /** A replica replacement was aborted. */
         REPLACEMENT_ABORTED,
         SNAPSHOT_INSTALLED,
         /** An entry that stayed unapplied for long was rewritten at the end of the log. */
         ENTRY_REWRITTEN,
-        /** The controller reported a stale disk to a worker. */
         STALE_DISK_DETECTED,
-        /** A worker detected a corrupt log at startup. */
         CORRUPTION_DETECTED,
-        /** A write returned an unknown outcome. */
         OUTCOME_UNKNOWN,
-        /** A write was rejected as not applied. */
         WRITE_REJECTED,
-        /** A write was rejected because the disk was full. */
         REJECTED_DISK_FULL,
         CONDITION_FAILED,
         /** A read was served with bounded staleness. */
@@ -96,7 +84,6 @@ public final class Coverage {
         /** A write returned its timing breakdown. */
         WRITE_EXPLAINED,
         PAGE_SCANNED,
-        /** A change was delivered to a watch. */
         CHANGE_WATCHED,
         /** A watch tried to resume at a position that is no longer retained. */
         WATCH_POSITION_GONE,
@@ -107,7 +94,6 @@ public final class Coverage {
         RETRY_DEDUPLICATED_AFTER_FAILOVER,
         /** A write was rejected because the limit of idempotency records was reached. */
         IDEMPOTENCY_FULL,
-        /** A write was rejected because its session had expired. */
         SESSION_ENDED,
         /** A write was retried after its session had discarded the outcome. */
         OUTCOME_DISCARDED,
@@ -119,11 +105,8 @@ public final class Coverage {
         DRAIN_CANCELLED,
         CONTROLLER_ADDED,
         CONTROLLER_REMOVED,
-        /** A node was rolled back to the older release. */
         UPGRADE_ROLLED_BACK,
-        /** The last node on the older release was upgraded. */
         UPGRADE_DONE,
-        /** The cluster was salvaged after losing its controllers. */
         SALVAGED
     }
 
@@ -158,7 +141,6 @@ public final class Coverage {
         return rareEvents.getOrDefault(rareEvent, 0L);
     }
 
-    /** Adds the counts of another run. */
     public void add(Coverage other) {
         other.injected.forEach((kind, count) -> injected.merge(kind, count, Long::sum));
         other.rareEvents.forEach((rareEvent, count) -> rareEvents.merge(rareEvent, count, Long::sum));
@@ -170,7 +152,6 @@ public final class Coverage {
         rareEvents.merge(rareEvent, 1L, Long::sum);
     }
 
-    /** Records a worker's reply to a directive. */
     void answered(DirectiveReply answer) {
         if (answer instanceof DirectiveReply.Fenced done) {
             Fenced before = fenced.get(done.partition());
@@ -201,7 +182,6 @@ public final class Coverage {
         recordHits(kind, steps);
     }
 
-    /** Records a cluster-wide fault. */
     public void recordFault(FaultKind kind, ClusterState state) {
         Set<Step> steps = EnumSet.noneOf(Step.class);
         state.partitions().values().forEach(partition -> stepsOf(partition, steps));

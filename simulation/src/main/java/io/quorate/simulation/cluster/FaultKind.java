@@ -28,9 +28,7 @@ public enum FaultKind {
     CLOCK(4),
     /** The wall clocks of all nodes and clients are stepped together by hours, or corrected. */
     ALL_CLOCKS(2),
-    /** Every write to a worker's disk is slow. */
     SLOW_DISK(5),
-    /** A worker's disk is nearly full. */
     FULL_DISK(4),
     /** A worker restarts with an empty disk. */
     LOST_DISK(3),
@@ -40,11 +38,9 @@ public enum FaultKind {
     DAMAGED_STORE(0),
     /** A worker's disk is rolled back to a snapshot, and the worker may then be in a crash loop. */
     OLD_COPY(3),
-    /** A new worker joins. */
     JOIN(2),
     /** A controller crashes and restarts. */
     CONTROLLER_CRASH(5),
-    /** A controller is paused. */
     CONTROLLER_PAUSE(4),
     /** Another controller becomes active although the current one is healthy. */
     TAKEOVER(3),
@@ -96,7 +92,6 @@ public enum FaultKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the kind with this command-line name. */
     public static Optional<FaultKind> named(String name) {
         return Arrays.stream(values())
                 .filter(kind -> kind.cliName().equals(name))

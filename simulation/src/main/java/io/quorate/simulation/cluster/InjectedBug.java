@@ -71,7 +71,6 @@ public enum InjectedBug {
         return new BuggyRules(this);
     }
 
-    /** Returns the bug with this command-line name. */
     public static Optional<InjectedBug> named(String name) {
         return Arrays.stream(values()).filter(bug -> bug.cliName().equals(name)).findFirst();
     }

@@ -27,7 +27,6 @@ public final class Releases {
         return new Software("simulated", older.contains(process) ? olderLevel : FeatureLevel.CURRENT);
     }
 
-    /** Returns the nodes that run the older release. */
     public List<String> older() {
         return List.copyOf(older);
     }

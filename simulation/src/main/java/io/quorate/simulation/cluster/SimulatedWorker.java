@@ -123,7 +123,6 @@ public final class SimulatedWorker {
         return restored != null;
     }
 
-    /** Whether the entry is durable on this worker's disk. */
     public boolean holdsOnDisk(int partition, LogPosition position) {
         return isUp()
                 ? inspect(partition)
@@ -142,7 +141,6 @@ public final class SimulatedWorker {
         return last.orElse(LogPosition.START);
     }
 
-    /** Returns the replica of the partition, if the worker is running. */
     public Optional<ReplicaInspector> inspect(int partition) {
         return core().flatMap(running -> running.inspect().stream()
                 .filter(replica -> replica.partition() == partition)
@@ -228,7 +226,6 @@ public final class SimulatedWorker {
         heartbeats.stop();
     }
 
-    /** Notifies the other nodes that this process is gone. */
     public void refuseConnections() {
         cluster.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
         cluster.workers().forEach(other -> {

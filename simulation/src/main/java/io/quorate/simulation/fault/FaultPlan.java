@@ -89,7 +89,6 @@ public record FaultPlan(
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
-    /** Generates the seed's plan for the given duration. */
     public static FaultPlan of(long seed, long nanos) {
         RandomGenerator random = generator(seed ^ SALT);
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);

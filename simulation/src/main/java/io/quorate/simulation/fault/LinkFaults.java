@@ -82,7 +82,6 @@ final class LinkFaults {
         });
     }
 
-    /** Notifies every worker of its working links. */
     void announceAll() {
         for (SimulatedWorker one : cluster.workers()) {
             for (SimulatedWorker other : cluster.workers()) {

@@ -26,7 +26,6 @@ public final class HistoryCodec {
 
     private HistoryCodec() {}
 
-    /** Formats an operation, without a line terminator. */
     public static String line(Operation operation) {
         Map<String, Object> fields = new TreeMap<>();
         fields.put("v", VERSION);
@@ -42,7 +41,6 @@ public final class HistoryCodec {
         return FlatJson.write(fields);
     }
 
-    /** Appends a line for each operation. */
     public static void write(History history, Appendable target) throws IOException {
         for (Operation operation : history.operations()) {
             target.append(line(operation)).append('\n');

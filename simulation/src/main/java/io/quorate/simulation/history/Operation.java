@@ -44,7 +44,6 @@ public record Operation(long id, String client, String key, Call call, long star
         return !(result instanceof Result.Unknown) && !(result instanceof Result.NotApplied);
     }
 
-    /** Formats the operation on one line. */
     String line() {
         String end = endNanos == NEVER ? "never" : Long.toString(endNanos);
         return "#%d %s [%d..%s] %s -> %s".formatted(id, client, startNanos, end, call, result);

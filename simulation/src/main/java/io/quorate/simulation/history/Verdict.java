@@ -26,7 +26,6 @@ public sealed interface Verdict {
             stuck = List.copyOf(stuck);
         }
 
-        /** Returns a human-readable explanation. */
         public List<String> explanation() {
             List<String> lines = new ArrayList<>();
             lines.add("key %s: the history up to %d ns is not linearizable".formatted(key, upToNanos));

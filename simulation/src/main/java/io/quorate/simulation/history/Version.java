@@ -4,7 +4,6 @@ import io.quorate.api.Revision;
 
 /** The version of a key that a condition expects or finds. */
 public sealed interface Version {
-    /** The key does not exist. */
     record Absent() implements Version {
         @Override
         public String toString() {
@@ -12,7 +11,6 @@ public sealed interface Version {
         }
     }
 
-    /** The key exists with this revision. */
     record At(Revision revision) implements Version {
         @Override
         public String toString() {

@@ -95,7 +95,6 @@ public final class LabLink {
         return name;
     }
 
-    /** Returns the clicks, sorted by time. */
     public List<Click> clicks() throws BadLinkException {
         List<Click> clicks = new ArrayList<>();
         for (String item : split(text("clicks").orElse(""), ",")) {

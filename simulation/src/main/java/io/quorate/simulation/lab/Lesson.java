@@ -16,7 +16,6 @@ import java.util.List;
 public record Lesson(String name, String beside, String title, List<String> script) {
     private static final String HEADING = "lesson ";
 
-    /** Returns the lessons in teaching order. */
     public static List<Lesson> all() {
         List<Lesson> lessons = new ArrayList<>();
         text().replace("\n  ", " ")

@@ -28,7 +28,6 @@ interface Model {
     /** Sends a call to a worker that is not down. The callback runs at most once. */
     void submit(String worker, Call call, Consumer<Result> answer);
 
-    /** Starts watching the key through the worker. */
     void watch(String worker);
 
     /** Records the changes that a click caused. */

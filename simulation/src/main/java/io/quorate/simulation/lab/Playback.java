@@ -22,7 +22,6 @@ public record Playback(String seed, String beside, List<String> clicks, List<Sto
     /** How long a run continues after its last click, unless the link asks for more. Enough to replace a worker. */
     private static final int RUN_ON_MILLIS = 20_000;
 
-    /** Runs the experiment that the link describes. */
     public static Playback of(LabLink link) throws BadLinkException {
         if (link.text("simulate").isPresent()) {
             return ofSeed(link);

@@ -9,7 +9,6 @@ import java.util.Optional;
 /** An event of a run, published to the listener of its {@link Timeline}. Listening does not affect the run. */
 public sealed interface Event {
 
-    /** Returns the event's trace line, if it has one. */
     default Optional<String> line() {
         return switch (this) {
             case Arrived(Sent sent) -> Optional.of(sent.from() + " > " + sent.to() + "  " + sent.message());

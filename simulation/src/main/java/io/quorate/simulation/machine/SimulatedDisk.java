@@ -136,7 +136,6 @@ public final class SimulatedDisk {
         }
     }
 
-    /** Returns the partitions with unreadable records. */
     public Set<Integer> damaged() {
         return unreadable.keySet();
     }

@@ -67,7 +67,6 @@ public final class Timeline {
         return hash;
     }
 
-    /** Sets the only event listener. */
     public void listen(Consumer<Event> events) {
         listener = events;
     }
@@ -89,7 +88,6 @@ public final class Timeline {
         return random.nextDouble() < probability;
     }
 
-    /** Runs all steps up to the given time. */
     public void runUntil(long nanos) {
         while (!steps.isEmpty() && steps.peek().nanos() <= nanos) {
             Step step = steps.remove();

@@ -33,7 +33,7 @@ final class Narrator {
 
     private void role(String worker, ReplicaView was, ReplicaView now) {
         if (now.holdsBack() && !was.holdsBack()) {
-            say(worker, "Lease", "delays its reply to the fence, because a lease that it granted may still be valid.");
+            say(worker, "Lease", "delays its fence reply until the lease that it granted expires.");
         }
         if (now.role() == was.role()) {
             return;
@@ -41,11 +41,7 @@ final class Narrator {
         switch (now.role()) {
             case ELECTED -> say(worker, "Establish", "leads term " + now.term() + ". Its first entry is a barrier.");
             case LEADER -> say(worker, "Establish", "serves clients in term " + now.term() + ".");
-            case LEARNER ->
-                say(
-                        worker,
-                        "Learn",
-                        "becomes a learner: it receives the data, but does not count towards the quorum yet.");
+            case LEARNER -> say(worker, "Learn", "becomes a learner: it receives data, but cannot vote yet.");
             case SPARE -> {
                 if (!recording.cluster().members().contains(worker)) {
                     say(worker, "Drop", "drops its replica, which is no longer needed.");
@@ -110,8 +106,7 @@ final class Narrator {
         if (!now.leader().isEmpty() && was.leader().isEmpty()) {
             sayOfController(
                     "Elect",
-                    "elects %s for term %d: no replica that replied has a more recent log."
-                            .formatted(now.leader(), now.term()));
+                    "elects %s for term %d: no voter has a more recent log.".formatted(now.leader(), now.term()));
         }
     }
 
@@ -160,8 +155,8 @@ final class Narrator {
                     worker,
                     "Read",
                     recording.worker(worker).copy().leaseUntil() == Recording.NEVER
-                            ? "serves the read without confirming that it is still the leader."
-                            : "holds a lease, so it serves the read without contacting the followers.");
+                            ? "serves the read without confirming its leadership."
+                            : "holds a lease, so it serves the read locally.");
         }
     }
 

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 
 /** Builds a {@link Recording} during a run, storing only what has changed. */
 public final class RecordingBuilder {
-    /** The maximum length of a recording. */
     public static final int MAX_MILLIS = 600_000;
 
     /** The approximate maximum number of frames, messages and remarks. */
@@ -77,7 +76,6 @@ public final class RecordingBuilder {
         return before;
     }
 
-    /** Returns the worker's current scene. */
     public WorkerScene worker(String id) {
         return workers.getOrDefault(id, List.of()).getLast().scene();
     }
@@ -110,7 +108,6 @@ public final class RecordingBuilder {
                         Flight.Delivery.MISSED));
     }
 
-    /** Records the start of a call and returns its index. */
     public int call(String worker, String text) {
         seen.clear();
         return add(calls, new ClientCall(now(), Recording.NEVER, worker, text, Answer.UNKNOWN));
@@ -128,13 +125,11 @@ public final class RecordingBuilder {
         }
     }
 
-    /** Adds a remark on a fault. */
     public void fault(String who, String text) {
         seen.clear();
         add(remarks, new Remark(now(), Remark.Topic.FAULT, who, text, ""));
     }
 
-    /** Adds a remark on a watch event. */
     public void watched(String text) {
         add(remarks, new Remark(now(), Remark.Topic.WATCH, Recording.CLIENT, text, ""));
     }
