@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.server.backup.BackupException;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.tls.InvalidCertificateException;
-import io.quorate.server.wiring.Release;
 import io.quorate.server.wiring.StartupException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -27,19 +26,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "quorate",
         mixinStandardHelpOptions = true,
-        versionProvider = Main.Version.class,
+        versionProvider = VersionCommand.class,
         description = "A distributed, strongly consistent key-value store with automatic failover.",
         scope = CommandLine.ScopeType.INHERIT)
 public final class Main implements Runnable {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
-
-    static final class Version implements CommandLine.IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"quorate " + Release.SOFTWARE.version() + " (commit " + Build.commit() + ")"};
-        }
-    }
 
     public static void main(String[] arguments) {
         SystemTrustStore.select();
@@ -92,6 +84,8 @@ public final class Main implements Runnable {
         commands.forEach(command -> command.addTo(root));
         // An argument that starts with @ is a value, not a file of arguments.
         return root.setExpandAtFiles(false)
+                .setHelpFactory(CommandHelp::new)
+                .setParameterExceptionHandler((error, _) -> UsageErrors.report(error))
                 .setExecutionExceptionHandler(Main::handleFailure)
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);

@@ -41,7 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine;
 
-/** The top-level commands. Their groups and examples are in {@code help.txt}. */
+/** The top-level commands. Their groups and examples are in {@code help.txt}; see {@link CommandHelp}. */
 enum Subcommand {
     UP(Up.class),
     DOWN(Down.class),
@@ -84,7 +84,9 @@ enum Subcommand {
     DEMO(DemoCommand.class),
     LAB(Lab.class),
     SIMULATE(Simulate.class),
-    TEST_HOST(TestHost.class);
+    TEST_HOST(TestHost.class),
+    HELP(HelpCommand.class),
+    VERSION(VersionCommand.class);
 
     private final Class<?> command;
 
@@ -102,20 +104,22 @@ enum Subcommand {
             return List.of();
         }
         return Arrays.stream(values())
-                .filter(command -> arguments.length > 0 && command.word().equals(arguments[0]))
+                .filter(command -> command != HELP
+                        && arguments.length > 0
+                        && command.word().equals(arguments[0]))
                 .findFirst()
                 .map(List::of)
                 .orElseGet(() -> List.of(values()));
     }
 
     void addTo(CommandLine root) {
-        CommandLine verb = new CommandLine(command);
+        CommandLine line = new CommandLine(command);
         switch (this) {
-            case UP -> SettingFlags.addTo(verb.getCommandSpec(), Role.CLUSTER);
-            case CONTROLLER -> SettingFlags.addTo(verb.getCommandSpec(), Role.CONTROLLER);
-            case WORKER -> SettingFlags.addTo(verb.getCommandSpec(), Role.WORKER);
+            case UP -> SettingFlags.addTo(line.getCommandSpec(), Role.CLUSTER);
+            case CONTROLLER -> SettingFlags.addTo(line.getCommandSpec(), Role.CONTROLLER);
+            case WORKER -> SettingFlags.addTo(line.getCommandSpec(), Role.WORKER);
             default -> {}
         }
-        root.addSubcommand(word(), verb);
+        root.addSubcommand(word(), line);
     }
 }

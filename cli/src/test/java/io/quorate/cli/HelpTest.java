@@ -6,10 +6,15 @@ import io.quorate.server.config.Role;
 import io.quorate.server.config.Setting;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Help, examples and usage errors. */
 class HelpTest {
@@ -63,6 +68,86 @@ class HelpTest {
             })
     void everyCommandSupportsJsonOutput(String command) {
         assertThat(help(command)).contains("--output");
+    }
+
+    static Stream<String> visibleCommands() {
+        return withDescendants(Main.commandLine().getCommandSpec()).map(CommandSpec::qualifiedName);
+    }
+
+    private static Stream<CommandSpec> withDescendants(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream()
+                        .map(CommandLine::getCommandSpec)
+                        .filter(child -> !child.usageMessage().hidden())
+                        .flatMap(HelpTest::withDescendants));
+    }
+
+    @Test
+    void helpTxtDescribesExactlyTheVisibleCommands() {
+        assertThat(CommandHelp.ENTRIES.keySet())
+                .containsExactlyInAnyOrderElementsOf(visibleCommands().toList());
+    }
+
+    @Test
+    void theOverviewListsEveryCommandInAGroup() {
+        String commands = run(ExitCode.OK, "help").split("\nCommands:\n", 2)[1];
+
+        assertThat(commands).startsWith("\nLocal cluster\n  up ").contains("\nKeys\n  put ");
+        CommandHelp.ENTRIES.entrySet().stream().skip(1).forEach(entry -> {
+            assertThat(commands).contains("\n  " + entry.getKey().split(" ", 3)[1] + " ");
+            assertThat(entry.getValue().group()).isNotEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("visibleCommands")
+    void everyCommandShowsExamplesThatParse(String name) {
+        String help = run(ExitCode.OK, name.replaceFirst("quorate", "help"));
+        List<String> examples = help.replaceAll("\\\\\n +", "")
+                .lines()
+                .filter(line -> line.startsWith("  $ "))
+                .map(line -> line.substring("  $ ".length()))
+                .toList();
+
+        assertThat(help).startsWith("Usage: " + name + " ");
+        assertThat(examples).anyMatch(example -> example.startsWith(name));
+        for (String example : examples) {
+            Main.commandLine().parseArgs(example.substring("quorate ".length()).split(" "));
+        }
+    }
+
+    @Test
+    void helpAndVersionMatchTheirOptions() {
+        assertThat(run(ExitCode.OK, "help backup start")).isEqualTo(run(ExitCode.OK, "backup start --help"));
+        assertThat(run(ExitCode.OK, "version")).startsWith("quorate ").isEqualTo(run(ExitCode.OK, "--version"));
+        assertThat(Subcommand.neededFor("help", "put")).contains(Subcommand.PUT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        set k v              | Unknown command 'quorate set'. Did you mean 'quorate put'?
+        INCR k               | Unknown command 'quorate INCR'. Did you mean 'quorate add'?
+        member list          | Unknown command 'quorate member'. Did you mean 'quorate controller list'?
+        user add alice       | Unknown command 'quorate user add'. Did you mean 'quorate user set'?
+        stauts               | Unknown command 'quorate stauts'. Did you mean 'quorate status'?
+        help set             | Unknown command 'quorate set'. Did you mean 'quorate put'?
+        fly                  | Unknown command 'quorate fly'. See 'quorate --help'.
+        up --wrokers 3       | Unknown option '--wrokers'. Did you mean '--workers'?
+        put k v --tll=5s     | Unknown option '--tll'. Did you mean '--ttl'?
+        get k --zebra        | Unknown option '--zebra'. See 'quorate get --help'.
+        get a b              | Unexpected argument 'b'. Example: quorate get user:1
+        get                  | Missing required parameter: 'KEY'. Example: quorate get user:1
+        """)
+    void aUsageErrorIsOneLineWithASuggestion(String line, String expected) {
+        assertThat(run(ExitCode.USAGE, line).lines()).containsExactly(expected);
+    }
+
+    /** Returns stdout on success, otherwise stderr. */
+    private static String run(int exitCode, String line) {
+        CommandRun command = new CommandRun();
+        assertThat(command.run(line.split(" "))).isEqualTo(exitCode);
+        return (exitCode == ExitCode.OK ? command.printed : command.errors).toString();
     }
 
     private static String help(String command) {

@@ -53,7 +53,7 @@ class LauncherTest {
     void invalidUtf8IsRejected() throws IOException, InterruptedException {
         install(Main.class);
 
-        assertThat(run("schl\\374ssel", Map.of())).startsWith("An argument is not UTF-8");
+        assertThat(run("schl\\374ssel", Map.of())).startsWith("An argument is not valid UTF-8");
     }
 
     @Test

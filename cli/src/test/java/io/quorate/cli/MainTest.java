@@ -34,7 +34,8 @@ class MainTest {
     @Test
     void aFailedWriteToStdoutFailsTheCommand() {
         assertThat(Main.run(failing("No space left on device"), "up", "--help")).isEqualTo(ExitCode.FAILED);
-        assertThat(errors.toString(StandardCharsets.UTF_8)).contains("not all written: No space left on device.");
+        assertThat(errors.toString(StandardCharsets.UTF_8))
+                .contains("The output is incomplete: No space left on device.");
     }
 
     @Test

@@ -32,20 +32,20 @@ class ManualTablesTest {
     private static final Path REDIS = Path.of("../docs/redis.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
-    private static final Pattern VERB = Pattern.compile("([a-z-]+)( [a-z]+)?( .*)?");
+    private static final Pattern COMMAND = Pattern.compile("([a-z-]+)( [a-z]+)?( .*)?");
 
     private final Map<String, CommandLine> commands = commands();
 
     @Test
     void theCommandTableListsExactlyTheCommands() throws IOException {
-        assertThat(rows(COMMAND_LINE, "verb").stream().flatMap(ManualTablesTest::verbsOf))
+        assertThat(rows(COMMAND_LINE, "Command").stream().flatMap(ManualTablesTest::commandsOf))
                 .containsExactlyInAnyOrderElementsOf(commands.keySet());
     }
 
     @Test
     void eachRowMentionsOnlyOptionsOfItsCommand() throws IOException {
-        for (List<String> row : rows(COMMAND_LINE, "verb")) {
-            Set<String> known = verbsOf(row)
+        for (List<String> row : rows(COMMAND_LINE, "Command")) {
+            Set<String> known = commandsOf(row)
                     .flatMap(command -> optionsOf(Objects.requireNonNull(commands.get(command), command)))
                     .collect(Collectors.toSet());
             assertThat(known).as(row.getFirst()).containsAll(optionsIn(row.get(1)));
@@ -75,7 +75,7 @@ class ManualTablesTest {
                     .add(problem.type());
         }
 
-        assertThat(rows(COMMAND_LINE, "code").stream()
+        assertThat(rows(COMMAND_LINE, "Code").stream()
                         .collect(Collectors.toMap(
                                 row -> Integer.valueOf(row.getFirst()),
                                 row -> codeIn(row.get(2)).collect(Collectors.toSet()))))
@@ -84,7 +84,7 @@ class ManualTablesTest {
 
     @Test
     void theRedisErrorTableListsEveryProblem() throws IOException {
-        assertThat(rows(REDIS, "error").stream()
+        assertThat(rows(REDIS, "Error").stream()
                         .flatMap(row -> codeIn(row.get(1)).map(problem -> row.getFirst() + " " + problem)))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(Problem.values())
                         .map(problem -> "`" + problem.redisError() + "` " + problem.type())
@@ -93,18 +93,32 @@ class ManualTablesTest {
 
     @Test
     void theSettingsTableMatchesTheDeclarations() throws IOException {
-        List<String> expected = Arrays.stream(Setting.values())
-                .map(setting -> "`" + setting.variable() + "` `" + setting.defaultValue() + "` " + processesOf(setting))
-                .toList();
+        String table = settingsTable();
 
-        assertThat(rows(CONFIGURATION, "variable").stream()
-                        .map(row -> row.getFirst() + " " + writtenDefault(row.get(1)) + " " + row.get(2)))
-                .containsExactlyElementsOf(expected);
+        assertThat(Files.readString(CONFIGURATION) + "\n")
+                .withFailMessage("Replace the table of settings in docs/configuration.md with:%n%n%s", table)
+                .contains("\n" + table + "\n");
     }
 
-    /** A cell with more than one value says what holds when the setting has no default. */
-    private static String writtenDefault(String cell) {
-        return CODE.matcher(cell).matches() ? cell : "``";
+    private static String settingsTable() {
+        StringBuilder table =
+                new StringBuilder("| Setting | Default | Applies to | Description |\n|---|---|---|---|\n");
+        for (Setting setting : Setting.values()) {
+            table.append("| `%s` | %s | %s | %s |\n"
+                    .formatted(
+                            setting.variable(),
+                            setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`",
+                            processesOf(setting),
+                            asMarkdown(setting.description())));
+        }
+        return table.toString();
+    }
+
+    /** Formats quoted words, names in upper case, and paths or addresses with placeholders as code. */
+    private static String asMarkdown(String description) {
+        return description
+                .replaceAll("(?<!\\w)'([^']+)'", "`$1`")
+                .replaceAll("\\b(ADDRESS|HOST|PORT|FLUSH[A-Z]+|[A-Z]+_[A-Z_]+)\\b|\\S+[@<][^\\s,.]+", "`$0`");
     }
 
     private static String processesOf(Setting setting) {
@@ -128,8 +142,8 @@ class ManualTablesTest {
     }
 
     /** Returns the commands in the first cell of a row, such as {@code `stop ID`, `start ID`}. */
-    private static Stream<String> verbsOf(List<String> row) {
-        return codeIn(row.getFirst()).map(command -> VERB.matcher(command).replaceFirst("$1$2"));
+    private static Stream<String> commandsOf(List<String> row) {
+        return codeIn(row.getFirst()).map(command -> COMMAND.matcher(command).replaceFirst("$1$2"));
     }
 
     private static Stream<String> optionsOf(CommandLine command) {

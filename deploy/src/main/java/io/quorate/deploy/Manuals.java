@@ -1,5 +1,6 @@
 package io.quorate.deploy;
 
+import io.quorate.cli.CommandHelp;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Manual pages and completions, made of what {@code --help} says. */
+/** Generates man pages and shell completions from the same model as {@code --help}. */
 record Manuals(CommandLine quorate) {
     @SuppressWarnings("InlineFormatString")
     private static final String ZSH = """
@@ -39,58 +40,64 @@ record Manuals(CommandLine quorate) {
         end
         """;
 
-    /** Contents by path. */
+    /** Returns the file contents by path. */
     Map<String, String> files() {
-        List<CommandSpec> verbs = withAllBelow(quorate.getCommandSpec()).toList();
+        List<CommandSpec> commands = withDescendants(quorate.getCommandSpec()).toList();
         Map<String, String> files = new TreeMap<>();
-        verbs.forEach(verb -> files.put("share/man/man1/" + verb.qualifiedName("-") + ".1", page(verb)));
+        commands.forEach(command -> files.put("share/man/man1/" + command.qualifiedName("-") + ".1", page(command)));
         files.put(
                 "share/bash-completion/completions/quorate",
                 AutoComplete.bash("quorate", quorate).replaceFirst("#!.*\n", ""));
-        files.put("share/zsh/vendor-completions/_quorate", ZSH.formatted(joined(verbs.stream(), Manuals::zsh)));
+        files.put("share/zsh/vendor-completions/_quorate", ZSH.formatted(joined(commands.stream(), Manuals::zsh)));
         files.put(
                 "share/fish/vendor_completions.d/quorate.fish",
-                FISH.formatted(joined(verbs.stream(), verb -> " '" + verb.qualifiedName() + "'"))
-                        + joined(verbs.stream(), Manuals::fish));
+                FISH.formatted(joined(commands.stream(), command -> " '" + command.qualifiedName() + "'"))
+                        + joined(commands.stream(), Manuals::fish));
         return files;
     }
 
-    private static Stream<CommandSpec> withAllBelow(CommandSpec verb) {
-        return Stream.concat(Stream.of(verb), below(verb).flatMap(Manuals::withAllBelow));
+    private static Stream<CommandSpec> withDescendants(CommandSpec command) {
+        return Stream.concat(Stream.of(command), children(command).flatMap(Manuals::withDescendants));
     }
 
-    private static Stream<CommandSpec> below(CommandSpec verb) {
-        return verb.subcommands().values().stream()
+    private static Stream<CommandSpec> children(CommandSpec command) {
+        return command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .filter(each -> !each.usageMessage().hidden());
     }
 
-    private static Stream<OptionSpec> options(CommandSpec verb) {
-        return verb.options().stream().filter(option -> !option.hidden());
+    private static Stream<OptionSpec> options(CommandSpec command) {
+        return command.options().stream().filter(option -> !option.hidden());
     }
 
-    private static String summary(CommandSpec verb) {
-        return verb.usageMessage().description()[0].formatted();
+    private static String summary(CommandSpec command) {
+        return command.usageMessage().description()[0].formatted();
     }
 
-    private static String page(CommandSpec verb) {
-        String name = verb.qualifiedName("-");
+    private static String page(CommandSpec command) {
+        String name = command.qualifiedName("-");
         return ".TH " + name.toUpperCase(Locale.ROOT) + " 1\n.ad l\n"
-                + section("NAME", roff(name + " - " + summary(verb)))
+                + section("NAME", roff(name + " - " + summary(command)))
                 + section(
                         "SYNOPSIS",
-                        roff(verb.qualifiedName() + " [OPTIONS]"
-                                + joined(verb.positionalParameters().stream(), each -> " " + each.paramLabel())
-                                + (verb.subcommands().isEmpty() ? "" : " [VERB]")))
+                        roff(command.qualifiedName() + " [OPTIONS]"
+                                + joined(command.positionalParameters().stream(), each -> " " + each.paramLabel())
+                                + (command.subcommands().isEmpty() ? "" : " [COMMAND]")))
                 + section(
                         "DESCRIPTION",
-                        joined(Stream.of(verb.usageMessage().description()), text -> ".PP\n" + roff(text.formatted())))
-                + section("VERBS", joined(below(verb), each -> item(each.qualifiedName("-") + "(1)", summary(each))))
+                        joined(
+                                Stream.of(command.usageMessage().description()),
+                                text -> ".PP\n" + roff(text.formatted())))
+                + section(
+                        "COMMANDS",
+                        joined(children(command), each -> item(each.qualifiedName("-") + "(1)", summary(each))))
                 + section(
                         "OPTIONS",
                         joined(
-                                Stream.<ArgSpec>concat(verb.positionalParameters().stream(), options(verb)),
-                                each -> item(label(each), String.join(" ", each.description()))));
+                                Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command)),
+                                each -> item(label(each), String.join(" ", each.description()))))
+                + section(
+                        "EXAMPLES", ".nf\n" + joined(CommandHelp.examples(command).stream(), Manuals::roff) + ".fi\n");
     }
 
     private static String label(ArgSpec argument) {
@@ -111,16 +118,16 @@ record Manuals(CommandLine quorate) {
         return text.replace("\\", "\\e").replace("-", "\\-").replaceAll("(?m)^[.']", "\\\\&$0") + "\n";
     }
 
-    private static String zsh(CommandSpec verb) {
-        return "    '" + verb.qualifiedName() + "' '" + joined(below(verb), each -> " " + each.name())
-                + joined(options(verb), each -> " " + each.longestName()) + "'\n";
+    private static String zsh(CommandSpec command) {
+        return "    '" + command.qualifiedName() + "' '" + joined(children(command), each -> " " + each.name())
+                + joined(options(command), each -> " " + each.longestName()) + "'\n";
     }
 
-    private static String fish(CommandSpec verb) {
-        String complete = "complete -c quorate -n '__quorate_at " + verb.qualifiedName() + "' ";
-        return joined(below(verb), each -> complete + "-f -a " + each.name() + described(summary(each)))
+    private static String fish(CommandSpec command) {
+        String complete = "complete -c quorate -n '__quorate_at " + command.qualifiedName() + "' ";
+        return joined(children(command), each -> complete + "-f -a " + each.name() + described(summary(each)))
                 + joined(
-                        options(verb),
+                        options(command),
                         each -> complete + "-l " + each.longestName().substring(2)
                                 + described(String.join(" ", each.description())));
     }

@@ -56,7 +56,7 @@ class BadStartsIT {
     void the_directory_of_a_running_cluster_is_rejected() {
         Quorate.Ended second = up(cluster.folder());
 
-        assertFails(second, "runs from", cluster.folder().toString());
+        assertFails(second, "already running in", cluster.folder().toString());
     }
 
     @Test

@@ -83,7 +83,7 @@ class SecureUpIT {
         if (isHere("redis-cli")) {
             assertThat(pasted(commands.getLast())).startsWith("hello");
         }
-        assertThat(lines("first.txt")).anyMatch(line -> line.startsWith("sign in as     admin, with the password "));
+        assertThat(lines("first.txt")).anyMatch(line -> line.startsWith("user           admin, password "));
         String quorate = commands.getFirst().strip().split(" ", 2)[0];
         assertThat(lines("first.txt")).anyMatch(line -> line.startsWith("security       on"));
         assertThat(pasted(String.join(" && " + quorate, quorate + " status", " map greeting", " controller list")))

@@ -73,6 +73,6 @@ class SecurityFilesTest {
 
     @Test
     void tlsDirIsRejected() {
-        assertThatThrownBy(() -> plan(Map.of("TLS_DIR", "tls"))).hasMessageContaining("leave TLS_DIR out");
+        assertThatThrownBy(() -> plan(Map.of("TLS_DIR", "tls"))).hasMessageContaining("Unset TLS_DIR");
     }
 }

@@ -72,7 +72,7 @@ public enum Setting {
     REDIS_PORT(
             new Either(new IntRange(1, 65_535), new Choice(List.of("off"))),
             "",
-            "Port for Redis clients; for 'up', the port of the first worker. Default: PORT - 1000, or off if "
+            "Port for Redis clients, or 'off'; for 'up', the port of the first worker. Default: PORT - 1000, or off if "
                     + "PORT is 1000 or lower.",
             WORKER,
             CLUSTER),
@@ -105,7 +105,7 @@ public enum Setting {
     AUDIT(
             new Choice(List.of("off", "on", "all")),
             "on",
-            "Audit log level: 'on' records logins, denied requests and configuration changes; 'all' adds every "
+            "Audit log: 'off' disables it; 'on' records logins, denied requests and configuration changes; 'all' adds every "
                     + "read and write.",
             Role.values()),
     ACCESS_LIFETIME(
@@ -159,7 +159,7 @@ public enum Setting {
     PARTITIONS(
             new PowerOfTwo(Limits.MAX_PARTITIONS),
             "64",
-            "Number of partitions of a new cluster. Cannot be changed later.",
+            "Number of partitions of a new cluster, a power of two. Cannot be changed later.",
             CONTROLLER,
             CLUSTER),
     REPLICAS(
@@ -177,7 +177,7 @@ public enum Setting {
     STORAGE(
             new Choice(List.of("rocksdb", "json")),
             "rocksdb",
-            "Storage engine; 'json' stores one JSON file per key.",
+            "Storage engine: 'rocksdb', or 'json', which stores one JSON file per key.",
             WORKER,
             CLUSTER),
     MEMORY(
@@ -198,7 +198,12 @@ public enum Setting {
             "Free disk space below which a worker rejects new values. Deletes are still accepted.",
             WORKER,
             CLUSTER),
-    MAX_VALUE_BYTES(new Size(1, Limits.MAX_VALUE_BYTES), "1MiB", "Maximum size of a value.", WORKER, CLUSTER),
+    MAX_VALUE_BYTES(
+            new Size(1, Limits.MAX_VALUE_BYTES),
+            "1MiB",
+            "Maximum size of a value. Can only be lowered.",
+            WORKER,
+            CLUSTER),
     REQUEST_TIMEOUT(new Time(50, 600_000), "2", "Timeout of a client request, in seconds.", Role.values()),
     HEARTBEAT_INTERVAL(
             new Time(20, 60_000), "0.2", "Interval between a worker's heartbeats, in seconds.", Role.values()),
@@ -217,12 +222,12 @@ public enum Setting {
     LOG_FORMAT(
             new Choice(List.of("text", "json")),
             "text",
-            "Log format; 'json' writes one JSON object per line.",
+            "Log format: 'text', or 'json' for one JSON object per line.",
             Role.values()),
     LOG_LEVEL(
             new Choice(List.of("error", "warn", "info", "debug", "trace")),
             "info",
-            "Minimum severity of logged messages.",
+            "Minimum severity to log: 'error', 'warn', 'info', 'debug' or 'trace'.",
             Role.values());
 
     private final String variable;

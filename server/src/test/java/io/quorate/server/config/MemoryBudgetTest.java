@@ -36,9 +36,8 @@ class MemoryBudgetTest {
 
         assertThat(share.tableBytes()).isEqualTo(145 * MEBI);
         assertThat(share.shortage(1, 1_024 * MEBI))
-                .contains(
-                        "MEMORY is 1024 MiB, and the heap of the JVM has room for 145 MiB, which is used. For all of it:"
-                                + " QUORATE_JAVA_OPTS=-Xmx3325m.");
+                .contains("MEMORY is 1024 MiB, but the JVM heap limits it to 145 MiB. To use the full amount, set"
+                        + " QUORATE_JAVA_OPTS=-Xmx3325m.");
         assertThat(MemoryBudget.of(3_325 * MEBI, 24_576 * MEBI, 1, 1_024 * MEBI).shortage(1, 1_024 * MEBI))
                 .isEmpty();
     }
@@ -55,7 +54,7 @@ class MemoryBudgetTest {
     @Test
     void tooManyWorkersForTheHeapAreRejected() {
         assertThatThrownBy(() -> MemoryBudget.of(256 * MEBI, 1_024 * MEBI, 20, MEMORY))
-                .hasMessage("A heap of 256 MiB is too small for 20 workers: give the JVM at least 368 MiB,"
+                .hasMessage("A heap of 256 MiB is too small for 20 workers. Give the JVM at least 368 MiB:"
                         + " QUORATE_JAVA_OPTS=-Xmx368m.");
     }
 }

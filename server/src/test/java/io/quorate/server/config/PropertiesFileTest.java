@@ -56,7 +56,7 @@ class PropertiesFileTest {
         assertThat(PropertiesFile.read(file).values()).isEqualTo(Map.of(Setting.ZONE, "\u00FC"));
 
         Files.write(file, "ZONE=\u00FC".getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> PropertiesFile.read(file)).hasMessageContaining("is not in UTF-8");
+        assertThatThrownBy(() -> PropertiesFile.read(file)).hasMessageContaining("is not valid UTF-8");
     }
 
     @ParameterizedTest
@@ -64,14 +64,14 @@ class PropertiesFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "ZONE=$HOME/a | names a variable",
-                "ZONE=\"${HOME}/a\" | names a variable",
-                "ZONE=a\"b\" | has a quote within",
-                "ZONE=\"open | has a quote within",
-                "ZONE=gr\\u00fcn | the code of a letter",
+                "ZONE=$HOME/a | refers to a variable",
+                "ZONE=\"${HOME}/a\" | refers to a variable",
+                "ZONE=a\"b\" | has a quote inside",
+                "ZONE=\"open | has a quote inside",
+                "ZONE=gr\\u00fcn | a Unicode escape",
                 "`ZONE=E:\\zone\\\nMEMORY=64MiB` | ends with a backslash",
                 "=5 | is not of the form NAME=value",
-                "ZNOE=5 | names 'ZNOE'"
+                "ZNOE=5 | unknown setting 'ZNOE'"
             })
     void ambiguousSyntaxIsRejectedWithItsLineNumber(String line, String why) {
         assertThatThrownBy(() -> read("# first\n" + line))
@@ -84,11 +84,11 @@ class PropertiesFileTest {
         Path quoted = Files.createDirectory(directory.resolve("\"data\""));
 
         assertThatThrownBy(() -> read("DATA_DIR=" + quoted + " # old"))
-                .as("a quote within")
+                .as("a quote inside")
                 .isInstanceOf(InvalidSettingsException.class);
         Files.createDirectory(directory.resolve("data # big"));
         assertThatThrownBy(() -> read("DATA_DIR=" + directory + "/data # big"))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("move that folder");
+                .hasMessageContaining("Rename that directory");
     }
 }

@@ -194,7 +194,7 @@ class SettingsTest {
 
         assertThatThrownBy(() -> PropertiesFile.read(file))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("'WRITE_QUORUMM', which is no setting");
+                .hasMessageContaining("unknown setting 'WRITE_QUORUMM'");
     }
 
     @Test

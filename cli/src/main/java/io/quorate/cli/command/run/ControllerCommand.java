@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
             ControllerGroupCommands.Remove.class,
             ControllerGroupCommands.Replace.class,
             Recover.class
-        },
-        footer = "%nExample, with one worker to come:%n  WRITE_QUORUM=1 quorate controller")
+        })
 public final class ControllerCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();

@@ -18,10 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate worker}: runs one worker in this process. */
-@Command(
-        name = "worker",
-        description = "Runs one worker in the foreground until SIGTERM or Ctrl-C.",
-        footer = "%nExample:%n  CONTROLLER=http://localhost:8000 ADDRESS=http://localhost:8001 ID=w1 quorate worker")
+@Command(name = "worker", description = "Runs one worker in the foreground until SIGTERM or Ctrl-C.")
 public final class WorkerCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
