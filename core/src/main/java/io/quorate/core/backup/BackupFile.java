@@ -44,18 +44,6 @@ public sealed interface BackupFile {
             ClockOffset clockOffset,
             long takenMillis)
             implements BackupFile {
-        /** A copy without a clock offset. */
-        public FullCopy(
-                String name,
-                long bytes,
-                int partCount,
-                int partition,
-                LogPosition position,
-                long logTimeMillis,
-                long takenMillis) {
-            this(name, bytes, partCount, partition, position, logTimeMillis, ClockOffset.NONE, takenMillis);
-        }
-
         public FullCopy with(ClockOffset offset) {
             return new FullCopy(name, bytes, partCount, partition, position, logTimeMillis, offset, takenMillis);
         }

@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,9 +34,9 @@ public record ClusterMap(
     public static final ClusterMap EMPTY = new ClusterMap(0, Optional.empty(), 0, 0, 0, Map.of(), Map.of());
 
     public ClusterMap {
-        routes = java.util.Collections.unmodifiableMap(new TreeMap<>(routes));
-        workers = java.util.Collections.unmodifiableMap(new TreeMap<>(workers));
-        regions = java.util.Collections.unmodifiableMap(new TreeMap<>(regions));
+        routes = Collections.unmodifiableSortedMap(new TreeMap<>(routes));
+        workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
+        regions = Collections.unmodifiableSortedMap(new TreeMap<>(regions));
     }
 
     public ClusterMap(

@@ -15,8 +15,10 @@ public record Configuration(List<Member> members, int writeQuorum) {
         if (writeQuorum < 1 || writeQuorum > members.size()) {
             throw new IllegalArgumentException("write quorum " + writeQuorum + " of " + members.size() + " replicas");
         }
-        if (members.stream().distinct().count() != members.size()) {
-            throw new IllegalArgumentException("duplicate member in " + members);
+        for (int i = 1; i < members.size(); i++) {
+            if (members.indexOf(members.get(i)) < i) {
+                throw new IllegalArgumentException("duplicate member in " + members);
+            }
         }
     }
 

@@ -1,14 +1,19 @@
 package io.quorate.core.watch;
 
+import static io.quorate.core.wire.Codecs.INT;
+import static io.quorate.core.wire.Codecs.UUID128;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -18,7 +23,7 @@ import java.util.zip.Inflater;
  * The position of a watch: for each partition, the last entry from which a change was delivered and, if the entry was
  * delivered only in part, the number of its delivered changes. Immutable.
  *
- * <p>The text is URL-safe Base64 of a version byte, a compression byte, the body (deflated if it is long), and
+ * <p>The text is URL-safe Base64 of a version byte, a compression byte, the {@link #BODY} (deflated if it is long), and
  * the CRC32C of all these.
  */
 public final class WatchPosition {
@@ -33,6 +38,28 @@ public final class WatchPosition {
     private static final int CHECKSUM_BYTES = 4;
 
     private static final long UNKNOWN = -1;
+
+    private static final Codec<WatchScope> SCOPE = Codec.record(f -> new WatchScope(
+            f.field(UUID128, WatchScope::cluster),
+            f.field(INT, WatchScope::partitions),
+            f.field(INT, WatchScope::first),
+            f.field(INT, WatchScope::count)));
+
+    private static final Codec<WatchPosition> BODY = Codec.record(f -> {
+        WatchScope scope = f.field(SCOPE, WatchPosition::scope);
+        long[] indices = f.field(deltas(scope.count()), position -> position.indices);
+        long[] terms = f.field(deltas(scope.count()), position -> position.terms);
+        Map<Integer, Integer> partial =
+                f.field(Codec.map(scope.count(), INT, INT, TreeMap::new), WatchPosition::partialEntries);
+        int[] items = new int[scope.count()];
+        partial.forEach((offset, delivered) -> {
+            if (offset >= items.length || indices[offset] == 0) {
+                throw new IllegalArgumentException("position within an entry that does not exist");
+            }
+            items[offset] = delivered;
+        });
+        return new WatchPosition(scope, indices, terms, items);
+    });
 
     private final WatchScope scope;
     private final long[] indices;
@@ -82,7 +109,9 @@ public final class WatchPosition {
 
     /** Returns the token with which a client resumes from this position. */
     public String text() {
-        byte[] body = body();
+        ByteWriter encoded = new ByteWriter();
+        BODY.write(encoded, this);
+        byte[] body = encoded.toArray();
         boolean isLong = body.length >= DEFLATE_FROM_BYTES;
         ByteWriter writer = new ByteWriter();
         writer.u8(VERSION);
@@ -92,43 +121,38 @@ public final class WatchPosition {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(writer.toArray());
     }
 
-    private byte[] body() {
-        ByteWriter writer = new ByteWriter();
-        writer.uuid(scope.cluster());
-        writer.nonNegative(scope.partitions());
-        writer.nonNegative(scope.first());
-        writer.nonNegative(scope.count());
-        writeDifferences(writer, indices);
-        writeDifferences(writer, terms);
-        writer.nonNegative(Arrays.stream(items).filter(number -> number > 0).count());
+    /** Returns the non-zero {@link #items}, by the partition's offset in the scope. */
+    private Map<Integer, Integer> partialEntries() {
+        Map<Integer, Integer> partial = new TreeMap<>();
         for (int i = 0; i < items.length; i++) {
             if (items[i] > 0) {
-                writer.nonNegative(i);
-                writer.nonNegative(items[i]);
+                partial.put(i, items[i]);
             }
         }
-        return writer.toArray();
+        return partial;
     }
 
-    private static void writeDifferences(ByteWriter writer, long[] numbers) {
-        long before = 0;
-        for (long number : numbers) {
-            writer.zigzag(number - before);
-            before = number;
-        }
-    }
-
-    private static long[] readDifferences(ByteReader reader, int count) {
-        long[] numbers = new long[count];
-        long before = 0;
-        for (int i = 0; i < count; i++) {
-            before += reader.zigzag();
-            if (before < 0) {
-                throw reader.malformed("a position before the first entry");
-            }
-            numbers[i] = before;
-        }
-        return numbers;
+    /** Describes non-negative numbers, each as the zigzag of its difference from the previous one. */
+    private static Codec<long[]> deltas(int count) {
+        return Codec.of(
+                (out, numbers) -> {
+                    for (int i = 0; i < count; i++) {
+                        out.zigzag(numbers[i] - (i == 0 ? 0 : numbers[i - 1]));
+                    }
+                },
+                in -> {
+                    // Each number takes at least one byte, so the reader fails before a shorter array overflows.
+                    long[] numbers = new long[Math.min(count, in.remaining())];
+                    long number = 0;
+                    for (int i = 0; i < count; i++) {
+                        number += in.zigzag();
+                        if (number < 0) {
+                            throw in.malformed("position before the first entry");
+                        }
+                        numbers[i] = number;
+                    }
+                    return numbers;
+                });
     }
 
     /** Parses the result of {@link #text}. Returns empty if the text is malformed. */
@@ -147,33 +171,13 @@ public final class WatchPosition {
                 return Optional.empty();
             }
             byte[] body = Arrays.copyOfRange(decoded, 2, end);
-            return Optional.of(read(new ByteReader(Bytes.wrap(decoded[1] == DEFLATED ? inflated(body) : body))));
+            ByteReader reader = new ByteReader(Bytes.wrap(decoded[1] == DEFLATED ? inflated(body) : body));
+            WatchPosition position = BODY.read(reader);
+            reader.end();
+            return Optional.of(position);
         } catch (IllegalArgumentException | MalformedException | DataFormatException malformed) {
             return Optional.empty();
         }
-    }
-
-    private static WatchPosition read(ByteReader reader) {
-        UUID cluster = reader.uuid();
-        int partitions = reader.nonNegativeInt();
-        int first = reader.nonNegativeInt();
-        int count = reader.count(partitions, 1);
-        WatchScope scope = new WatchScope(cluster, partitions, first, count);
-        long[] indices = readDifferences(reader, count);
-        long[] terms = readDifferences(reader, count);
-        int[] items = new int[count];
-        for (int left = reader.count(count, 2); left > 0; left--) {
-            int offset = reader.nonNegativeInt();
-            if (offset >= count) {
-                throw reader.malformed("a position in a partition that is not watched");
-            }
-            items[offset] = reader.nonNegativeInt();
-            if (indices[offset] == 0) {
-                throw reader.malformed("a position within an entry that does not exist");
-            }
-        }
-        reader.end();
-        return new WatchPosition(scope, indices, terms, items);
     }
 
     private static byte[] deflated(byte[] body) {

@@ -12,7 +12,7 @@ import java.util.UUID;
  */
 public record WatchScope(UUID cluster, int partitions, int first, int count) {
     public WatchScope {
-        if (first < 0 || count < 1 || first + count > partitions) {
+        if (first < 0 || count < 1 || count > (long) partitions - first) {
             throw new IllegalArgumentException(
                     "partitions %d to %d of %d".formatted(first, first + count - 1, partitions));
         }

@@ -1,6 +1,22 @@
 package io.quorate.core.wire;
 
-import io.quorate.api.Bytes;
+import static io.quorate.core.wire.Codec.enumeration;
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.map;
+import static io.quorate.core.wire.Codec.optional;
+import static io.quorate.core.wire.Codec.record;
+import static io.quorate.core.wire.Codec.union;
+import static io.quorate.core.wire.Codec.variant;
+import static io.quorate.core.wire.Codecs.FIXED64;
+import static io.quorate.core.wire.Codecs.FLAG;
+import static io.quorate.core.wire.Codecs.INT;
+import static io.quorate.core.wire.Codecs.LONG;
+import static io.quorate.core.wire.Codecs.PARTITION;
+import static io.quorate.core.wire.Codecs.POSITION;
+import static io.quorate.core.wire.Codecs.TEXT;
+import static io.quorate.core.wire.Codecs.UUID128;
+import static io.quorate.core.wire.Codecs.ZIGZAG;
+
 import io.quorate.api.Limits;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupFile.FullCopy;
@@ -10,169 +26,147 @@ import io.quorate.core.backup.BackupState;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.Restore;
+import io.quorate.core.backup.Restore.Stage;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.backup.RestorePoint.Location;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
+import io.quorate.core.message.BackupMessage;
+import io.quorate.core.message.BackupMessage.CommitPositions;
+import io.quorate.core.message.BackupMessage.RestoreProgress;
+import io.quorate.core.message.BackupMessage.RestoreRequest;
+import io.quorate.core.message.BackupMessage.Round;
+import io.quorate.core.message.BackupMessage.Stopped;
+import io.quorate.core.message.BackupMessage.Stored;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The forms of a backup's catalog, and of what is decided about backups. Reading throws {@link MalformedException}. */
+/** The layouts of the backup catalog, the controllers' backup state, and backup messages. */
 public final class BackupCodecV1 {
-    /** The most files or marks of a page, and the most ranges of an increment. */
-    static final int MAX_ITEMS = 1 << 20;
+    /** The maximum number of files or restore points in a list, and of ranges in an incremental backup. */
+    private static final int MAX_ITEMS = 1 << 20;
 
-    private static final int INCREMENT = 0;
-    private static final int FULL_COPY = 1;
+    private static final Codec<EntryRange> RANGE = record(f -> new EntryRange(
+            f.field(PARTITION, EntryRange::partition),
+            f.field(POSITION, EntryRange::after),
+            f.field(POSITION, EntryRange::last)));
 
-    /** From feature level 4 on: a full copy, then its clock offset, which is not zero. */
-    private static final int OFFSET_FULL_COPY = 2;
+    public static final Codec<List<EntryRange>> RANGES = list(MAX_ITEMS, RANGE);
+
+    private static final Codec<ClockOffset> NON_ZERO_OFFSET =
+            Codec.of((out, offset) -> out.zigzag(offset.millis()), ClusterCodecV1::readClockOffset);
+
+    /** Kind 2, a full backup with a clock offset, exists from feature level 4 on. */
+    private static final Codec<BackupFile> FILE = record(file -> {
+        String name = file.field(TEXT, BackupFile::name);
+        long bytes = file.field(LONG, BackupFile::bytes);
+        Codec<BackupFile> rest = union(
+                "backup file kind",
+                variant(0, Increment.class, f -> new Increment(name, bytes, f.field(RANGES, Increment::ranges))),
+                variant(1, FullCopy.class, f -> fullCopy(name, bytes, f))
+                        .when(copy -> copy.clockOffset().isNone()),
+                variant(
+                        2,
+                        FullCopy.class,
+                        f -> fullCopy(name, bytes, f).with(f.field(NON_ZERO_OFFSET, FullCopy::clockOffset))));
+        return file.field(rest, whole -> whole);
+    });
+
+    private static final Codec<RestorePoint> RESTORE_POINT = record(f -> new RestorePoint(
+            f.field(ZIGZAG, RestorePoint::startedMillis),
+            f.field(ZIGZAG, RestorePoint::endedMillis),
+            f.field(list(Limits.MAX_PARTITIONS, POSITION), RestorePoint::ends)));
+
+    public static final Codec<CatalogPage> PAGE = record(f -> new CatalogPage(
+            f.field(list(MAX_ITEMS, FILE), CatalogPage::files),
+            f.field(list(MAX_ITEMS, RESTORE_POINT), CatalogPage::restorePoints)));
+
+    private static final Codec<BackupPlan> PLAN = record(f -> new BackupPlan(
+            f.field(TEXT, BackupPlan::target),
+            f.field(LONG, BackupPlan::everyMillis),
+            f.field(LONG, BackupPlan::bytesPerSecond),
+            f.field(ZIGZAG, BackupPlan::startedMillis)));
+
+    private static final Codec<Location> LOCATION =
+            record(f -> new Location(f.field(TEXT, Location::page), f.field(INT, Location::number)));
+
+    private static final Codec<Stage> STAGE = enumeration(
+            "restore stage", 0, List.of(Stage.CHECKING, Stage.FENCING, Stage.INSTALLING, Stage.DONE, Stage.REFUSED));
+
+    private static final Codec<Restore> RESTORE = record(f -> new Restore(
+            f.field(TEXT, Restore::target),
+            f.field(LOCATION, Restore::restorePoint),
+            f.field(POSITION, Restore::position),
+            f.field(STAGE, Restore::stage),
+            f.field(TEXT, Restore::rejection)));
+
+    public static final Codec<BackupState> STATE = record(f -> new BackupState(
+            f.field(LONG, BackupState::version),
+            f.field(optional(PLAN), BackupState::plan),
+            f.field(optional(RESTORE), BackupState::restore),
+            f.field(list(BackupState.MAX_TOKENS, FIXED64), BackupState::tokens)));
+
+    private static final Codec<List<Integer>> PARTITIONS = list(Limits.MAX_PARTITIONS, PARTITION);
+    private static final Codec<Map<Integer, LogPosition>> POSITIONS =
+            map(Limits.MAX_PARTITIONS, PARTITION, POSITION, TreeMap::new);
+
+    static final Codec<BackupMessage> MESSAGE = union(
+            "backup message kind",
+            variant(
+                    1,
+                    Round.class,
+                    f -> new Round(
+                            f.field(PLAN, Round::plan),
+                            f.field(FIXED64, Round::token),
+                            f.field(FIXED64, Round::requestedNanos),
+                            f.field(POSITIONS, Round::covered),
+                            f.field(PARTITIONS, Round::toCopy),
+                            f.field(list(MAX_ITEMS, TEXT), Round::catalogued),
+                            f.field(FLAG, Round::labelled))),
+            variant(
+                    2,
+                    CommitPositions.class,
+                    f -> new CommitPositions(
+                            f.field(FIXED64, CommitPositions::token),
+                            f.field(FIXED64, CommitPositions::requestedNanos),
+                            f.field(POSITIONS, CommitPositions::ends))),
+            variant(
+                    3,
+                    Stored.class,
+                    f -> new Stored(
+                            f.field(FIXED64, Stored::token),
+                            f.field(list(MAX_ITEMS, FILE), Stored::files),
+                            f.field(LONG, Stored::spooledBytes),
+                            f.field(FLAG, Stored::catchingUp),
+                            f.field(TEXT, Stored::problem))),
+            variant(4, Stopped.class, _ -> new Stopped()),
+            variant(
+                    5,
+                    RestoreRequest.class,
+                    f -> new RestoreRequest(
+                            f.field(RESTORE, RestoreRequest::restore),
+                            f.field(PARTITIONS, RestoreRequest::partitions))),
+            variant(
+                    6,
+                    RestoreProgress.class,
+                    f -> new RestoreProgress(
+                            f.field(RESTORE, RestoreProgress::restore),
+                            f.field(UUID128, RestoreProgress::disk),
+                            f.field(PARTITIONS, RestoreProgress::done),
+                            f.field(TEXT, RestoreProgress::problem))));
 
     private BackupCodecV1() {}
 
-    public static Bytes encode(CatalogPage page) {
-        ByteWriter out = new ByteWriter();
-        out.list(page.files(), MAX_ITEMS, BackupCodecV1::writeFile);
-        out.list(page.restorePoints(), MAX_ITEMS, (to, mark) -> {
-            to.zigzag(mark.startedMillis());
-            to.zigzag(mark.endedMillis());
-            to.list(mark.ends(), Limits.MAX_PARTITIONS, ClusterCodecV1::writePosition);
-        });
-        return out.toBytes();
-    }
-
-    public static CatalogPage readPage(ByteReader in) {
-        return new CatalogPage(
-                in.list(MAX_ITEMS, 1, BackupCodecV1::readFile),
-                in.list(
-                        MAX_ITEMS,
-                        1,
-                        from -> new RestorePoint(
-                                from.zigzag(),
-                                from.zigzag(),
-                                from.list(Limits.MAX_PARTITIONS, 2, ClusterCodecV1::readPosition))));
-    }
-
-    static void writeFile(ByteWriter out, BackupFile file) {
-        writeText(out, file.name());
-        out.nonNegative(file.bytes());
-        switch (file) {
-            case Increment increment -> {
-                out.u8(INCREMENT);
-                writeRanges(out, increment.ranges());
-            }
-            case FullCopy copy -> {
-                out.u8(copy.clockOffset().isNone() ? FULL_COPY : OFFSET_FULL_COPY);
-                out.nonNegative(copy.partCount());
-                ClusterCodecV1.writePartition(out, copy.partition());
-                ClusterCodecV1.writePosition(out, copy.position());
-                out.zigzag(copy.logTimeMillis());
-                out.zigzag(copy.takenMillis());
-                if (!copy.clockOffset().isNone()) {
-                    out.zigzag(copy.clockOffset().millis());
-                }
-            }
-        }
-    }
-
-    static BackupFile readFile(ByteReader in) {
-        String name = readText(in);
-        long bytes = in.nonNegative();
-        int kind = in.u8();
-        return switch (kind) {
-            case INCREMENT -> new Increment(name, bytes, readRanges(in));
-            case FULL_COPY -> readFullCopy(in, name, bytes);
-            case OFFSET_FULL_COPY -> readFullCopy(in, name, bytes).with(ClusterCodecV1.readClockOffset(in));
-            default -> throw in.unknown("kind of backup file", kind);
-        };
-    }
-
-    private static FullCopy readFullCopy(ByteReader in, String name, long bytes) {
+    private static FullCopy fullCopy(String name, long bytes, Codec.Fields<FullCopy> f) {
         return new FullCopy(
                 name,
                 bytes,
-                in.nonNegativeInt(),
-                ClusterCodecV1.readPartition(in),
-                ClusterCodecV1.readPosition(in),
-                in.zigzag(),
-                in.zigzag());
-    }
-
-    public static void writeRanges(ByteWriter out, List<EntryRange> ranges) {
-        out.list(ranges, MAX_ITEMS, (to, range) -> {
-            ClusterCodecV1.writePartition(to, range.partition());
-            ClusterCodecV1.writePosition(to, range.after());
-            ClusterCodecV1.writePosition(to, range.last());
-        });
-    }
-
-    public static List<EntryRange> readRanges(ByteReader in) {
-        return in.list(
-                MAX_ITEMS,
-                1,
-                from -> new EntryRange(
-                        ClusterCodecV1.readPartition(from),
-                        ClusterCodecV1.readPosition(from),
-                        ClusterCodecV1.readPosition(from)));
-    }
-
-    public static void writeState(ByteWriter out, BackupState state) {
-        out.nonNegative(state.version());
-        out.flag(state.plan().isPresent());
-        state.plan().ifPresent(plan -> writePlan(out, plan));
-        out.flag(state.restore().isPresent());
-        state.restore().ifPresent(restore -> writeRestore(out, restore));
-        out.list(state.tokens(), BackupState.MAX_TOKENS, ByteWriter::fixed64);
-    }
-
-    public static BackupState readState(ByteReader in) {
-        return new BackupState(
-                in.nonNegative(),
-                in.flag() ? Optional.of(readPlan(in)) : Optional.empty(),
-                in.flag() ? Optional.of(readRestore(in)) : Optional.empty(),
-                in.list(BackupState.MAX_TOKENS, Long.BYTES, ByteReader::fixed64));
-    }
-
-    static void writePlan(ByteWriter out, BackupPlan plan) {
-        writeText(out, plan.target());
-        out.nonNegative(plan.everyMillis());
-        out.nonNegative(plan.bytesPerSecond());
-        out.zigzag(plan.startedMillis());
-    }
-
-    static BackupPlan readPlan(ByteReader in) {
-        return new BackupPlan(readText(in), in.nonNegative(), in.nonNegative(), in.zigzag());
-    }
-
-    static void writeRestore(ByteWriter out, Restore restore) {
-        writeText(out, restore.target());
-        writeText(out, restore.restorePoint().page());
-        out.nonNegative(restore.restorePoint().number());
-        ClusterCodecV1.writePosition(out, restore.position());
-        out.u8(List.of(Restore.Stage.values()).indexOf(restore.stage()));
-        writeText(out, restore.rejection());
-    }
-
-    static Restore readRestore(ByteReader in) {
-        return new Restore(
-                readText(in),
-                new RestorePoint.Location(readText(in), in.nonNegativeInt()),
-                ClusterCodecV1.readPosition(in),
-                readStage(in),
-                readText(in));
-    }
-
-    private static Restore.Stage readStage(ByteReader in) {
-        int code = in.u8();
-        return Stream.of(Restore.Stage.values())
-                .skip(code)
-                .findFirst()
-                .orElseThrow(() -> in.unknown("stage of a restore", code));
-    }
-
-    static void writeText(ByteWriter out, String text) {
-        out.text(text, WireLimits.MAX_TEXT_BYTES);
-    }
-
-    static String readText(ByteReader in) {
-        return in.text(WireLimits.MAX_TEXT_BYTES);
+                f.field(INT, FullCopy::partCount),
+                f.field(PARTITION, FullCopy::partition),
+                f.field(POSITION, FullCopy::position),
+                f.field(ZIGZAG, FullCopy::logTimeMillis),
+                ClockOffset.NONE,
+                f.field(ZIGZAG, FullCopy::takenMillis));
     }
 }

@@ -146,7 +146,7 @@ public final class EntryCodecV1 {
             }
             case Change.Expire expire -> {
                 writer.u8(EXPIRE);
-                SpaceCodecV1.write(writer, expire.space());
+                KeyCodecV1.writeSpace(writer, expire.space());
                 KeyCodecV1.write(writer, expire.key());
             }
             case Change.RecordOutcome recorded -> {
@@ -186,7 +186,7 @@ public final class EntryCodecV1 {
             case PUT ->
                 new Change.Put(KeyCodecV1.read(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case DELETE -> new Change.Delete(KeyCodecV1.read(reader));
-            case EXPIRE -> new Change.Expire(SpaceCodecV1.read(reader), KeyCodecV1.read(reader));
+            case EXPIRE -> new Change.Expire(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader));
             case RECORD_OUTCOME ->
                 new Change.RecordOutcome(readId(reader), RecordCodecV1.readBody(reader, revision, logTimeMillis));
             case RENEW_SESSION ->

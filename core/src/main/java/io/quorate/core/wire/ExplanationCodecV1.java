@@ -1,73 +1,45 @@
 package io.quorate.core.wire;
 
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.optional;
+import static io.quorate.core.wire.Codec.record;
+import static io.quorate.core.wire.Codecs.INT;
+import static io.quorate.core.wire.Codecs.NAME;
+import static io.quorate.core.wire.Codecs.PARTITION;
+import static io.quorate.core.wire.Codecs.REVISION;
+import static io.quorate.core.wire.Codecs.ZIGZAG;
+
 import io.quorate.api.Explanation;
 import io.quorate.api.Explanation.ReplicaTimes;
 import io.quorate.api.Limits;
-import io.quorate.api.Revision;
-import java.util.List;
 import java.util.OptionalLong;
 
-/** The form of an explanation: names, numbers, and the times of each replica, each after a flag. */
+/** The layout of the timings of a write that the client asked to have explained. */
 final class ExplanationCodecV1 {
-    private static final int MIN_REPLICA_BYTES = 5;
+    private static final Codec<OptionalLong> TIME = optional(ZIGZAG)
+            .as(
+                    time -> time.stream().boxed().findAny(),
+                    time -> time.map(OptionalLong::of).orElse(OptionalLong.empty()));
+
+    private static final Codec<ReplicaTimes> REPLICA = record(f -> new ReplicaTimes(
+            f.field(NAME, ReplicaTimes::worker),
+            f.field(TIME, ReplicaTimes::receivedMicros),
+            f.field(TIME, ReplicaTimes::onDiskMicros),
+            f.field(TIME, ReplicaTimes::acknowledgedMicros),
+            f.field(TIME, ReplicaTimes::appliedMicros)));
+
+    static final Codec<Explanation> EXPLANATION = record(f -> new Explanation(
+            f.field(NAME, Explanation::takenBy),
+            f.field(NAME, Explanation::leader),
+            f.field(PARTITION, Explanation::partition),
+            f.field(REVISION, Explanation::revision),
+            f.field(INT, Explanation::quorum),
+            f.field(ZIGZAG, Explanation::arrivedMicros),
+            f.field(ZIGZAG, Explanation::appendedMicros),
+            f.field(ZIGZAG, Explanation::committedMicros),
+            f.field(ZIGZAG, Explanation::answeredMicros),
+            f.field(ZIGZAG, Explanation::explainedMicros),
+            f.field(list(Limits.MAX_REPLICAS, REPLICA), Explanation::replicas)));
 
     private ExplanationCodecV1() {}
-
-    static void write(ByteWriter writer, Explanation how) {
-        writer.text(how.takenBy(), WireLimits.MAX_NAME_BYTES);
-        writer.text(how.leader(), WireLimits.MAX_NAME_BYTES);
-        ClusterCodecV1.writePartition(writer, how.partition());
-        OutcomeCodecV1.writeRevision(writer, how.revision());
-        writer.nonNegative(how.quorum());
-        writer.zigzag(how.arrivedMicros());
-        writer.zigzag(how.appendedMicros());
-        writer.zigzag(how.committedMicros());
-        writer.zigzag(how.answeredMicros());
-        writer.zigzag(how.explainedMicros());
-        writer.list(how.replicas(), Limits.MAX_REPLICAS, ExplanationCodecV1::writeReplica);
-    }
-
-    static Explanation read(ByteReader reader) {
-        String takenBy = reader.text(WireLimits.MAX_NAME_BYTES);
-        String leader = reader.text(WireLimits.MAX_NAME_BYTES);
-        int partition = ClusterCodecV1.readPartition(reader);
-        Revision revision = OutcomeCodecV1.readRevision(reader);
-        int quorum = reader.nonNegativeInt();
-        long arrived = reader.zigzag();
-        long appended = reader.zigzag();
-        long committed = reader.zigzag();
-        long answered = reader.zigzag();
-        long explained = reader.zigzag();
-        List<ReplicaTimes> replicas =
-                reader.list(Limits.MAX_REPLICAS, MIN_REPLICA_BYTES, ExplanationCodecV1::readReplica);
-        return new Explanation(
-                takenBy, leader, partition, revision, quorum, arrived, appended, committed, answered, explained,
-                replicas);
-    }
-
-    private static void writeReplica(ByteWriter writer, ReplicaTimes replica) {
-        writer.text(replica.worker(), WireLimits.MAX_NAME_BYTES);
-        writeTime(writer, replica.receivedMicros());
-        writeTime(writer, replica.onDiskMicros());
-        writeTime(writer, replica.acknowledgedMicros());
-        writeTime(writer, replica.appliedMicros());
-    }
-
-    private static ReplicaTimes readReplica(ByteReader reader) {
-        return new ReplicaTimes(
-                reader.text(WireLimits.MAX_NAME_BYTES),
-                readTime(reader),
-                readTime(reader),
-                readTime(reader),
-                readTime(reader));
-    }
-
-    private static void writeTime(ByteWriter writer, OptionalLong time) {
-        writer.flag(time.isPresent());
-        time.ifPresent(writer::zigzag);
-    }
-
-    private static OptionalLong readTime(ByteReader reader) {
-        return reader.flag() ? OptionalLong.of(reader.zigzag()) : OptionalLong.empty();
-    }
 }

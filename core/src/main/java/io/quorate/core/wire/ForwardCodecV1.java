@@ -55,11 +55,11 @@ final class ForwardCodecV1 {
             }
             case ClientRequest.Scan(ScanRequest scan) -> {
                 head(writer, SCAN, request);
-                ScanCodecV1.writeRequest(writer, scan);
+                ScanCodecV1.request(scan.partition()).write(writer, scan);
             }
             case ClientRequest.Watch(WatchRequest watch) -> {
                 head(writer, WATCH, request);
-                WatchCodecV1.writeRequest(writer, watch);
+                WatchCodecV1.request(watch.partition()).write(writer, watch);
             }
         }
     }
@@ -85,8 +85,9 @@ final class ForwardCodecV1 {
             }
             case READ -> new ClientRequest.Read(ReadRequest.linearizable(KeyCodecV1.read(reader)));
             case READ_LOCAL -> new ClientRequest.Read(ReadRequest.local(KeyCodecV1.read(reader)));
-            case SCAN -> new ClientRequest.Scan(ScanCodecV1.readRequest(reader, partition));
-            case WATCH -> new ClientRequest.Watch(WatchCodecV1.readRequest(reader, partition));
+            case SCAN -> new ClientRequest.Scan(ScanCodecV1.request(partition).read(reader));
+            case WATCH ->
+                new ClientRequest.Watch(WatchCodecV1.request(partition).read(reader));
             default -> throw reader.unknown("forwarded request kind", kind);
         };
     }
@@ -114,11 +115,11 @@ final class ForwardCodecV1 {
             }
             case ClientReply.Scanned(ScanOutcome outcome) -> {
                 replyHead(writer, SCANNED, requestId);
-                ScanCodecV1.writeOutcome(writer, outcome);
+                ScanCodecV1.OUTCOME.write(writer, outcome);
             }
             case ClientReply.Watched(WatchOutcome outcome) -> {
                 replyHead(writer, WATCHED, requestId);
-                WatchCodecV1.writeOutcome(writer, outcome);
+                WatchCodecV1.OUTCOME.write(writer, outcome);
             }
         }
     }
@@ -135,8 +136,8 @@ final class ForwardCodecV1 {
         return switch (kind) {
             case WRITTEN -> new ClientReply.Written(OutcomeCodecV1.read(reader));
             case READ_REPLY -> new ClientReply.Read(ReadOutcomeCodecV1.read(reader));
-            case SCANNED -> new ClientReply.Scanned(ScanCodecV1.readOutcome(reader));
-            case WATCHED -> new ClientReply.Watched(WatchCodecV1.readOutcome(reader));
+            case SCANNED -> new ClientReply.Scanned(ScanCodecV1.OUTCOME.read(reader));
+            case WATCHED -> new ClientReply.Watched(WatchCodecV1.OUTCOME.read(reader));
             default -> throw reader.unknown("forwarded reply kind", kind);
         };
     }

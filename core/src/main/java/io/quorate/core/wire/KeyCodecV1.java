@@ -2,6 +2,7 @@ package io.quorate.core.wire;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.log.Space;
 
 /** Encodes a key (its length, then at least one byte) and a key space (its code, one byte). */
 final class KeyCodecV1 {
@@ -22,5 +23,19 @@ final class KeyCodecV1 {
             throw reader.malformed("empty key");
         }
         return key;
+    }
+
+    static void writeSpace(ByteWriter writer, Space space) {
+        writer.u8(space.code());
+    }
+
+    static Space readSpace(ByteReader reader) {
+        int code = reader.u8();
+        for (Space space : Space.values()) {
+            if (space.code() == code) {
+                return space;
+            }
+        }
+        throw reader.unknown("space", code);
     }
 }

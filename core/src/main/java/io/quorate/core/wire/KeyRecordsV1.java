@@ -37,7 +37,7 @@ public final class KeyRecordsV1 {
             if (count > 0 && atLeast > maxBytes) {
                 return false;
             }
-            SpaceCodecV1.write(writer, space);
+            KeyCodecV1.writeSpace(writer, space);
             KeyCodecV1.write(writer, key);
             RecordCodecV1.write(writer, record);
             if (count > 0 && writer.size() > maxBytes) {
@@ -101,7 +101,7 @@ public final class KeyRecordsV1 {
                 throw new NoSuchElementException("no more records in the chunk");
             }
             KeyRecord pair =
-                    new KeyRecord(SpaceCodecV1.read(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
+                    new KeyRecord(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
             left--;
             endIfLast();
             return pair;

@@ -37,7 +37,8 @@ final class OutcomeCodecV1 {
                 writer.nonNegative(applied.quorum());
                 writer.flag(applied.result().isPresent());
                 applied.result().ifPresent(result -> writer.bytes(result, IdempotencyRecordCodecV1.MAX_RESULT_BYTES));
-                applied.explanation().ifPresent(how -> ExplanationCodecV1.write(writer, how));
+                applied.explanation()
+                        .ifPresent(explanation -> ExplanationCodecV1.EXPLANATION.write(writer, explanation));
             }
             case Outcome.ConditionFailed failed -> {
                 writer.u8(failed.item() == 0 ? CONDITION_FAILED : ITEM_FAILED);
@@ -62,7 +63,7 @@ final class OutcomeCodecV1 {
         int kind = reader.u8();
         return switch (kind) {
             case APPLIED -> readApplied(reader);
-            case EXPLAINED -> readApplied(reader).with(ExplanationCodecV1.read(reader));
+            case EXPLAINED -> readApplied(reader).with(ExplanationCodecV1.EXPLANATION.read(reader));
             case CONDITION_FAILED -> new Outcome.ConditionFailed(readRevision(reader));
             case ITEM_FAILED -> new Outcome.ConditionFailed(readRevision(reader), readItem(reader));
             case NOT_APPLIED -> new Outcome.NotApplied(readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));

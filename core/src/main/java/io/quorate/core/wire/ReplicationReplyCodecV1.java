@@ -28,16 +28,16 @@ final class ReplicationReplyCodecV1 {
     private ReplicationReplyCodecV1() {}
 
     static void write(ByteWriter writer, List<Replication.Reply> replies) {
-        MembersV1.Sink members = new MembersV1.Sink();
+        MemberTable members = new MemberTable();
         writer.list(replies, WireLimits.MAX_BATCH, (into, reply) -> writeReply(into, reply, members));
     }
 
     static List<Replication.Reply> read(ByteReader reader) {
-        MembersV1.Source members = new MembersV1.Source();
+        MemberTable members = new MemberTable();
         return reader.list(WireLimits.MAX_BATCH, MIN_BYTES, from -> readReply(from, members));
     }
 
-    private static void writeReply(ByteWriter writer, Replication.Reply reply, MembersV1.Sink members) {
+    private static void writeReply(ByteWriter writer, Replication.Reply reply, MemberTable members) {
         switch (reply) {
             case Replication.Appended appended -> {
                 head(writer, APPENDED, reply, members);
@@ -74,11 +74,11 @@ final class ReplicationReplyCodecV1 {
         }
     }
 
-    private static Replication.Reply readReply(ByteReader reader, MembersV1.Source members) {
+    private static Replication.Reply readReply(ByteReader reader, MemberTable members) {
         int kind = reader.u8();
         int partition = ClusterCodecV1.readPartition(reader);
         long term = reader.nonNegative();
-        Member from = members.read(reader);
+        Member from = members.readInline(reader);
         return switch (kind) {
             case APPENDED -> readAppended(reader, partition, term, from);
             case MISMATCH -> new Replication.Mismatch(partition, term, from, reader.nonNegative());
@@ -102,10 +102,10 @@ final class ReplicationReplyCodecV1 {
         return new Replication.Appended(partition, term, from, index, reader.below(index));
     }
 
-    private static void head(ByteWriter writer, int kind, Replication.Reply reply, MembersV1.Sink members) {
+    private static void head(ByteWriter writer, int kind, Replication.Reply reply, MemberTable members) {
         writer.u8(kind);
         ClusterCodecV1.writePartition(writer, reply.partition());
         writer.nonNegative(reply.term());
-        members.write(writer, reply.from());
+        members.writeInline(writer, reply.from());
     }
 }

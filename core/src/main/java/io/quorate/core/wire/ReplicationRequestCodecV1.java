@@ -37,16 +37,16 @@ final class ReplicationRequestCodecV1 {
     private ReplicationRequestCodecV1() {}
 
     static void write(ByteWriter writer, List<Replication.Request> requests) {
-        MembersV1.Sink members = new MembersV1.Sink();
+        MemberTable members = new MemberTable();
         writer.list(requests, WireLimits.MAX_BATCH, (into, request) -> writeRequest(into, request, members));
     }
 
     static List<Replication.Request> read(ByteReader reader) {
-        MembersV1.Source members = new MembersV1.Source();
+        MemberTable members = new MemberTable();
         return reader.list(WireLimits.MAX_BATCH, MIN_BYTES, from -> readRequest(from, members));
     }
 
-    private static void writeRequest(ByteWriter writer, Replication.Request request, MembersV1.Sink members) {
+    private static void writeRequest(ByteWriter writer, Replication.Request request, MemberTable members) {
         switch (request) {
             case Replication.Append append -> {
                 head(writer, append.logTimeMillis().isPresent() ? TIMED_APPEND : APPEND, request, members);
@@ -76,11 +76,11 @@ final class ReplicationRequestCodecV1 {
         }
     }
 
-    private static Replication.Request readRequest(ByteReader reader, MembersV1.Source members) {
+    private static Replication.Request readRequest(ByteReader reader, MemberTable members) {
         int kind = reader.u8();
         int partition = ClusterCodecV1.readPartition(reader);
         long term = reader.nonNegative();
-        Member leader = members.read(reader);
+        Member leader = members.readInline(reader);
         return switch (kind) {
             case APPEND -> readAppend(reader, partition, term, leader, OptionalLong.empty());
             case TIMED_APPEND -> readAppend(reader, partition, term, leader, OptionalLong.of(reader.zigzag()));
@@ -148,10 +148,10 @@ final class ReplicationRequestCodecV1 {
                 data);
     }
 
-    private static void head(ByteWriter writer, int kind, Replication.Request request, MembersV1.Sink members) {
+    private static void head(ByteWriter writer, int kind, Replication.Request request, MemberTable members) {
         writer.u8(kind);
         ClusterCodecV1.writePartition(writer, request.partition());
         writer.nonNegative(request.term());
-        members.write(writer, request.leader());
+        members.writeInline(writer, request.leader());
     }
 }

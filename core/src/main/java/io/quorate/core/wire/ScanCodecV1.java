@@ -1,116 +1,64 @@
 package io.quorate.core.wire;
 
+import static io.quorate.core.wire.Codec.enumeration;
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.optional;
+import static io.quorate.core.wire.Codec.record;
+import static io.quorate.core.wire.Codec.union;
+import static io.quorate.core.wire.Codec.variant;
+import static io.quorate.core.wire.Codecs.INT;
+import static io.quorate.core.wire.Codecs.KEY;
+import static io.quorate.core.wire.Codecs.PROBLEM;
+import static io.quorate.core.wire.Codecs.RECORD;
+import static io.quorate.core.wire.Codecs.TEXT;
+import static io.quorate.core.wire.Codecs.bytes;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
+import io.quorate.api.ScanOutcome.NotServed;
+import io.quorate.api.ScanOutcome.Page;
 import io.quorate.api.ScanRequest;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** The forms of scans and of their outcomes. */
+/** The layouts of scan requests and their outcomes. */
 final class ScanCodecV1 {
-    private static final int COUNT = 1;
-    private static final int KEYS = 2;
-    private static final int VALUES = 3;
+    private static final Codec<Bytes> FROM = bytes(Limits.MAX_KEY_BYTES + 1);
+    private static final Codec<ScanDetail> DETAIL =
+            enumeration("scan detail", 1, List.of(ScanDetail.COUNT, ScanDetail.KEYS, ScanDetail.VALUES));
+    private static final Codec<ReadOutcome.Served> SERVED =
+            Codec.of(ReadOutcomeCodecV1::writeServed, ReadOutcomeCodecV1::readServed);
+    private static final Codec<KeyedRecord> KEYED_RECORD =
+            record(f -> new KeyedRecord(f.field(KEY, KeyedRecord::key), f.field(RECORD, KeyedRecord::record)));
 
-    private static final int PAGE = 1;
-    private static final int NOT_SERVED = 2;
-
-    private static final int MAX_FROM_BYTES = Limits.MAX_KEY_BYTES + 1;
-    private static final int MIN_RECORD_BYTES = KeyCodecV1.MIN_BYTES + 3 + RecordCodecV1.MIN_BODY_BYTES;
+    static final Codec<ScanOutcome> OUTCOME = union(
+            "scan outcome kind",
+            variant(
+                    1,
+                    Page.class,
+                    f -> new Page(
+                            f.field(list(ScanRequest.MAX_LIMIT, KEYED_RECORD), Page::records),
+                            f.field(INT, Page::count),
+                            f.field(optional(FROM), Page::next),
+                            f.field(SERVED, Page::served))),
+            variant(
+                    2,
+                    NotServed.class,
+                    f -> new NotServed(f.field(PROBLEM, NotServed::problem), f.field(TEXT, NotServed::detail))));
 
     private ScanCodecV1() {}
 
-    /** Writes everything but the partition, which the caller writes. */
-    static void writeRequest(ByteWriter writer, ScanRequest request) {
-        writer.bytes(request.prefix(), Limits.MAX_KEY_BYTES);
-        writer.bytes(request.from(), MAX_FROM_BYTES);
-        writer.nonNegative(request.limit());
-        writer.nonNegative(request.maxBytes());
-        writer.u8(
-                switch (request.detail()) {
-                    case COUNT -> COUNT;
-                    case KEYS -> KEYS;
-                    case VALUES -> VALUES;
-                });
-    }
-
-    static ScanRequest readRequest(ByteReader reader, int partition) {
-        Bytes prefix = reader.bytes(Limits.MAX_KEY_BYTES);
-        Bytes from = reader.bytes(MAX_FROM_BYTES);
-        int limit = bounded(reader, ScanRequest.MAX_LIMIT);
-        int maxBytes = bounded(reader, ScanRequest.MAX_BYTES);
-        int detail = reader.u8();
-        return new ScanRequest(
+    /** The partition is part of the enclosing forwarded request. */
+    static Codec<ScanRequest> request(int partition) {
+        return record(f -> new ScanRequest(
                 partition,
-                prefix,
-                from,
-                limit,
-                maxBytes,
-                switch (detail) {
-                    case COUNT -> ScanDetail.COUNT;
-                    case KEYS -> ScanDetail.KEYS;
-                    case VALUES -> ScanDetail.VALUES;
-                    default -> throw reader.unknown("detail of a scan", detail);
-                });
-    }
-
-    private static int bounded(ByteReader reader, int max) {
-        int number = reader.nonNegativeInt();
-        if (number < 1 || number > max) {
-            throw reader.malformed("a limit of " + number + " where 1 to " + max + " are allowed");
-        }
-        return number;
-    }
-
-    static void writeOutcome(ByteWriter writer, ScanOutcome outcome) {
-        switch (outcome) {
-            case ScanOutcome.Page page -> {
-                writer.u8(PAGE);
-                writer.nonNegative(page.records().size());
-                for (KeyedRecord each : page.records()) {
-                    KeyCodecV1.write(writer, each.key());
-                    RecordCodecV1.write(writer, each.record());
-                }
-                writer.nonNegative(page.count());
-                writer.flag(page.next().isPresent());
-                page.next().ifPresent(next -> writer.bytes(next, MAX_FROM_BYTES));
-                ReadOutcomeCodecV1.writeServed(writer, page.served());
-            }
-            case ScanOutcome.NotServed notServed -> {
-                writer.u8(NOT_SERVED);
-                OutcomeCodecV1.writeProblem(writer, notServed.problem());
-                writer.text(notServed.detail(), WireLimits.MAX_TEXT_BYTES);
-            }
-        }
-    }
-
-    static ScanOutcome readOutcome(ByteReader reader) {
-        int kind = reader.u8();
-        return switch (kind) {
-            case PAGE -> readPage(reader);
-            case NOT_SERVED -> {
-                var problem = OutcomeCodecV1.readProblem(reader);
-                yield new ScanOutcome.NotServed(problem, reader.text(WireLimits.MAX_TEXT_BYTES));
-            }
-            default -> throw reader.unknown("kind of scan outcome", kind);
-        };
-    }
-
-    private static ScanOutcome readPage(ByteReader reader) {
-        int size = reader.count(ScanRequest.MAX_LIMIT, MIN_RECORD_BYTES);
-        List<KeyedRecord> records = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            Bytes key = KeyCodecV1.read(reader);
-            records.add(new KeyedRecord(key, RecordCodecV1.read(reader)));
-        }
-        int count = reader.nonNegativeInt();
-        Optional<Bytes> next = reader.flag() ? Optional.of(reader.bytes(MAX_FROM_BYTES)) : Optional.empty();
-        ReadOutcome.Served served = ReadOutcomeCodecV1.readServed(reader);
-        return new ScanOutcome.Page(records, count, next, served);
+                f.field(bytes(Limits.MAX_KEY_BYTES), ScanRequest::prefix),
+                f.field(FROM, ScanRequest::from),
+                f.field(INT, ScanRequest::limit),
+                f.field(INT, ScanRequest::maxBytes),
+                f.field(DETAIL, ScanRequest::detail)));
     }
 }

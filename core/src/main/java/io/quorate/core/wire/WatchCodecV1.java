@@ -1,125 +1,81 @@
 package io.quorate.core.wire;
 
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.optional;
+import static io.quorate.core.wire.Codec.record;
+import static io.quorate.core.wire.Codec.union;
+import static io.quorate.core.wire.Codec.variant;
+import static io.quorate.core.wire.Codecs.INT;
+import static io.quorate.core.wire.Codecs.KEY;
+import static io.quorate.core.wire.Codecs.NAME;
+import static io.quorate.core.wire.Codecs.PROBLEM;
+import static io.quorate.core.wire.Codecs.RECORD;
+import static io.quorate.core.wire.Codecs.REVISION;
+import static io.quorate.core.wire.Codecs.TEXT;
+import static io.quorate.core.wire.Codecs.ZIGZAG;
+import static io.quorate.core.wire.Codecs.bytes;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
+import io.quorate.api.KeyChange.Deleted;
+import io.quorate.api.KeyChange.Expired;
+import io.quorate.api.KeyChange.Put;
 import io.quorate.api.Limits;
-import io.quorate.api.Problem;
-import io.quorate.api.Revision;
 import io.quorate.api.WatchOutcome;
+import io.quorate.api.WatchOutcome.Changes;
+import io.quorate.api.WatchOutcome.NotServed;
 import io.quorate.api.WatchRequest;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 
-/** The forms of watches and of their outcomes. */
+/** The layouts of watch requests and their outcomes. */
 final class WatchCodecV1 {
-    private static final int CHANGES = 1;
-    private static final int NOT_SERVED = 2;
-
-    private static final int PUT = 1;
-    private static final int DELETED = 2;
-    private static final int EXPIRED = 3;
-
-    /** More than an answer can have, because it exceeds its limit of bytes by one entry at most. */
+    /** More than a reply can hold, because a reply exceeds its byte limit by at most one entry. */
     private static final int MAX_CHANGES = 1 << 20;
 
-    private static final int MIN_CHANGE_BYTES = KeyCodecV1.MIN_BYTES + 5;
+    private static final Codec<KeyChange> CHANGE = union(
+            "key change kind",
+            variant(1, Put.class, change(RECORD, Put::record, Put::new)),
+            variant(2, Deleted.class, change(REVISION, Deleted::revision, Deleted::new)),
+            variant(3, Expired.class, change(REVISION, Expired::revision, Expired::new)));
+
+    static final Codec<WatchOutcome> OUTCOME = union(
+            "watch outcome kind",
+            variant(
+                    1,
+                    Changes.class,
+                    f -> new Changes(
+                            f.field(list(MAX_CHANGES, CHANGE), Changes::changes),
+                            f.field(REVISION, Changes::upTo),
+                            f.field(NAME, Changes::worker))),
+            variant(
+                    2,
+                    NotServed.class,
+                    f -> new NotServed(f.field(PROBLEM, NotServed::problem), f.field(TEXT, NotServed::detail))));
+
+    private interface ChangeConstructor<C, V> {
+        C create(Bytes key, V payload, int item, long logTimeMillis);
+    }
 
     private WatchCodecV1() {}
 
-    /** Writes everything but the partition, which the caller writes. */
-    static void writeRequest(ByteWriter writer, WatchRequest request) {
-        writer.bytes(request.prefix(), Limits.MAX_KEY_BYTES);
-        writer.flag(request.after().isPresent());
-        request.after().ifPresent(after -> OutcomeCodecV1.writeRevision(writer, after));
-        writer.nonNegative(request.items());
-        writer.nonNegative(request.maxBytes());
-        writer.nonNegative(request.waitMillis());
+    /** The partition is part of the enclosing forwarded request. */
+    static Codec<WatchRequest> request(int partition) {
+        return record(f -> new WatchRequest(
+                partition,
+                f.field(bytes(Limits.MAX_KEY_BYTES), WatchRequest::prefix),
+                f.field(optional(REVISION), WatchRequest::after),
+                f.field(INT, WatchRequest::items),
+                f.field(INT, WatchRequest::maxBytes),
+                f.field(INT, WatchRequest::waitMillis)));
     }
 
-    static WatchRequest readRequest(ByteReader reader, int partition) {
-        Bytes prefix = reader.bytes(Limits.MAX_KEY_BYTES);
-        Optional<Revision> after = reader.flag() ? Optional.of(readRevision(reader)) : Optional.empty();
-        int items = reader.nonNegativeInt();
-        int maxBytes = reader.nonNegativeInt();
-        int waitMillis = reader.nonNegativeInt();
-        try {
-            return new WatchRequest(partition, prefix, after, items, maxBytes, waitMillis);
-        } catch (IllegalArgumentException outOfBounds) {
-            throw reader.malformed(String.valueOf(outOfBounds.getMessage()));
-        }
-    }
-
-    static void writeOutcome(ByteWriter writer, WatchOutcome outcome) {
-        switch (outcome) {
-            case WatchOutcome.Changes page -> {
-                writer.u8(CHANGES);
-                writer.nonNegative(page.changes().size());
-                page.changes().forEach(change -> writeChange(writer, change));
-                OutcomeCodecV1.writeRevision(writer, page.upTo());
-                writer.text(page.worker(), WireLimits.MAX_NAME_BYTES);
-            }
-            case WatchOutcome.NotServed notServed -> {
-                writer.u8(NOT_SERVED);
-                OutcomeCodecV1.writeProblem(writer, notServed.problem());
-                writer.text(notServed.detail(), WireLimits.MAX_TEXT_BYTES);
-            }
-        }
-    }
-
-    static WatchOutcome readOutcome(ByteReader reader) {
-        int kind = reader.u8();
-        return switch (kind) {
-            case CHANGES -> readChanges(reader);
-            case NOT_SERVED -> {
-                Problem problem = OutcomeCodecV1.readProblem(reader);
-                yield new WatchOutcome.NotServed(problem, reader.text(WireLimits.MAX_TEXT_BYTES));
-            }
-            default -> throw reader.unknown("kind of watch outcome", kind);
+    private static <C extends KeyChange, V> Function<Codec.Fields<C>, C> change(
+            Codec<V> payload, Function<C, V> getter, ChangeConstructor<C, V> constructor) {
+        return f -> {
+            Bytes key = f.field(KEY, KeyChange::key);
+            int item = f.field(INT, KeyChange::item);
+            long logTimeMillis = f.field(ZIGZAG, KeyChange::logTimeMillis);
+            return constructor.create(key, f.field(payload, getter), item, logTimeMillis);
         };
-    }
-
-    private static WatchOutcome readChanges(ByteReader reader) {
-        int size = reader.count(MAX_CHANGES, MIN_CHANGE_BYTES);
-        List<KeyChange> changes = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            changes.add(readChange(reader));
-        }
-        Revision upTo = readRevision(reader);
-        return new WatchOutcome.Changes(changes, upTo, reader.text(WireLimits.MAX_NAME_BYTES));
-    }
-
-    private static void writeChange(ByteWriter writer, KeyChange change) {
-        writer.u8(
-                switch (change) {
-                    case KeyChange.Put _ -> PUT;
-                    case KeyChange.Deleted _ -> DELETED;
-                    case KeyChange.Expired _ -> EXPIRED;
-                });
-        KeyCodecV1.write(writer, change.key());
-        writer.nonNegative(change.item());
-        writer.zigzag(change.logTimeMillis());
-        if (change instanceof KeyChange.Put put) {
-            RecordCodecV1.write(writer, put.record());
-        } else {
-            OutcomeCodecV1.writeRevision(writer, change.revision());
-        }
-    }
-
-    private static KeyChange readChange(ByteReader reader) {
-        int kind = reader.u8();
-        Bytes key = KeyCodecV1.read(reader);
-        int item = reader.nonNegativeInt();
-        long logTimeMillis = reader.zigzag();
-        return switch (kind) {
-            case PUT -> new KeyChange.Put(key, RecordCodecV1.read(reader), item, logTimeMillis);
-            case DELETED -> new KeyChange.Deleted(key, readRevision(reader), item, logTimeMillis);
-            case EXPIRED -> new KeyChange.Expired(key, readRevision(reader), item, logTimeMillis);
-            default -> throw reader.unknown("kind of change", kind);
-        };
-    }
-
-    private static Revision readRevision(ByteReader reader) {
-        return OutcomeCodecV1.readRevision(reader);
     }
 }

@@ -126,7 +126,7 @@ class AuthorizerTest {
     @Test
     void rulesMustFitIntoOneHeartbeatResponse() {
         assertThat(RULES.withRole("long", grants("read:" + "a".repeat(4_097))).problem())
-                .hasValueSatisfying(line -> assertThat(line).contains("at most 4096 bytes"));
+                .hasValueSatisfying(line -> assertThat(line).contains("maximum key length of 4096 bytes"));
         AccessRules many = RULES;
         for (int role = 0; role <= AccessRules.MAX_CHARS / 4_096; role++) {
             many = many.withRole("r" + role, grants("write:" + "a".repeat(4_096)));
@@ -138,7 +138,7 @@ class AuthorizerTest {
     void theLastAdministratorCannotBeRemoved() {
         assertThat(RULES.problem()).isEmpty();
         assertThat(RULES.withoutUser("root").problem())
-                .hasValueSatisfying(line -> assertThat(line).contains("nobody could run the cluster"));
+                .hasValueSatisfying(line -> assertThat(line).contains("no administrator would remain"));
         assertThat(RULES.withRole(AccessRules.ADMIN, grants("write:")).problem())
                 .isPresent();
         assertThat(RULES.withUser("root", new User("", List.of(AccessRules.ADMIN)))

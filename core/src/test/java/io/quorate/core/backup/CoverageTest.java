@@ -3,6 +3,7 @@ package io.quorate.core.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class CoverageTest {
             Random random = new Random(seed);
             Coverage coverage = new Coverage();
             List<LogPosition> copies = List.of(any(random), any(random));
-            copies.forEach(at -> coverage.add(new BackupFile.FullCopy("", 0, 0, 0, at, 0, 0)));
+            copies.forEach(at -> coverage.add(new BackupFile.FullCopy("", 0, 0, 0, at, 0, ClockOffset.NONE, 0)));
             Set<LogPosition> entries = new HashSet<>();
             for (int step = 0; step < 25; step++) {
                 LogPosition last = any(random);

@@ -7,6 +7,7 @@ import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class BackupSamples {
             new BackupMessage.Stored(
                     -5,
                     List.of(
-                            new BackupFile.FullCopy("copies/1-2", 900, 1, 2, END, 17, 18),
+                            new BackupFile.FullCopy("copies/1-2", 900, 1, 2, END, 17, ClockOffset.NONE, 18),
                             new BackupFile.Increment(
                                     "increments/1-2", 80, List.of(new EntryRange(2, new LogPosition(2, 650), END)))),
                     80,

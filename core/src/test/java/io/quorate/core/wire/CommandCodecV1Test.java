@@ -71,6 +71,6 @@ class CommandCodecV1Test {
         ByteReader reader = new ByteReader(Bytes.wrap(HexFormat.of().parseHex(once)));
         assertThatThrownBy(() -> CommandCodecV1.readRequest(reader))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("15 bytes");
+                .hasMessageContaining("ID length 15");
     }
 }

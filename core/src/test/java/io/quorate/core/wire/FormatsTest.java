@@ -29,7 +29,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     <T> void everyValueRoundTrips(Format<T> format) {
         format.samples().values().forEach(sample -> assertRoundTrip(format, sample));
         RandomValues values = new RandomValues(SEED);
@@ -39,7 +39,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     void aTruncatedEncodingIsMalformed(Format<?> format) {
         for (Bytes encoding : format.encodings(SEED, 40)) {
             for (int length = 0; length < encoding.length(); length++) {
@@ -51,7 +51,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     void trailingBytesAreMalformed(Format<?> format) {
         for (Bytes encoding : format.encodings(SEED, 300)) {
             byte[] longer = new byte[encoding.length() + 1];
@@ -61,7 +61,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     void anUnknownVersionIsReported(Format<?> format) {
         for (Bytes encoding : format.encodings(SEED, 3)) {
             byte[] newer = encoding.toArray();
@@ -74,7 +74,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     <T> void randomBytesAreRejectedOrRoundTripWithBoundedAllocation(Format<T> format) {
         Random random = new Random(SEED);
         for (int i = 0; i < 5_000; i++) {
@@ -89,7 +89,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     <T> void corruptEncodingsAreRejectedOrRoundTripWithBoundedAllocation(Format<T> format) {
         Random random = new Random(SEED);
         for (Bytes encoding : format.encodings(SEED, 200)) {

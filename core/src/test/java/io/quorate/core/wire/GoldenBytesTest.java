@@ -21,7 +21,7 @@ class GoldenBytesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     <T> void version1WritesTheGoldenBytes(Format<T> format) throws IOException {
         Map<String, String> written = new LinkedHashMap<>();
         format.samples()
@@ -32,7 +32,7 @@ class GoldenBytesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("families")
+    @MethodSource("formats")
     <T> void version1ReadsTheGoldenBytes(Format<T> format) throws IOException {
         Map<String, Object> read = new LinkedHashMap<>();
         golden(format)

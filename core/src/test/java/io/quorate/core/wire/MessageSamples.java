@@ -68,8 +68,10 @@ final class MessageSamples {
         samples.put("heard", new Message.HeartbeatAck(19, true));
         samples.put(
                 "controllers", new Message.Controllers(List.of("http://10.0.0.1:8000", "http://controller-2:8000")));
-        BackupSamples.MESSAGES.forEach(
-                each -> samples.put("backup-" + each.getClass().getSimpleName(), new Message.Backup(each)));
+        List<String> names = List.of("Round", "Ends", "Stored", "Stopped", "RestoreWanted", "RestoreProgress");
+        for (int i = 0; i < BackupSamples.MESSAGES.size(); i++) {
+            samples.put("backup-" + names.get(i), new Message.Backup(BackupSamples.MESSAGES.get(i)));
+        }
         samples.put("replication-requests-none", new Message.ReplicationRequests(List.of()));
         samples.put("replication-requests", requests());
         addClockOffsets(samples);

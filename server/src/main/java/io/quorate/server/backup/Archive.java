@@ -9,12 +9,15 @@ import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.controller.state.AccessRulesCodec;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.wire.BackupCodecV1;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
+import io.quorate.core.wire.Codec;
+import io.quorate.core.wire.Codecs;
 import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.MalformedException;
@@ -175,24 +178,29 @@ public final class Archive {
         return new BackupException("there is no backup in " + target);
     }
 
+    /** The layout of a label. The cluster's UUID is the name of the file. */
+    private static Codec<Label> labelOf(UUID cluster) {
+        return Codec.record(f -> new Label(
+                cluster, f.field(Codecs.FIXED64, Label::token), f.field(AccessRulesCodec.RULES, Label::access)));
+    }
+
     public Label label() {
         UUID cluster = owner();
-        return read(LABELS + "/" + cluster, in -> new Label(cluster, in.fixed64(), AccessRulesCodec.read(in)));
+        return read(LABELS + "/" + cluster, labelOf(cluster)::read);
     }
 
     /** Verifies that this is the target that the controller with that token writes to, with the same encryption key. */
     public void checkToken(long token) {
         if (names(LABELS).isEmpty() || label().token() != token) {
             throw new BackupException(
-                    target + " is not the target that the controller sees under that name: all nodes must share"
+                    target + " differs from what the controller sees under that name: all nodes must share"
                             + " the same directory or bucket");
         }
     }
 
     void write(Label label) {
         ByteWriter out = new ByteWriter();
-        out.fixed64(label.token());
-        AccessRulesCodec.write(out, label.access());
+        labelOf(label.cluster()).write(out, label);
         write(LABELS + "/" + label.cluster(), out.toArray());
     }
 
@@ -233,7 +241,8 @@ public final class Archive {
             }
             throw failure.getCause() instanceof BackupException ofPart ? ofPart : failure;
         }
-        return new FullCopy(name, bytes, parts, partition, position, logTimeMillis, System.currentTimeMillis());
+        return new FullCopy(
+                name, bytes, parts, partition, position, logTimeMillis, ClockOffset.NONE, System.currentTimeMillis());
     }
 
     /** Returns an empty part at the end of the snapshot. */
@@ -278,7 +287,7 @@ public final class Archive {
     void entries(Stream<Increment> increments, BiConsumer<Integer, Entry> each) {
         mapConcurrently(increments, increment -> read(increment.name(), in -> in))
                 .forEach(in -> {
-                    BackupCodecV1.readRanges(in);
+                    BackupCodecV1.RANGES.read(in);
                     while (in.remaining() > 0) {
                         each.accept(in.nonNegativeInt(), EntryCodecV1.read(in));
                     }
@@ -286,7 +295,7 @@ public final class Archive {
     }
 
     CatalogPage page(String name) {
-        return read(name, BackupCodecV1::readPage);
+        return read(name, BackupCodecV1.PAGE::read);
     }
 
     public RestorePoint restorePoint(RestorePoint.Location location) {

@@ -1,10 +1,10 @@
 package io.quorate.server.backup;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.wire.BackupCodecV1;
+import io.quorate.core.wire.ByteWriter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -77,7 +77,8 @@ public final class CatalogWriter {
             return;
         }
         CatalogPage longer = page.plus(more);
-        Bytes content = BackupCodecV1.encode(longer);
+        ByteWriter content = new ByteWriter();
+        BackupCodecV1.PAGE.write(content, longer);
         try {
             archive.write(
                     String.format(Locale.ROOT, "%s/%010d-%016x-%06d", Archive.CATALOG, number, label.token(), attempt),
@@ -89,7 +90,7 @@ public final class CatalogWriter {
             throw unknown;
         }
         page = longer;
-        if (++additions >= PAGE_ADDITIONS || content.length() >= PAGE_BYTES) {
+        if (++additions >= PAGE_ADDITIONS || content.size() >= PAGE_BYTES) {
             startNextPage();
         }
     }

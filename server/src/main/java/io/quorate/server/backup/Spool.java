@@ -64,7 +64,7 @@ public final class Spool {
 
         byte[] content() {
             ByteWriter all = new ByteWriter();
-            BackupCodecV1.writeRanges(
+            BackupCodecV1.RANGES.write(
                     all,
                     Stream.concat(ranges.stream(), growing.values().stream()).toList());
             all.raw(entries.finish());
@@ -153,7 +153,7 @@ public final class Spool {
         List<EntryRange> ranges;
         try {
             sealed = directory.get(name).orElse(Bytes.EMPTY);
-            ranges = BackupCodecV1.readRanges(new ByteReader(target.format.open(name, sealed)));
+            ranges = BackupCodecV1.RANGES.read(new ByteReader(target.format.open(name, sealed)));
         } catch (BackupException torn) {
             if (Thread.currentThread().isInterrupted()) {
                 // The read was interrupted, so the file may be intact.

@@ -79,7 +79,7 @@ class BackupFaultsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void randomFaultsLeaveOnlyExactPoints(long seed) {
+    void restorePointsStayExactUnderRandomFaults(long seed) {
         cluster = new BackedUpCluster(directory, seed, 8_000);
         Random random = new Random(seed);
         for (int step = 0; step < 30; step++) {
@@ -140,8 +140,9 @@ class BackupFaultsTest {
         assertThat(at(first.plusMillis(62_999)).time()).isEqualTo(first.plusSeconds(62));
         assertThat(at(first).time()).isEqualTo(first);
         assertThatThrownBy(() -> at(first.minusMillis(1)))
-                .hasMessageEndingWith("before the backup's first moment, " + first);
-        assertThatThrownBy(() -> at(first.plusSeconds(70))).hasMessageContaining("after the backup's last moment");
+                .hasMessageEndingWith("before the backup's first restore point, " + first);
+        assertThatThrownBy(() -> at(first.plusSeconds(70)))
+                .hasMessageContaining("after the backup's last restore point");
     }
 
     @Test
@@ -186,7 +187,7 @@ class BackupFaultsTest {
     void anOlderFullBackupReplacesACorruptOneAndIsNotPruned() {
         cluster.run(260);
         String damaged = damageTheNewestCopy();
-        assertThat(verified().lost()).singleElement().asString().contains(damaged, "is damaged");
+        assertThat(verified().lost()).singleElement().asString().contains(damaged, "is corrupt");
         pruning(Duration.ofSeconds(1), Instant.MAX).delete();
         assertRestores(
                 new Catalog(cluster.archive, Catalog.Check.NONE),
@@ -195,7 +196,7 @@ class BackupFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"increments, 50", "catalog, 2"})
-    void aMissingFileCostsThePointsUpToTheNextFullCopy(String kind, int which) {
+    void aMissingFileLosesTheRestorePointsUpToTheNextFullBackup(String kind, int which) {
         cluster.run(260).storage.delete(cluster.storage.list(kind).get(which));
         Catalog listed = new Catalog(cluster.archive, Catalog.Check.EXISTS);
         assertThat(listed.lost()).singleElement().asString().contains(kind, "is missing");
@@ -224,7 +225,7 @@ class BackupFaultsTest {
     @Test
     void aTargetBelongsToOneClusterAndItsController() {
         cluster.run(2).archive.checkToken(cluster.label().token());
-        assertThatThrownBy(() -> cluster.archive.checkToken(99)).hasMessageContaining("the same folder");
+        assertThatThrownBy(() -> cluster.archive.checkToken(99)).hasMessageContaining("the same directory");
         assertThatThrownBy(() -> cluster.archive.claim(new Archive.Label(new UUID(1, 1), 0, AccessRules.NONE)))
                 .hasMessageContaining("another cluster");
         assertThat(cluster.archive.label()).isEqualTo(cluster.label());
@@ -237,7 +238,7 @@ class BackupFaultsTest {
         cluster.archive.continuing(knownToTheCopy);
         cluster.failover();
         assertThatThrownBy(() -> cluster.run(2).archive.continuing(knownToTheCopy))
-                .hasMessageContaining("copied folders");
+                .hasMessageContaining("copied data directories");
     }
 
     @Test

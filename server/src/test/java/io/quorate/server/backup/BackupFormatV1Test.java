@@ -65,8 +65,8 @@ class BackupFormatV1Test {
         assertThat(ENCRYPTED.seal("a", CONTENT.toArray())).isNotEqualTo(file);
         assertThatThrownBy(() -> PLAIN.open("a", file)).hasMessage("the backup is encrypted: set BACKUP_KEY_FILE");
         assertThatThrownBy(() -> new BackupFormatV1(Optional.of(CONTENT)).open("a", file))
-                .hasMessageContaining("does not open");
-        assertThatThrownBy(() -> ENCRYPTED.open("a", forged(file, 30))).hasMessageContaining("does not open");
+                .hasMessageContaining("cannot decrypt");
+        assertThatThrownBy(() -> ENCRYPTED.open("a", forged(file, 30))).hasMessageContaining("cannot decrypt");
         assertThatThrownBy(() -> ENCRYPTED.open("a", PLAIN.seal("a", CONTENT.toArray())))
                 .hasMessageContaining("not encrypted");
     }
@@ -75,7 +75,7 @@ class BackupFormatV1Test {
     void aNewerFormatIsNotReportedAsCorruption() {
         assertThatThrownBy(() -> PLAIN.open("a", forged(PLAIN.seal("a", CONTENT.toArray()), 4)))
                 .isExactlyInstanceOf(BackupException.class)
-                .hasMessageContaining("has format 2");
+                .hasMessageContaining("has format version 2");
     }
 
     /** Increments one byte and fixes up the checksum. */

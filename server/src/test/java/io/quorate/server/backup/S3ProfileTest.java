@@ -57,7 +57,7 @@ class S3ProfileTest {
     @ValueSource(strings = {"AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"})
     void anEndpointSetOnlyInTheEnvironmentIsRejected(String name) {
         assertThatThrownBy(() -> profile("region=eu-west-1").endpoint(Map.of(name, "https://other.test")))
-                .hasMessageContainingAll("the environment has " + name, "add endpoint_url");
+                .hasMessageContainingAll(name + " is set", "add endpoint_url");
     }
 
     @ParameterizedTest

@@ -160,7 +160,7 @@ class S3StorageTest {
         server.failures = _ -> Optional.of(new Failure(400, body));
 
         assertThatThrownBy(() -> storage().put("increments/1-1", CONTENT))
-                .hasMessage("s3://bucket refuses the request " + ending);
+                .hasMessage("s3://bucket rejected the request " + ending);
     }
 
     /** The mock is also the HTTP proxy, so that no name is resolved. */

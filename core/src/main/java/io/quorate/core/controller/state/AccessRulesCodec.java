@@ -1,106 +1,53 @@
 package io.quorate.core.controller.state;
 
+import static io.quorate.core.wire.Codec.enumeration;
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.map;
+import static io.quorate.core.wire.Codec.record;
+import static io.quorate.core.wire.Codecs.LONG;
+import static io.quorate.core.wire.Codecs.NAME;
+import static io.quorate.core.wire.Codecs.text;
+
 import io.quorate.api.Limits;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
-import io.quorate.core.wire.ByteReader;
-import io.quorate.core.wire.ByteWriter;
-import io.quorate.core.wire.WireLimits;
+import io.quorate.core.wire.Codec;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
-/** Rules of access within a command, a state or a backup. */
+/** The layout of access rules, in controller metadata and in the label of a backup. */
 public final class AccessRulesCodec {
-    /** The level from which on they are written. */
+    /** The feature level that access rules require. */
     static final int LEVEL = 2;
 
-    /** The longest key, after the kind and a colon. */
+    /** The longest key, plus room for the kind and a colon. */
     private static final int MAX_GRANT_BYTES = Limits.MAX_KEY_BYTES + 16;
+
+    private static final Codec<Security> SECURITY =
+            enumeration("security mode", 0, List.of(Security.OFF, Security.OPTIONAL, Security.REQUIRED));
+    private static final Codec<Grant> GRANT = text(MAX_GRANT_BYTES)
+            .as(
+                    Grant::text,
+                    text -> Grant.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid grant")));
+    private static final Codec<User> USER = record(f ->
+            new User(f.field(NAME, User::password), f.field(list(AccessRules.MAX_LIST_LENGTH, NAME), User::roles)));
+    private static final Codec<Token> TOKEN = record(
+            f -> new Token(f.field(NAME, Token::user), f.field(NAME, Token::hash), f.field(LONG, Token::endsMillis)));
+
+    public static final Codec<AccessRules> RULES = record(f -> new AccessRules(
+            f.field(LONG, AccessRules::version),
+            f.field(SECURITY, AccessRules::security),
+            f.field(byName(list(AccessRules.MAX_LIST_LENGTH, GRANT)), AccessRules::roles),
+            f.field(byName(USER), AccessRules::users),
+            f.field(byName(TOKEN), AccessRules::tokens)));
 
     private AccessRulesCodec() {}
 
-    public static void write(ByteWriter out, AccessRules rules) {
-        out.nonNegative(rules.version());
-        out.u8(code(rules.security()));
-        map(
-                out,
-                rules.roles(),
-                (to, grants) -> to.list(
-                        grants,
-                        AccessRules.MAX_LIST_LENGTH,
-                        (each, grant) -> each.text(grant.text(), MAX_GRANT_BYTES)));
-        map(out, rules.users(), (to, user) -> {
-            name(to, user.password());
-            to.list(user.roles(), AccessRules.MAX_LIST_LENGTH, AccessRulesCodec::name);
-        });
-        map(out, rules.tokens(), (to, token) -> {
-            name(to, token.user());
-            name(to, token.hash());
-            to.nonNegative(token.endsMillis());
-        });
-    }
-
-    public static AccessRules read(ByteReader in) {
-        return new AccessRules(
-                in.nonNegative(),
-                security(in),
-                map(in, from -> from.list(AccessRules.MAX_LIST_LENGTH, 1, AccessRulesCodec::grant)),
-                map(
-                        in,
-                        from -> new User(
-                                name(from), from.list(AccessRules.MAX_LIST_LENGTH, 1, AccessRulesCodec::name))),
-                map(in, from -> new Token(name(from), name(from), from.nonNegative())));
-    }
-
-    private static int code(Security security) {
-        return switch (security) {
-            case OFF -> 0;
-            case OPTIONAL -> 1;
-            case REQUIRED -> 2;
-        };
-    }
-
-    private static Security security(ByteReader in) {
-        int code = in.u8();
-        return switch (code) {
-            case 0 -> Security.OFF;
-            case 1 -> Security.OPTIONAL;
-            case 2 -> Security.REQUIRED;
-            default -> throw in.unknown("kind of security", code);
-        };
-    }
-
-    private static Grant grant(ByteReader in) {
-        return Grant.parse(in.text(MAX_GRANT_BYTES)).orElseThrow(() -> in.malformed("a grant"));
-    }
-
-    private static void name(ByteWriter out, String name) {
-        out.text(name, WireLimits.MAX_NAME_BYTES);
-    }
-
-    private static String name(ByteReader in) {
-        return in.text(WireLimits.MAX_NAME_BYTES);
-    }
-
-    private static <T> void map(ByteWriter out, SortedMap<String, T> all, BiConsumer<ByteWriter, T> value) {
-        out.list(all.entrySet(), AccessRules.MAX_ENTRIES, (to, each) -> {
-            name(to, each.getKey());
-            value.accept(to, each.getValue());
-        });
-    }
-
-    private static <T> SortedMap<String, T> map(ByteReader in, Function<ByteReader, T> value) {
-        List<Map.Entry<String, T>> all =
-                in.list(AccessRules.MAX_ENTRIES, 2, from -> Map.entry(name(from), value.apply(from)));
-        SortedMap<String, T> sorted = new TreeMap<>();
-        all.forEach(each -> sorted.put(each.getKey(), each.getValue()));
-        return sorted;
+    private static <T> Codec<SortedMap<String, T>> byName(Codec<T> value) {
+        return map(AccessRules.MAX_ENTRIES, NAME, value, TreeMap::new);
     }
 }

@@ -95,7 +95,7 @@ public final class ClusterState {
             long mapVersion,
             int level,
             AccessRules access,
-            SortedSet<String> drained,
+            List<String> drained,
             List<SalvageRecord> salvages,
             BackupState backup,
             SortedMap<Member, Watermark> watermarks) {}
@@ -110,7 +110,7 @@ public final class ClusterState {
                 mapVersion,
                 level,
                 access,
-                new TreeSet<>(drained),
+                List.copyOf(drained),
                 salvages,
                 backup,
                 watermarks);

@@ -20,7 +20,7 @@ class GroupChangeTest {
         "abc, abd, abcd, 3, exactly one",
         "a, '', a, 3, not 0",
         "abcdef, abcdefg, abcdefg, 3, not 7",
-        "abc, abcd, abc, 3, d does not answer",
+        "abc, abcd, abc, 3, d is unreachable",
         "abc, ac, ab, 3, remove c first"
     })
     void aGroupChangesByOneMemberAndKeepsALiveMajority(

@@ -28,6 +28,7 @@ import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
 import io.quorate.core.wire.BackupSamples;
+import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -246,6 +247,14 @@ class MetadataCodecTest {
 
         assertThat(bytes.length()).isLessThan(1 << 20);
         assertThat(MetadataCodec.decodeCommand(bytes)).isEqualTo(command);
+    }
+
+    @Test
+    void everyRecordTypeHasALayoutAndAUniqueTag() {
+        var variants = MetadataLayouts.METADATA_RECORD.variants();
+        assertThat(variants.stream().<Class<?>>map(Codec.Variant::type))
+                .containsExactlyInAnyOrder(MetadataRecord.class.getPermittedSubclasses());
+        assertThat(variants.stream().map(Codec.Variant::tag)).doesNotHaveDuplicates();
     }
 
     private static String hex(Bytes bytes) {

@@ -1,0 +1,61 @@
+package io.quorate.core.wire;
+
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.record;
+
+import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
+import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.WorkerAddress;
+import java.util.List;
+import java.util.UUID;
+
+/** The primitives, and the small types that several formats share. The hot path does not load this class. */
+public final class Codecs {
+    /** A non-negative varint. */
+    public static final Codec<Long> LONG = Codec.of(ByteWriter::nonNegative, ByteReader::nonNegative);
+
+    public static final Codec<Integer> INT =
+            Codec.of((out, value) -> out.nonNegative(value), ByteReader::nonNegativeInt);
+    public static final Codec<Long> ZIGZAG = Codec.of(ByteWriter::zigzag, ByteReader::zigzag);
+    public static final Codec<Long> FIXED64 = Codec.of(ByteWriter::fixed64, ByteReader::fixed64);
+    public static final Codec<Boolean> FLAG = Codec.of(ByteWriter::flag, ByteReader::flag);
+    public static final Codec<UUID> UUID128 = Codec.of(ByteWriter::uuid, ByteReader::uuid);
+    public static final Codec<String> NAME = text(WireLimits.MAX_NAME_BYTES);
+    public static final Codec<WorkerAddress> ADDRESS =
+            record(f -> new WorkerAddress(f.field(NAME, WorkerAddress::http), f.field(NAME, WorkerAddress::peer)));
+
+    static final Codec<String> TEXT = text(WireLimits.MAX_TEXT_BYTES);
+    static final Codec<Integer> PARTITION = Codec.of(ClusterCodecV1::writePartition, ClusterCodecV1::readPartition);
+    static final Codec<LogPosition> POSITION = Codec.of(ClusterCodecV1::writePosition, ClusterCodecV1::readPosition);
+    static final Codec<Revision> REVISION = Codec.of(OutcomeCodecV1::writeRevision, OutcomeCodecV1::readRevision);
+    static final Codec<Problem> PROBLEM = Codec.of(OutcomeCodecV1::writeProblem, OutcomeCodecV1::readProblem);
+    static final Codec<Bytes> KEY = Codec.of(KeyCodecV1::write, KeyCodecV1::read);
+    static final Codec<Record> RECORD = Codec.of(RecordCodecV1::write, RecordCodecV1::read);
+
+    static final Codec<Member> MEMBER = Codec.of(
+            (out, member, members) -> members.writeInline(out, member), (in, members) -> members.readInline(in));
+    static final Codec<Configuration> CONFIGURATION = configuration(list(Limits.MAX_REPLICAS, MEMBER));
+    static final Codec<List<Member>> LEARNERS = list(WireLimits.MAX_LEARNERS, MEMBER);
+
+    private Codecs() {}
+
+    /** Describes a length, then UTF-8. */
+    public static Codec<String> text(int maxBytes) {
+        return Codec.of((out, text) -> out.text(text, maxBytes), in -> in.text(maxBytes));
+    }
+
+    static Codec<Bytes> bytes(int max) {
+        return Codec.of((out, bytes) -> out.bytes(bytes, max), in -> in.bytes(max));
+    }
+
+    public static Codec<Configuration> configuration(Codec<List<Member>> members) {
+        return record(f ->
+                new Configuration(f.field(members, Configuration::members), f.field(INT, Configuration::writeQuorum)));
+    }
+}

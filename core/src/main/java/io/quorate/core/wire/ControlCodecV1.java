@@ -1,0 +1,132 @@
+package io.quorate.core.wire;
+
+import static io.quorate.core.wire.Codec.list;
+import static io.quorate.core.wire.Codec.union;
+import static io.quorate.core.wire.Codec.variant;
+import static io.quorate.core.wire.Codecs.CONFIGURATION;
+import static io.quorate.core.wire.Codecs.FIXED64;
+import static io.quorate.core.wire.Codecs.FLAG;
+import static io.quorate.core.wire.Codecs.LEARNERS;
+import static io.quorate.core.wire.Codecs.LONG;
+import static io.quorate.core.wire.Codecs.MEMBER;
+import static io.quorate.core.wire.Codecs.NAME;
+import static io.quorate.core.wire.Codecs.PARTITION;
+import static io.quorate.core.wire.Codecs.POSITION;
+
+import io.quorate.core.cluster.Member;
+import io.quorate.core.message.Directive;
+import io.quorate.core.message.Directive.Create;
+import io.quorate.core.message.Directive.Drop;
+import io.quorate.core.message.Directive.Fence;
+import io.quorate.core.message.Directive.Lead;
+import io.quorate.core.message.Directive.SetLearners;
+import io.quorate.core.message.DirectiveReply;
+import io.quorate.core.message.DirectiveReply.Fenced;
+import io.quorate.core.message.DirectiveReply.LeaseReleased;
+import io.quorate.core.message.DirectiveReply.NotHeld;
+import io.quorate.core.message.DirectiveReply.TermTooOld;
+import io.quorate.core.message.Message;
+import io.quorate.core.message.Message.Backup;
+import io.quorate.core.message.Message.Controllers;
+import io.quorate.core.message.Message.DirectiveReplies;
+import io.quorate.core.message.Message.Directives;
+import io.quorate.core.message.Message.HeartbeatAck;
+import io.quorate.core.message.Message.IdleHeartbeat;
+import io.quorate.core.message.Message.MapChanged;
+
+/** The layouts of the messages between controllers and workers. {@link MessageCodecV1} uses the tags 4 to 7 and 11. */
+final class ControlCodecV1 {
+    private static final int MAX_CONTROLLERS = 16;
+
+    private static final Codec<Directive> DIRECTIVE = union(
+            "directive kind",
+            variant(
+                    1,
+                    Create.class,
+                    f -> new Create(
+                            f.field(PARTITION, Create::partition),
+                            f.field(LONG, Create::term),
+                            f.field(MEMBER, Create::disk))),
+            variant(2, Drop.class, f -> new Drop(f.field(PARTITION, Drop::partition), f.field(LONG, Drop::term))),
+            variant(
+                    3,
+                    Fence.class,
+                    f -> new Fence(
+                            f.field(PARTITION, Fence::partition),
+                            f.field(LONG, Fence::term),
+                            f.field(LONG, Fence::releasedTerm))),
+            variant(
+                    4,
+                    Lead.class,
+                    f -> new Lead(
+                            f.field(PARTITION, Lead::partition),
+                            f.field(LONG, Lead::term),
+                            f.field(CONFIGURATION, Lead::configuration),
+                            f.field(LEARNERS, Lead::learners),
+                            f.field(LONG, Lead::incarnation))),
+            variant(
+                    5,
+                    SetLearners.class,
+                    f -> new SetLearners(
+                            f.field(PARTITION, SetLearners::partition),
+                            f.field(LONG, SetLearners::term),
+                            f.field(LEARNERS, SetLearners::learners))));
+
+    private static final Codec<DirectiveReply> REPLY = union(
+            "directive reply kind",
+            variant(1, Fenced.class, f -> {
+                int partition = f.field(PARTITION, Fenced::partition);
+                Member from = f.field(MEMBER, Fenced::from);
+                long term = f.field(LONG, Fenced::term);
+                return new Fenced(
+                        partition, term, from, f.field(LONG, Fenced::incarnation), f.field(POSITION, Fenced::last));
+            }),
+            variant(2, LeaseReleased.class, f -> {
+                int partition = f.field(PARTITION, LeaseReleased::partition);
+                Member from = f.field(MEMBER, LeaseReleased::from);
+                return new LeaseReleased(partition, f.field(LONG, LeaseReleased::term), from);
+            }),
+            variant(3, TermTooOld.class, f -> {
+                int partition = f.field(PARTITION, TermTooOld::partition);
+                Member from = f.field(MEMBER, TermTooOld::from);
+                return new TermTooOld(partition, f.field(LONG, TermTooOld::term), from);
+            }),
+            variant(
+                    4,
+                    NotHeld.class,
+                    f -> new NotHeld(f.field(PARTITION, NotHeld::partition), f.field(MEMBER, NotHeld::from))));
+
+    static final Codec.Union<Message> MESSAGE = union(
+            "message kind",
+            variant(
+                    1,
+                    Directives.class,
+                    f -> new Directives(f.field(list(WireLimits.MAX_BATCH, DIRECTIVE), Directives::directives))),
+            variant(
+                    2,
+                    DirectiveReplies.class,
+                    f -> new DirectiveReplies(f.field(list(WireLimits.MAX_BATCH, REPLY), DirectiveReplies::replies))),
+            variant(3, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITHOUT_REGIONS, MapChanged::map)))
+                    .when(changed -> changed.map().regions().isEmpty()),
+            variant(
+                    8,
+                    IdleHeartbeat.class,
+                    f -> new IdleHeartbeat(
+                            f.field(LONG, IdleHeartbeat::sequence),
+                            f.field(FIXED64, IdleHeartbeat::wallMillis),
+                            f.field(LONG, IdleHeartbeat::mapVersion),
+                            f.field(LONG, IdleHeartbeat::quietMillis))),
+            variant(
+                    9,
+                    HeartbeatAck.class,
+                    f -> new HeartbeatAck(
+                            f.field(LONG, HeartbeatAck::sequence), f.field(FLAG, HeartbeatAck::idleAllowed))),
+            variant(
+                    10,
+                    Controllers.class,
+                    f -> new Controllers(f.field(list(MAX_CONTROLLERS, NAME), Controllers::addresses))),
+            variant(12, Backup.class, f -> new Backup(f.field(BackupCodecV1.MESSAGE, Backup::content))),
+            variant(13, MapChanged.class, f -> new MapChanged(f.field(MapCodecV1.WITH_REGIONS, MapChanged::map))));
+
+    private ControlCodecV1() {}
+}
