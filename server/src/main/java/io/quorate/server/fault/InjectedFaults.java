@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class InjectedFaults {
     private static volatile long clockAdvanceMillis;
-    private static volatile boolean cut;
+    private static volatile boolean partitioned;
 
     private InjectedFaults() {}
 
@@ -27,10 +27,10 @@ public final class InjectedFaults {
 
     /** Starts or heals a network partition between this worker and all other nodes. Clients still reach it. */
     public static void cut(boolean isolate) {
-        cut = isolate;
+        partitioned = isolate;
     }
 
     public static boolean isPartitioned() {
-        return cut;
+        return partitioned;
     }
 }

@@ -82,8 +82,8 @@ public final class Directories {
         }
         try {
             Files.setPosixFilePermissions(directory, PRIVATE_DIRECTORY.value());
-        } catch (FileSystemException refused) {
-            warn(directory, String.valueOf(refused.getReason()));
+        } catch (FileSystemException e) {
+            warn(directory, String.valueOf(e.getReason()));
         }
         return directory;
     }

@@ -37,9 +37,9 @@ final class SegmentChain {
     ScanResult read(List<Start> unused) throws IOException {
         for (int i = 0; i < starts.size(); i++) {
             Start following = i + 1 < starts.size() ? starts.get(i + 1) : null;
-            ScanResult.Unusable hole = readSegment(starts.get(i), following);
-            if (hole != null) {
-                return hole;
+            ScanResult.Unusable failure = readSegment(starts.get(i), following);
+            if (failure != null) {
+                return failure;
             }
         }
         for (Start start : unused) {

@@ -286,8 +286,8 @@ final class GroupTransport extends RaftServerRpcWithProxy<NettyRpcProxy, PeerPro
                 own.getStateMachine().event().notifyServerShutdown(RoleInfoProto.getDefaultInstance(), false);
             }
             // A failed TLS handshake is wrapped in an exception with a message for the operator.
-            boolean refused = failed instanceof ConnectException && failed.getCause() instanceof SSLException;
-            logUnreachable(target, refused ? " (" + failed.getMessage() + ")" : "");
+            boolean tlsFailed = failed instanceof ConnectException && failed.getCause() instanceof SSLException;
+            logUnreachable(target, tlsFailed ? " (" + failed.getMessage() + ")" : "");
             getProxies().handleException(target, failed, false);
             throw failed;
         }

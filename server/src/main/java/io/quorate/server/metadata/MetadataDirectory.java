@@ -48,9 +48,9 @@ final class MetadataDirectory implements AutoCloseable {
             finishRecovery(directory);
             return new MetadataDirectory(
                     directory, lockFile, check(directory, Membership.of(settings), settings.joins()));
-        } catch (IOException | MetadataLogException | RuntimeException refused) {
+        } catch (IOException | MetadataLogException | RuntimeException e) {
             lockFile.close();
-            throw refused;
+            throw e;
         }
     }
 

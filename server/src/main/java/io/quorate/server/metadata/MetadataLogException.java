@@ -20,14 +20,14 @@ public final class MetadataLogException extends Exception {
         return causes(failure)
                 .filter(BindException.class::isInstance)
                 .findFirst()
-                .map(taken -> portInUse(taken, failure, settings))
+                .map(bindError -> portInUse(bindError, failure, settings))
                 .orElseGet(() -> unreadable(failure, settings));
     }
 
-    private static MetadataLogException portInUse(Throwable taken, Exception failure, MetadataLogSettings settings) {
+    private static MetadataLogException portInUse(Throwable bindError, Exception failure, MetadataLogSettings settings) {
         String address = settings.bindHost() + ":" + settings.self().port();
         return new MetadataLogException(
-                "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + taken.getMessage()
+                "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + bindError.getMessage()
                         + "). Stop the process that uses the port, or choose another address.",
                 failure);
     }

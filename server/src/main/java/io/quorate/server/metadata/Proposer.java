@@ -55,7 +55,7 @@ final class Proposer {
     void propose(Bytes command, Consumer<ProposalOutcome> callback) {
         Optional<PendingProposal> admitted = pending.admit(command, callback);
         if (admitted.isEmpty()) {
-            callback.accept(refused(RejectReason.OVERLOADED));
+            callback.accept(rejected(RejectReason.OVERLOADED));
             return;
         }
         PendingProposal proposal = admitted.get();
@@ -63,7 +63,7 @@ final class Proposer {
             executor.execute(() -> submit(proposal));
         } catch (RejectedExecutionException closed) {
             if (pending.remove(proposal)) {
-                proposal.complete(refused(RejectReason.CLOSED));
+                proposal.complete(rejected(RejectReason.CLOSED));
             }
         }
     }
@@ -84,7 +84,7 @@ final class Proposer {
             return new Committed(reply.getLogIndex());
         }
         Throwable reason = reply == null ? cause(failure) : reply.getException();
-        return proposal.mayBeInLog() ? new Unknown(text(reason)) : refused(rejection(reason));
+        return proposal.mayBeInLog() ? new Unknown(text(reason)) : rejected(rejection(reason));
     }
 
     private static @Nullable Throwable cause(@Nullable Throwable failure) {
@@ -111,7 +111,7 @@ final class Proposer {
         return reason == null ? "No response from the metadata log" : "The metadata log failed: " + reason.getMessage();
     }
 
-    private Rejected refused(RejectReason rejection) {
+    private Rejected rejected(RejectReason rejection) {
         return new Rejected(rejection, activeController.get());
     }
 
@@ -134,7 +134,7 @@ final class Proposer {
                     proposal,
                     proposal.mayBeInLog()
                             ? new Unknown("This controller stopped before the command was committed")
-                            : refused(RejectReason.CLOSED));
+                            : rejected(RejectReason.CLOSED));
         }
     }
 }

@@ -95,12 +95,12 @@ public final class RatisMetadataLog implements MetadataLog {
                 TornTail.truncate(directory.storage());
                 UnfinishedPurge.finish(directory.storage());
                 return new RatisMetadataLog(settings, tls, listener, onFailure, directory);
-            } catch (IOException | RuntimeException refused) {
+            } catch (IOException | RuntimeException e) {
                 directory.close();
-                throw refused;
+                throw e;
             }
-        } catch (IOException refused) {
-            throw MetadataLogException.because(refused, settings);
+        } catch (IOException e) {
+            throw MetadataLogException.because(e, settings);
         }
     }
 

@@ -158,11 +158,11 @@ final class HandshakeCodec {
     }
 
     private static String truncate(String detail) {
-        String cut = detail;
-        while (cut.getBytes(StandardCharsets.UTF_8).length > PeerLimits.MAX_DETAIL_BYTES) {
-            cut = cut.substring(0, cut.length() * 3 / 4);
+        String truncated = detail;
+        while (truncated.getBytes(StandardCharsets.UTF_8).length > PeerLimits.MAX_DETAIL_BYTES) {
+            truncated = truncated.substring(0, truncated.length() * 3 / 4);
         }
-        return cut;
+        return truncated;
     }
 
     private static int unsigned(ByteBuffer in) {

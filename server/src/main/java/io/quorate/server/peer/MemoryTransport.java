@@ -85,7 +85,7 @@ final class MemoryTransport implements Transport {
     }
 
     @Override
-    public Optional<String> verifyIdentity(PeerIdentity said) {
+    public Optional<String> verifyIdentity(PeerIdentity claimed) {
         return Optional.empty();
     }
 

@@ -68,8 +68,8 @@ final class Transports {
     }
 
     private static String dialAddress(HostPort address) {
-        boolean everywhere = address.host().equals("0.0.0.0");
-        return (everywhere ? new HostPort("127.0.0.1", address.port()) : address).toString();
+        boolean wildcard = address.host().equals("0.0.0.0");
+        return (wildcard ? new HostPort("127.0.0.1", address.port()) : address).toString();
     }
 
     Future<Void> close() {

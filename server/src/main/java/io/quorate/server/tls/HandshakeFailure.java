@@ -40,7 +40,7 @@ final class HandshakeFailure {
                 Optional.of("the peer's certificate is not signed by a CA in " + NodeCertificate.CA_FILE
                         + "; use one CA for both sides, or add the peer's CA to that file");
             case SSLPeerUnverifiedException another -> Optional.ofNullable(another.getMessage());
-            case SSLException refused -> alert(String.valueOf(refused.getMessage()));
+            case SSLException e -> alert(String.valueOf(e.getMessage()));
             default -> Optional.empty();
         };
     }

@@ -240,7 +240,7 @@ public final class NodeTls {
     private FileTime time(String file) {
         try {
             return Files.getLastModifiedTime(directory.resolve(file));
-        } catch (IOException gone) {
+        } catch (IOException missing) {
             return FileTime.fromMillis(0);
         }
     }

@@ -29,16 +29,16 @@ public final class TlsConnector {
 
     private static final int HANDSHAKE_SECONDS = 4;
 
-    private final NodeTls encryption;
+    private final NodeTls nodeTls;
     private final Predicate<Subject> expected;
     private volatile @Nullable CachedOptions cached;
-    private volatile String said = "";
+    private volatile String lastWarning = "";
 
     /** Reusing the same options object lets an HTTP client keep its pooled connections. */
     private record CachedOptions(NodeCertificate certificate, ClientSSLOptions options) {}
 
-    TlsConnector(NodeTls encryption, Predicate<Subject> expected) {
-        this.encryption = encryption;
+    TlsConnector(NodeTls nodeTls, Predicate<Subject> expected) {
+        this.nodeTls = nodeTls;
         this.expected = expected;
     }
 
@@ -50,16 +50,16 @@ public final class TlsConnector {
      */
     public <T> Future<T> open(String address, Function<Optional<ClientSSLOptions>, Future<T>> attempt) {
         boolean tlsOnly = address.startsWith("https:");
-        Optional<ClientSSLOptions> options = encryption.nodeCertificate().map(this::options);
+        Optional<ClientSSLOptions> options = nodeTls.nodeCertificate().map(this::options);
         if (options.isEmpty()) {
-            return tlsOnly || encryption.required()
+            return tlsOnly || nodeTls.required()
                     ? Future.failedFuture(new SSLException("this node has no node certificate"))
                     : attempt.apply(options);
         }
         return attempt.apply(options)
                 .recover(failure -> !tlsOnly && mayFallBackToPlaintext(address, failure)
                         ? attempt.apply(Optional.empty())
-                        : Future.failedFuture(said(failure)));
+                        : Future.failedFuture(explain(failure)));
     }
 
     private ClientSSLOptions options(NodeCertificate certificate) {
@@ -83,7 +83,7 @@ public final class TlsConnector {
 
     /** Returns a client engine for use outside Vert.x; empty if this node has no node certificate. */
     public Optional<SSLEngine> engine() {
-        return encryption.nodeCertificate().map(certificate -> {
+        return nodeTls.nodeCertificate().map(certificate -> {
             try {
                 SSLContext context = SSLContext.getInstance("TLS");
                 context.init(new KeyManager[] {certificate.key()}, new TrustManager[] {trust(certificate)}, null);
@@ -101,7 +101,7 @@ public final class TlsConnector {
      * certificates may be missing or wrong while TLS is being rolled out.
      */
     public boolean mayFallBackToPlaintext(String address, Throwable failure) {
-        boolean fallBack = !encryption.required() && isHandshakeFailure(failure);
+        boolean fallBack = !nodeTls.required() && isHandshakeFailure(failure);
         if (fallBack) {
             HandshakeFailure.of(failure)
                     .ifPresent(fault -> warnOnce("Falling back to plaintext for " + address + ": " + fault));
@@ -110,8 +110,8 @@ public final class TlsConnector {
     }
 
     private void warnOnce(String line) {
-        if (!line.equals(said)) {
-            said = line;
+        if (!line.equals(lastWarning)) {
+            lastWarning = line;
             LOG.warn("{}", line);
         }
     }
@@ -127,7 +127,7 @@ public final class TlsConnector {
     }
 
     /** Translates a handshake failure into an actionable message. */
-    public static Throwable said(Throwable failure) {
+    public static Throwable explain(Throwable failure) {
         return isHandshakeFailure(failure)
                 ? new SSLException(HandshakeFailure.of(failure).orElseGet(() -> describeNoHandshake(failure)), failure)
                 : failure;

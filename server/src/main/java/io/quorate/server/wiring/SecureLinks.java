@@ -69,8 +69,8 @@ public final class SecureLinks implements Certificates {
                 nodeTls.get().join(self, required, strict);
             }
             return new SecureLinks(nodeTls);
-        } catch (InvalidCertificateException refused) {
-            throw new StartupException(String.valueOf(refused.getMessage()), refused);
+        } catch (InvalidCertificateException error) {
+            throw new StartupException(String.valueOf(error.getMessage()), error);
         }
     }
 
@@ -186,13 +186,13 @@ public final class SecureLinks implements Certificates {
         }
 
         @Override
-        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity said) {
+        public Optional<String> verifyIdentity(ChannelPipeline pipeline, PeerIdentity claimed) {
             if (pipeline.get(SslHandler.class) == null) {
                 return tls.required()
                         ? Optional.of("TLS is required; start the connecting node with TLS_DIR")
                         : Optional.empty();
             }
-            Subject self = new Subject(said.role() == PeerRole.WORKER ? Kind.WORKER : Kind.CONTROLLER, said.id());
+            Subject self = new Subject(claimed.role() == PeerRole.WORKER ? Kind.WORKER : Kind.CONTROLLER, claimed.id());
             Optional<Subject> presented = Subject.at(pipeline);
             return presented.equals(Optional.of(self))
                     ? Optional.empty()
@@ -216,10 +216,10 @@ public final class SecureLinks implements Certificates {
         @Override
         public void fallBackToPlaintext(String controllerId, Throwable failure) throws ConnectException {
             if (!to(controllerId).mayFallBackToPlaintext("controller " + controllerId, failure)) {
-                Throwable said = TlsConnector.said(failure);
-                ConnectException refused = new ConnectException(said.getMessage());
-                refused.initCause(said);
-                throw refused;
+                Throwable cause = TlsConnector.explain(failure);
+                ConnectException error = new ConnectException(cause.getMessage());
+                error.initCause(cause);
+                throw error;
             }
         }
 

@@ -14,7 +14,7 @@ final class RatisGroups {
     private static final String LOOPBACK = "127.0.0.1";
 
     /** On a machine that is busy with other tests, a healthy leader may stall for a second. */
-    private static final int PATIENT_ELECTION_TIMEOUT_MILLIS = 1_500;
+    private static final int SLOW_ELECTION_TIMEOUT_MILLIS = 1_500;
 
     private RatisGroups() {}
 
@@ -47,7 +47,7 @@ final class RatisGroups {
                 directory.resolve(id),
                 LOOPBACK,
                 snapshotEveryEntries,
-                PATIENT_ELECTION_TIMEOUT_MILLIS,
+                SLOW_ELECTION_TIMEOUT_MILLIS,
                 false);
     }
 

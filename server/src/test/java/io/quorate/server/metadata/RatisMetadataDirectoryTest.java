@@ -26,11 +26,11 @@ class RatisMetadataDirectoryTest {
 
     private final RecordingListener listener = new RecordingListener();
 
-    private MetadataLogSettings alone(List<ControllerPeer> peers) {
+    private MetadataLogSettings settings(List<ControllerPeer> peers) {
         return RatisGroups.settings(directory, "c1", peers, RARELY);
     }
 
-    private static void isRefused(MetadataLogSettings settings, String... words) {
+    private static void assertRejected(MetadataLogSettings settings, String... words) {
         assertThatExceptionOfType(MetadataLogException.class)
                 .isThrownBy(
                         () -> RatisMetadataLog.open(settings, GroupTls.NONE, new RecordingListener(), failure -> {}))
@@ -38,12 +38,12 @@ class RatisMetadataDirectoryTest {
                         assertThat(refused.getMessage()).contains(words).doesNotContain("\n"));
     }
 
-    private void keepSomething(List<ControllerPeer> peers, int commands, int commandBytes, long snapshotEveryEntries) {
+    private void commitCommands(List<ControllerPeer> peers, int commands, int commandBytes, long snapshotEveryEntries) {
         String command = "x".repeat(commandBytes);
         try (GroupUnderTest group = new GroupUnderTest(
                 1,
-                (id, told) ->
-                        RatisGroups.open(RatisGroups.settings(directory, id, peers, snapshotEveryEntries), told))) {
+                (id, recorder) ->
+                        RatisGroups.open(RatisGroups.settings(directory, id, peers, snapshotEveryEntries), recorder))) {
             group.commit(command, commands);
         }
     }
@@ -51,25 +51,25 @@ class RatisMetadataDirectoryTest {
     @Test
     void aDirectoryOfAnotherGroupIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(3);
-        keepSomething(peers.subList(0, 1), 1, 10, RARELY);
-        isRefused(alone(peers), "controller c1 of 1", "controller c1 of 3", "Nothing was changed");
+        commitCommands(peers.subList(0, 1), 1, 10, RARELY);
+        assertRejected(settings(peers), "controller c1 of 1", "controller c1 of 3", "Nothing was changed");
         MetadataLogSettings renamed = new MetadataLogSettings(
                 "c1", peers.subList(0, 1), "other", directory.resolve("c1"), "127.0.0.1", false);
-        isRefused(renamed, "cluster 'test'", "cluster 'other'");
+        assertRejected(renamed, "cluster 'test'", "cluster 'other'");
     }
 
     @Test
     void aChangedMemberIdInTheSettingsIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(3);
-        RatisGroups.open(alone(peers), listener).close();
+        RatisGroups.open(settings(peers), listener).close();
         List<ControllerPeer> others = List.of(peers.get(0), peers.get(1), new ControllerPeer("c4", "elsewhere", 9000));
-        isRefused(alone(others), "c4=elsewhere:9000");
+        assertRejected(settings(others), "c4=elsewhere:9000");
     }
 
     @Test
     void aSingleControllerMayChangeItsAddress() {
-        keepSomething(RatisGroups.peers(1), 3, 10, RARELY);
-        try (MetadataLog moved = RatisGroups.open(alone(RatisGroups.peers(1)), listener)) {
+        commitCommands(RatisGroups.peers(1), 3, 10, RARELY);
+        try (MetadataLog moved = RatisGroups.open(settings(RatisGroups.peers(1)), listener)) {
             Eventually.holds("it is active", () -> moved.activity().active());
             assertThat(listener.commandsWhenActivated()).hasSize(3);
         }
@@ -78,8 +78,8 @@ class RatisMetadataDirectoryTest {
     @Test
     void aDirectoryInUseIsRejected() {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        try (MetadataLog _ = RatisGroups.open(alone(peers), listener)) {
-            isRefused(alone(RatisGroups.peers(1)), "is in use by another controller");
+        try (MetadataLog _ = RatisGroups.open(settings(peers), listener)) {
+            assertRejected(settings(RatisGroups.peers(1)), "is in use by another controller");
         }
     }
 
@@ -88,15 +88,15 @@ class RatisMetadataDirectoryTest {
         List<ControllerPeer> peers = RatisGroups.peers(1);
         int port = peers.getFirst().port();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            isRefused(alone(peers), "127.0.0.1:" + port, "Stop the process that uses the port");
+            assertRejected(settings(peers), "127.0.0.1:" + port, "Stop the process that uses the port");
         }
-        RatisGroups.open(alone(peers), listener).close();
+        RatisGroups.open(settings(peers), listener).close();
     }
 
     @Test
     void snapshotsCompactTheLog() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 200, 20_000, 20);
+        commitCommands(peers, 200, 20_000, 20);
         assertThat(names("snapshot.")).hasSizeLessThanOrEqualTo(MetadataLogLimits.SNAPSHOTS_RETAINED);
         assertThat(names("log_"))
                 .isNotEmpty()
@@ -107,13 +107,13 @@ class RatisMetadataDirectoryTest {
     @Test
     void anInterruptedPurgeIsCompleted() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 200, 20_000, RARELY);
+        commitCommands(peers, 200, 20_000, RARELY);
         Path first = files("log_0-").getFirst();
         byte[] content = Files.readAllBytes(first);
-        keepSomething(peers, 20, 20_000, 20);
+        commitCommands(peers, 20, 20_000, 20);
         assertThat(first).doesNotExist();
         Files.write(first, content);
-        try (MetadataLog log = RatisGroups.open(alone(peers), listener)) {
+        try (MetadataLog log = RatisGroups.open(settings(peers), listener)) {
             Eventually.holds("it is active", () -> log.activity().active());
             assertThat(listener.commandsWhenActivated()).hasSize(220);
         }
@@ -122,35 +122,35 @@ class RatisMetadataDirectoryTest {
     @Test
     void aCorruptSnapshotIsRejected() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 50, 100, 20);
+        commitCommands(peers, 50, 100, 20);
         for (Path snapshot : files("snapshot.")) {
             byte[] content = Files.readAllBytes(snapshot);
             content[content.length / 2] ^= 1;
             Files.write(snapshot, content);
         }
-        isRefused(alone(peers), "snapshot.", "corrupt (checksum mismatch)", "Restore the directory");
+        assertRejected(settings(peers), "snapshot.", "corrupt (checksum mismatch)", "Restore the directory");
     }
 
     @Test
     void aPartialSnapshotIsDeleted() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 50, 100, 20);
+        commitCommands(peers, 50, 100, 20);
         Path unfinished = files("snapshot.").getFirst().resolveSibling("snapshot.9_99.unfinished");
         Files.writeString(unfinished, "half");
-        RatisGroups.open(alone(peers), listener).close();
+        RatisGroups.open(settings(peers), listener).close();
         assertThat(unfinished).doesNotExist();
     }
 
     @Test
     void aTornLastEntryIsTruncated() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 3, 20_000, RARELY);
+        commitCommands(peers, 3, 20_000, RARELY);
         Path segment = openSegment();
         byte[] content = Files.readAllBytes(segment);
         byte[] torn = new byte[content.length + 50_000];
         System.arraycopy(content, 0, torn, 0, (content.length - 100) / 4_096 * 4_096);
         Files.write(segment, torn);
-        try (MetadataLog log = RatisGroups.open(alone(peers), listener)) {
+        try (MetadataLog log = RatisGroups.open(settings(peers), listener)) {
             Eventually.holds("it is active", () -> log.activity().active());
             assertThat(listener.commandsWhenActivated()).isEqualTo(numbered("x".repeat(20_000), 2));
         }
@@ -159,12 +159,12 @@ class RatisMetadataDirectoryTest {
     @Test
     void aCorruptEntryIsRejected() throws IOException {
         List<ControllerPeer> peers = RatisGroups.peers(1);
-        keepSomething(peers, 3, 20_000, RARELY);
+        commitCommands(peers, 3, 20_000, RARELY);
         Path segment = openSegment();
         byte[] content = Files.readAllBytes(segment);
         content[content.length / 2] ^= 1;
         Files.write(segment, content);
-        isRefused(alone(peers), "is corrupt", "Nothing was changed");
+        assertRejected(settings(peers), "is corrupt", "Nothing was changed");
     }
 
     @Test

@@ -82,18 +82,18 @@ class SecureGroupTest {
             group.commit("required");
             group.awaitCommands(List.of("mixed", "required"));
 
-            assertThat(asks(tls("c3"), "c3")).isTrue();
-            assertThat(asks(tls("c3"), "c2")).isFalse();
-            assertThat(asks(GroupTls.NONE, "c3")).isFalse();
+            assertThat(isAccepted(tls("c3"), "c3")).isTrue();
+            assertThat(isAccepted(tls("c3"), "c2")).isFalse();
+            assertThat(isAccepted(GroupTls.NONE, "c3")).isFalse();
         }
     }
 
     /** Whether c1 responds to a peer with this TLS configuration that claims the given ID. */
-    private boolean asks(GroupTls as, String said) throws IOException {
+    private boolean isAccepted(GroupTls as, String claimedId) throws IOException {
         MetadataLogSettings settings = RatisGroups.settings(directory, "c3", peers, RARELY);
         GroupConnector calls = new GroupConnector(new RaftProperties(), new ControllerAddresses(settings), as);
         RaftRpcRequestProto head = RaftRpcRequestProto.newBuilder()
-                .setRequestorId(ByteString.copyFromUtf8(said))
+                .setRequestorId(ByteString.copyFromUtf8(claimedId))
                 .setReplyId(ByteString.copyFromUtf8("c1"))
                 .setRaftGroupId(RaftGroupIdProto.newBuilder()
                         .setId(RaftGroupId.randomId().toByteString()))

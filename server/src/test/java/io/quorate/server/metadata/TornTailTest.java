@@ -84,7 +84,7 @@ class TornTailTest {
                 entry -> {});
     }
 
-    private void isRefused(byte[] content) {
+    private void assertRejected(byte[] content) {
         assertThatIOException()
                 .isThrownBy(() -> TornTail.validLength(segment, content))
                 .withMessageContaining("is corrupt");
@@ -132,7 +132,7 @@ class TornTailTest {
         for (int at = lastEntryAt; at < end; at++) {
             byte[] damaged = file.clone();
             damaged[at] ^= (byte) (1 << random.nextInt(8));
-            isRefused(damaged);
+            assertRejected(damaged);
         }
     }
 
@@ -141,7 +141,7 @@ class TornTailTest {
         byte[] file = written(3 * SECTOR, 20);
         int all = (1 << sectors(HEADER, lastEntryAt)) - 1;
         for (int mask = 0; mask < all; mask++) {
-            isRefused(withSectors(file, HEADER, lastEntryAt, mask));
+            assertRejected(withSectors(file, HEADER, lastEntryAt, mask));
         }
     }
 

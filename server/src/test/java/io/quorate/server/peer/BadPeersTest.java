@@ -38,9 +38,9 @@ class BadPeersTest {
     }
 
     private void assertTheGoodOnesAreStillLinked() {
-        int before = w2.heard().size();
+        int before = w2.messages().size();
         assertThat(w1.request("w2", "still here")).isTrue();
-        w2.awaitHeard(before + 1);
+        w2.awaitMessages(before + 1);
         assertThat(w1.count(LinkState.Disconnected.class, "w2")).isZero();
     }
 
@@ -72,7 +72,7 @@ class BadPeersTest {
             rude.send(request("no handshake"));
             rude.awaitClosed();
         }
-        assertThat(w2.heard()).isEmpty();
+        assertThat(w2.messages()).isEmpty();
         assertTheGoodOnesAreStillLinked();
     }
 
@@ -96,7 +96,7 @@ class BadPeersTest {
             w3.send(FrameCodecTest.encoded(new Frame(Frame.Kind.REPLY, Bytes.utf8("wrong way")), 1));
             w3.awaitClosed();
         }
-        assertThat(w2.heard()).isEmpty();
+        assertThat(w2.messages()).isEmpty();
     }
 
     @Test
@@ -108,7 +108,7 @@ class BadPeersTest {
                 w1.await(LinkState.Disconnected.class, "w3", 1);
             }
         }
-        assertThat(w1.heard()).isEmpty();
+        assertThat(w1.messages()).isEmpty();
     }
 
     @Test
@@ -117,7 +117,7 @@ class BadPeersTest {
             for (byte each : request("trickle")) {
                 w3.send(new byte[] {each});
             }
-            w2.awaitHeard(1);
+            w2.awaitMessages(1);
         }
         assertThat(w2.texts()).containsExactly("trickle");
     }
@@ -157,7 +157,7 @@ class BadPeersTest {
         }
         try (RawPeer w3 = RawPeer.linked(w2.address(), worker("w3"), "w2")) {
             w3.send(request("whole"));
-            w2.awaitHeard(1);
+            w2.awaitMessages(1);
         }
         assertThat(w2.texts()).containsExactly("whole");
     }

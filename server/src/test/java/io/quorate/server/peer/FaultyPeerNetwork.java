@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  */
 final class FaultyPeerNetwork implements PeerNetwork {
     private static final int MAX_DELAY_MILLIS = 5;
-    private static final int MAX_HEARD_AT_ONCE = 100;
+    private static final int MAX_EVENTS_AT_ONCE = 100;
 
     private final PeerNetwork real;
     private final Vertx vertx;
@@ -50,7 +50,7 @@ final class FaultyPeerNetwork implements PeerNetwork {
         private final ArrayDeque<Pending> pending = new ArrayDeque<>();
         private final Map<String, Integer> toLose = new HashMap<>();
         private final Set<String> lostBefore = new HashSet<>();
-        private boolean telling;
+        private boolean delivering;
         private boolean closed;
 
         LateEvents(PeerEvents events) {
@@ -83,25 +83,25 @@ final class FaultyPeerNetwork implements PeerNetwork {
 
         private void later(Pending entry) {
             pending.add(entry);
-            if (!telling) {
-                telling = true;
-                tellSome();
+            if (!delivering) {
+                delivering = true;
+                deliverSome();
             }
         }
 
-        private void tellSome() {
+        private void deliverSome() {
             vertx.setTimer(1 + random.nextInt(MAX_DELAY_MILLIS), _ -> {
-                for (int n = random.nextInt(MAX_HEARD_AT_ONCE); n >= 0 && !pending.isEmpty() && !closed; n--) {
-                    tell(pending.remove());
+                for (int n = random.nextInt(MAX_EVENTS_AT_ONCE); n >= 0 && !pending.isEmpty() && !closed; n--) {
+                    deliver(pending.remove());
                 }
-                telling = !pending.isEmpty() && !closed;
-                if (telling) {
-                    tellSome();
+                delivering = !pending.isEmpty() && !closed;
+                if (delivering) {
+                    deliverSome();
                 }
             });
         }
 
-        private void tell(Pending entry) {
+        private void deliver(Pending entry) {
             switch (entry) {
                 case Pending.Received received ->
                     events.received(received.from(), received.isReply(), received.payload());

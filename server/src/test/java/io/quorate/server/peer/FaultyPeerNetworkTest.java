@@ -30,14 +30,14 @@ class FaultyPeerNetworkTest extends PeerNetworkContract {
         TestPeer w1 =
                 new TestPeer(loop, worker("w1")).open(lossy, Optional.empty()).linkedTo(w2);
         w1.request("w2", "before");
-        w2.awaitHeard(1);
+        w2.awaitMessages(1);
         loop.run(() -> w1.links().addresses(Map.of()));
         w1.dial(w2);
         w1.await(LinkState.Connected.class, "w2", 2);
         assertThat(w1.request("w2", "lost")).isTrue();
         assertThat(w1.request("w2", "lost too")).isTrue();
         w1.request("w2", "after");
-        w2.awaitHeard(2);
+        w2.awaitMessages(2);
         assertThat(w2.texts()).containsExactly("before", "after");
     }
 }

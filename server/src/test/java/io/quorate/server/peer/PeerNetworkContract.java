@@ -50,9 +50,9 @@ abstract class PeerNetworkContract {
         w2.onRequest((from, payload) -> w2.links().reply(from.id(), payload));
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         assertThat(w1.request("w2", "ask")).isTrue();
-        w1.awaitHeard(1);
-        assertThat(w2.heard()).containsExactly(new Received("w1", false, Bytes.utf8("ask")));
-        assertThat(w1.heard()).containsExactly(new Received("w2", true, Bytes.utf8("ask")));
+        w1.awaitMessages(1);
+        assertThat(w2.messages()).containsExactly(new Received("w1", false, Bytes.utf8("ask")));
+        assertThat(w1.messages()).containsExactly(new Received("w2", true, Bytes.utf8("ask")));
     }
 
     @Test
@@ -64,7 +64,7 @@ abstract class PeerNetworkContract {
             return w1.links().request("w2", Bytes.utf8("early"));
         });
         assertThat(queued).isTrue();
-        w2.awaitHeard(1);
+        w2.awaitMessages(1);
         assertThat(w2.texts()).containsExactly("early");
     }
 
@@ -75,7 +75,7 @@ abstract class PeerNetworkContract {
         TestPeer w1 = peer(worker("w1")).linkedTo(w2);
         List<String> sent = IntStream.range(0, 500).mapToObj(Integer::toString).toList();
         loop.run(() -> sent.forEach(text -> w1.links().request("w2", Bytes.utf8(text))));
-        w1.awaitHeard(sent.size());
+        w1.awaitMessages(sent.size());
         assertThat(w2.texts()).isEqualTo(sent);
         assertThat(w1.texts()).isEqualTo(sent);
     }
@@ -115,7 +115,7 @@ abstract class PeerNetworkContract {
         TestPeer again = new TestPeer(loop, worker("w2", 2)).open(network, Optional.of(address));
         w1.awaitConnected("w2");
         assertThat(w1.request("w2", "back")).isTrue();
-        again.awaitHeard(1);
+        again.awaitMessages(1);
     }
 
     @Test
@@ -184,8 +184,8 @@ abstract class PeerNetworkContract {
         TestPeer after = initiator(worker("w1", 2)).linkedTo(w2);
         before.await(LinkState.Disconnected.class, "w2", 1);
         assertThat(w2.reply("w1", "for the new one")).isTrue();
-        after.awaitHeard(1);
-        assertThat(before.heard()).isEmpty();
+        after.awaitMessages(1);
+        assertThat(before.messages()).isEmpty();
     }
 
     @Test
@@ -205,8 +205,8 @@ abstract class PeerNetworkContract {
         w1.dial(after);
         w1.await(LinkState.Connected.class, "w2", 2);
         w1.request("w2", "moved");
-        after.awaitHeard(1);
-        assertThat(before.heard()).isEmpty();
+        after.awaitMessages(1);
+        assertThat(before.messages()).isEmpty();
     }
 
     @Test
@@ -244,7 +244,7 @@ abstract class PeerNetworkContract {
             w1.links().request("w2", Bytes.utf8("last words"));
             return w1.links().close();
         });
-        w2.awaitHeard(1);
+        w2.awaitMessages(1);
     }
 
     @Test

@@ -28,7 +28,7 @@ class ReconnectTest {
         loop.close();
     }
 
-    private TestPeer patient(String id, int tickMillis, HostPort listen) {
+    private TestPeer slowToRetry(String id, int tickMillis, HostPort listen) {
         PeerSettings settings = new PeerSettings(
                 ProtocolVersions.CURRENT,
                 2_000,
@@ -45,7 +45,7 @@ class ReconnectTest {
 
     @Test
     void aStableLinkReconnectsImmediately() throws IOException {
-        TestPeer w1 = patient("w1", SHORT_TICK_MILLIS, ANY_PORT);
+        TestPeer w1 = slowToRetry("w1", SHORT_TICK_MILLIS, ANY_PORT);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w2", RawPeer.addressOf(server))));
             try (RawPeer w2 = RawPeer.welcome(server, worker("w2"))) {
@@ -58,19 +58,19 @@ class ReconnectTest {
 
     @Test
     void anIncomingConnectionSkipsTheBackoffToThatPeer() {
-        TestPeer before = patient("w2", NEVER_MILLIS, ANY_PORT);
+        TestPeer before = slowToRetry("w2", NEVER_MILLIS, ANY_PORT);
         HostPort address = before.address();
         before.close();
-        TestPeer w1 = patient("w1", NEVER_MILLIS, ANY_PORT);
+        TestPeer w1 = slowToRetry("w1", NEVER_MILLIS, ANY_PORT);
         loop.run(() -> w1.links().addresses(Map.of("w2", address)));
         w1.await(LinkState.Refused.class, "w2", 1);
-        patient("w2", NEVER_MILLIS, address).dial(w1);
+        slowToRetry("w2", NEVER_MILLIS, address).dial(w1);
         w1.awaitConnected("w2");
     }
 
     @Test
     void aConnectionFromANewIncarnationClosesTheLinkToTheOldOne() throws IOException {
-        TestPeer w1 = patient("w1", NEVER_MILLIS, ANY_PORT);
+        TestPeer w1 = slowToRetry("w1", NEVER_MILLIS, ANY_PORT);
         try (ServerSocket server = RawPeer.listen()) {
             loop.run(() -> w1.links().addresses(Map.of("w2", RawPeer.addressOf(server))));
             try (RawPeer halfOpen = RawPeer.welcome(server, worker("w2", 1))) {

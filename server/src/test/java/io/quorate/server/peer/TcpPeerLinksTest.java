@@ -86,8 +86,8 @@ class TcpPeerLinksTest {
                 assertThat(w1.links().request("w2", number(n))).isTrue();
             }
         });
-        w1.awaitHeard(messages);
-        List<Received> replies = w1.heard();
+        w1.awaitMessages(messages);
+        List<Received> replies = w1.messages();
         assertThat(replies).hasSize(messages);
         for (int n = 0; n < messages; n++) {
             assertThat(replies.get(n).payload()).isEqualTo(number(n));
@@ -99,7 +99,7 @@ class TcpPeerLinksTest {
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         TestPeer w1 = peer("w1", NO_TICK_MILLIS).linkedTo(w2);
         loop.run(() -> IntStream.range(0, 1_000).forEach(n -> w1.links().request("w2", number(n))));
-        w2.awaitHeard(1_000);
+        w2.awaitMessages(1_000);
         assertThat(w1.stats("w2").writes()).isEqualTo(1);
         assertThat(w1.stats("w2").framesSent()).isEqualTo(1_000);
         assertThat(w1.stats("w2").bytesSent()).isEqualTo(1_000 * (FrameCodec.HEADER_BYTES + 4));
@@ -114,8 +114,8 @@ class TcpPeerLinksTest {
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         TestPeer w1 = peer("w1", NO_TICK_MILLIS).linkedTo(w2);
         loop.run(() -> w1.links().request("w2", payload));
-        w2.awaitHeard(1);
-        assertThat(w2.heard().getFirst().payload()).isEqualTo(payload);
+        w2.awaitMessages(1);
+        assertThat(w2.messages().getFirst().payload()).isEqualTo(payload);
     }
 
     @Test
@@ -135,7 +135,7 @@ class TcpPeerLinksTest {
                 assertThat((boolean) loop.on(() -> w1.links().writable("slow"))).isFalse();
                 assertThat((boolean) loop.on(() -> w1.links().writable("w2"))).isTrue();
                 w1.request("w2", "not held up");
-                w2.awaitHeard(1);
+                w2.awaitMessages(1);
                 assertThat(slow.next().payload()).isEqualTo(payload);
             }
             w1.await(LinkState.Disconnected.class, "slow", 1);
@@ -167,8 +167,8 @@ class TcpPeerLinksTest {
                 "many pings in both directions",
                 () -> w1.stats("w2").framesReceived() >= 10 && w2.stats("w1").framesReceived() >= 10);
         assertThat(w1.stats("w2").losses()).isZero();
-        assertThat(w1.heard()).isEmpty();
-        assertThat(w2.heard()).isEmpty();
+        assertThat(w1.messages()).isEmpty();
+        assertThat(w2.messages()).isEmpty();
     }
 
     @Test
@@ -220,9 +220,9 @@ class TcpPeerLinksTest {
         assertThat(older.changes.getFirst().state()).isEqualTo(new LinkState.Connected(worker("newer"), 2));
         assertThat(newer.changes.getFirst().state()).isEqualTo(new LinkState.Connected(worker("older"), 2));
         older.request("newer", "old style");
-        newer.awaitHeard(1);
+        newer.awaitMessages(1);
         newer.request("older", "understood");
-        older.awaitHeard(1);
+        older.awaitMessages(1);
     }
 
     @Test
@@ -299,8 +299,8 @@ class TcpPeerLinksTest {
         TestPeer leader = peer("leader", NO_TICK_MILLIS).linkedTo(followers.toArray(TestPeer[]::new));
         loop.run(() -> IntStream.range(0, 4).forEach(n -> leader.links().request("f" + n, shared)));
         followers.forEach(follower -> {
-            follower.awaitHeard(1);
-            assertThat(follower.heard().getFirst().payload()).isEqualTo(shared);
+            follower.awaitMessages(1);
+            assertThat(follower.messages().getFirst().payload()).isEqualTo(shared);
         });
     }
 }

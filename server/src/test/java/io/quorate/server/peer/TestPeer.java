@@ -25,12 +25,12 @@ final class TestPeer implements PeerEvents {
 
     final List<Change> changes = new CopyOnWriteArrayList<>();
 
-    private final List<Received> heard = Collections.synchronizedList(new ArrayList<>());
+    private final List<Received> messages = Collections.synchronizedList(new ArrayList<>());
     private final Loop loop;
     private volatile PeerIdentity identity;
     private volatile BiConsumer<PeerIdentity, Bytes> onRequest = (_, _) -> {};
-    private volatile boolean remembering = true;
-    private volatile boolean strayed;
+    private volatile boolean recording = true;
+    private volatile boolean calledOffLoop;
     private Optional<PeerLinks> links = Optional.empty();
 
     TestPeer(Loop loop, PeerIdentity identity) {
@@ -74,7 +74,7 @@ final class TestPeer implements PeerEvents {
 
     /** Stops recording messages, for tests that send very many. */
     void forgetMessages() {
-        remembering = false;
+        recording = false;
     }
 
     void dial(TestPeer... peers) {
@@ -112,15 +112,15 @@ final class TestPeer implements PeerEvents {
     /** Closes the links, and fails if any event arrived off the event loop. */
     void close() {
         loop.await(() -> links().close().onComplete(_ -> requireLoop()));
-        assertThat(strayed).isFalse();
+        assertThat(calledOffLoop).isFalse();
     }
 
-    List<Received> heard() {
-        return List.copyOf(heard);
+    List<Received> messages() {
+        return List.copyOf(messages);
     }
 
     List<String> texts() {
-        return heard().stream()
+        return messages().stream()
                 .map(message -> message.payload().asUtf8().orElseThrow())
                 .toList();
     }
@@ -141,15 +141,15 @@ final class TestPeer implements PeerEvents {
                 () -> count(kind, peerId) >= times);
     }
 
-    void awaitHeard(int messages) {
-        Loop.eventually(messages + " messages are received", () -> heard.size() >= messages);
+    void awaitMessages(int count) {
+        Loop.eventually(count + " messages are received", () -> messages.size() >= count);
     }
 
     @Override
     public void received(PeerIdentity from, boolean isReply, Bytes payload) {
         requireLoop();
-        if (remembering) {
-            heard.add(new Received(from.id(), isReply, payload));
+        if (recording) {
+            messages.add(new Received(from.id(), isReply, payload));
         }
         if (!isReply) {
             onRequest.accept(from, payload);
@@ -163,6 +163,6 @@ final class TestPeer implements PeerEvents {
     }
 
     private void requireLoop() {
-        strayed |= !loop.isHere();
+        calledOffLoop |= !loop.isHere();
     }
 }

@@ -39,12 +39,12 @@ final class ReplicaModel {
 
     /** Generates the next step and applies it to the store. */
     void step(KeyValueStore store) {
-        think();
+        generateStep();
         steps.getLast().action().accept(store);
     }
 
     /** Generates the next step without applying it. */
-    void think() {
+    void generateStep() {
         int choice = random.nextInt(100);
         if (steps.isEmpty() || !meta().present()) {
             write(steps.isEmpty() ? 0 : meta().generation() + 1);
@@ -65,7 +65,7 @@ final class ReplicaModel {
         }
         NavigableMap<SpaceKey, StoredChange> changes = new TreeMap<>();
         for (int i = random.nextInt(MAX_CHANGES); i > 0; i--) {
-            SpaceKey at = place();
+            SpaceKey at = randomKey();
             Optional<Record> record = random.nextInt(4) == 0 ? Optional.empty() : Optional.of(record());
             changes.put(at, new StoredChange(at.space(), at.key(), record));
             after.remove(at);
@@ -87,7 +87,7 @@ final class ReplicaModel {
     private void install() {
         NavigableMap<SpaceKey, Record> after = new TreeMap<>();
         for (int i = random.nextInt(KEYS); i > 0; i--) {
-            after.put(place(), record());
+            after.put(randomKey(), record());
         }
         ReplicaMeta meta = next(meta().generation() + 1, true, after);
         steps.add(new Step(meta, after, store -> StoreSamples.installAll(store, meta, after)));
@@ -102,7 +102,7 @@ final class ReplicaModel {
                 partition, generation, present, 1, new LogPosition(1, index), index, Math.toIntExact(remembered));
     }
 
-    private SpaceKey place() {
+    private SpaceKey randomKey() {
         Space space = random.nextInt(3) == 0 ? Space.IDEMPOTENCY : Space.KEYS;
         return new SpaceKey(space, StoreSamples.key("p" + partition + "-" + random.nextInt(KEYS)));
     }

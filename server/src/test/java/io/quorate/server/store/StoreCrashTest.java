@@ -44,7 +44,7 @@ class StoreCrashTest {
             ReplicaMeta meta = Objects.requireNonNull(store.replicas().get(CrashingWriter.PARTITION));
             int survived = (int) meta.applied().index();
             while (model.size() < survived + STEPS_BEYOND) {
-                model.think();
+                model.generateStep();
             }
             model.synced(reported);
             model.checkAndRepeat(store, which.equals("rocksdb"));

@@ -74,7 +74,7 @@ class NodeTlsTest {
                 .actualPort();
     }
 
-    private static String said(Socket socket) throws IOException {
+    private static String echoed(Socket socket) throws IOException {
         socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
         return new String(socket.getInputStream().readNBytes(5), StandardCharsets.US_ASCII);
     }
@@ -95,7 +95,7 @@ class NodeTlsTest {
         return socket;
     }
 
-    private BigInteger shown(int port) throws Exception {
+    private BigInteger serialNumber(int port) throws Exception {
         try (SSLSocket socket = secure(port, "TLSv1.3")) {
             socket.startHandshake();
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
@@ -109,12 +109,12 @@ class NodeTlsTest {
 
         for (String version : List.of("TLSv1.2", "TLSv1.3")) {
             try (SSLSocket socket = secure(port, version)) {
-                assertThat(said(socket)).isEqualTo("hello");
+                assertThat(echoed(socket)).isEqualTo("hello");
                 assertThat(socket.getSession().getProtocol()).isEqualTo(version);
             }
         }
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            assertThat(said(socket)).isEqualTo("hello");
+            assertThat(echoed(socket)).isEqualTo("hello");
         }
     }
 
@@ -133,18 +133,18 @@ class NodeTlsTest {
         BigInteger first = put(issued("localhost", "127.0.0.1")).getSerialNumber();
         NodeTls encryption = NodeTls.with(directory, Optional.empty());
         int port = echo(encryption);
-        assertThat(shown(port)).isEqualTo(first);
+        assertThat(serialNumber(port)).isEqualTo(first);
 
         Files.writeString(directory.resolve("tls.crt"), "half of");
         Files.setLastModifiedTime(directory.resolve("tls.crt"), FileTime.fromMillis(1_000));
         encryption.reload();
-        assertThat(shown(port)).isEqualTo(first);
+        assertThat(serialNumber(port)).isEqualTo(first);
 
         BigInteger second = put(issued("localhost", "127.0.0.1")).getSerialNumber();
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        BigInteger now = shown(port);
+        BigInteger now = serialNumber(port);
         while (!now.equals(second) && System.nanoTime() < deadline) {
-            now = shown(port);
+            now = serialNumber(port);
         }
         assertThat(now).isEqualTo(second);
     }
@@ -194,7 +194,7 @@ class NodeTlsTest {
         int port = echo(encryption);
 
         try (Socket before = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            assertThat(said(before)).isEqualTo("hello");
+            assertThat(echoed(before)).isEqualTo("hello");
             encryption.require(true);
             assertThat(before.getInputStream().read()).isEqualTo(-1);
         }
@@ -203,7 +203,7 @@ class NodeTlsTest {
             assertThat(after.getInputStream().readAllBytes()).asString().isEqualTo("TLS!");
         }
         try (SSLSocket socket = secure(port, "TLSv1.3")) {
-            assertThat(said(socket)).isEqualTo("hello");
+            assertThat(echoed(socket)).isEqualTo("hello");
         }
 
         NodeTls restarted = NodeTls.with(directory, Optional.empty());

@@ -36,7 +36,7 @@ class TlsDetectorTest {
         AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                if (event.getMessage().startsWith("Refused")) {
+                if (event.getMessage().startsWith("Rejected")) {
                     firstRejection.complete(event.getFormattedMessage());
                 }
             }

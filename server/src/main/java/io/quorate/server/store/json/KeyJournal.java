@@ -45,8 +45,8 @@ final class KeyJournal {
     }
 
     /** Durably records added and removed keys; {@code before} is the previous key set. */
-    void append(Collection<Bytes> come, Collection<Bytes> removed, Collection<Bytes> before) throws IOException {
-        List<String> lines = new ArrayList<>(lines('+', come));
+    void append(Collection<Bytes> added, Collection<Bytes> removed, Collection<Bytes> before) throws IOException {
+        List<String> lines = new ArrayList<>(lines('+', added));
         lines.addAll(lines('-', removed));
         journal.append(lines, before.size(), () -> lines('+', before));
     }

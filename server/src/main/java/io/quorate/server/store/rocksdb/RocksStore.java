@@ -86,11 +86,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     private DatabaseStore openFirst() throws IOException, StoreOpenException {
-        boolean known = Files.exists(nextDirectory);
+        boolean knownCorrupt = Files.exists(nextDirectory);
         try {
-            return DatabaseStore.open(directory, memory, known);
+            return DatabaseStore.open(directory, memory, knownCorrupt);
         } catch (StoreDamagedException e) {
-            if (known) {
+            if (knownCorrupt) {
                 throw e;
             }
         }

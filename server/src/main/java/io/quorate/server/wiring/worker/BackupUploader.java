@@ -193,13 +193,13 @@ final class BackupUploader {
             store.snapshots
                     .read(
                             partition,
-                            loan -> target.copy(
+                            snapshot -> target.copy(
                                             partition,
-                                            loan.request().position(),
-                                            loan.request().logTimeMillis(),
-                                            loan.source(),
+                                            snapshot.request().position(),
+                                            snapshot.request().logTimeMillis(),
+                                            snapshot.source(),
                                             bytes -> throttle(plan, bytes))
-                                    .with(loan.request().clockOffset()))
+                                    .with(snapshot.request().clockOffset()))
                     .ifPresent(copy -> stored(plan, copy));
         } catch (DamagedException damage) {
             store.damaged(damage);

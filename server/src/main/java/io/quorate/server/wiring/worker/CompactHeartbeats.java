@@ -65,9 +65,9 @@ public final class CompactHeartbeats {
     }
 
     /** Handles an acknowledgement, and returns whether it is for the compact heartbeat in flight. */
-    public boolean acknowledged(String by, Message.HeartbeatAck heard) {
-        controller = heard.idleAllowed() ? Optional.of(by) : Optional.empty();
-        boolean answered = isInFlight() && heard.sequence() == awaited;
+    public boolean acknowledged(String sender, Message.HeartbeatAck ack) {
+        controller = ack.idleAllowed() ? Optional.of(sender) : Optional.empty();
+        boolean answered = isInFlight() && ack.sequence() == awaited;
         awaited = answered ? 0 : awaited;
         return answered;
     }

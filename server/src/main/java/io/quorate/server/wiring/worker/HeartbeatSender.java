@@ -49,7 +49,7 @@ final class HeartbeatSender {
     private final WorkerHealth health;
     private final Authenticator authenticator;
     private final Supplier<Software> software;
-    private final HeartbeatSchedule pace;
+    private final HeartbeatSchedule schedule;
     private final Listener listener;
     private final TreeSet<String> unreachable = new TreeSet<>();
     private long timer = -1;
@@ -87,7 +87,7 @@ final class HeartbeatSender {
         this.health = health;
         this.authenticator = authenticator;
         this.software = software;
-        this.pace = new HeartbeatSchedule(options.heartbeatIntervalMillis());
+        this.schedule = new HeartbeatSchedule(options.heartbeatIntervalMillis());
         this.listener = listener;
     }
 
@@ -100,10 +100,10 @@ final class HeartbeatSender {
         if (compact.isLost(loop.now().monotonicNanos())) {
             inFlight = false;
         }
-        if (pace.dueInMillis(loop.core(), loop.now()) <= interval / 2) {
+        if (schedule.dueInMillis(loop.core(), loop.now()) <= interval / 2) {
             send();
         }
-        long dueMillis = pace.dueInMillis(loop.core(), loop.now());
+        long dueMillis = schedule.dueInMillis(loop.core(), loop.now());
         schedule(inFlight ? Math.max(interval, compact.isInFlight() ? dueMillis : 0) : dueMillis);
     }
 
@@ -113,8 +113,8 @@ final class HeartbeatSender {
 
     /** Ends an announced idle interval early if the core has changes to report. */
     void checkForChanges() {
-        if (!stopped && pace.endPause(loop.core()) && vertx.cancelTimer(timer)) {
-            schedule(pace.dueInMillis(loop.core(), loop.now()));
+        if (!stopped && schedule.endPause(loop.core()) && vertx.cancelTimer(timer)) {
+            schedule(schedule.dueInMillis(loop.core(), loop.now()));
         }
     }
 
@@ -144,8 +144,8 @@ final class HeartbeatSender {
             inFlight = true;
             resend = false;
             Heartbeat heartbeat = heartbeat();
-            boolean known = heartbeat.watermark().equals(reported);
-            if (!known || !compact.send(heartbeat, loop.now().monotonicNanos())) {
+            boolean sameWatermark = heartbeat.watermark().equals(reported);
+            if (!sameWatermark || !compact.send(heartbeat, loop.now().monotonicNanos())) {
                 reported = heartbeat.watermark();
                 client.send(heartbeat, this::handleResponse);
             }
@@ -159,14 +159,14 @@ final class HeartbeatSender {
     }
 
     /** Handles an acknowledgement on the peer link, which says whether compact heartbeats are sufficient. */
-    void acknowledged(String controller, Message.HeartbeatAck heard) {
-        if (compact.acknowledged(controller, heard) && !stopped) {
+    void acknowledged(String controller, Message.HeartbeatAck ack) {
+        if (compact.acknowledged(controller, ack) && !stopped) {
             inFlight = false;
-            if (heard.idleAllowed()) {
+            if (ack.idleAllowed()) {
                 authenticator.renewRules(options.accessLifetimeMillis());
                 health.markControllerResponded();
             }
-            if (resend || !heard.idleAllowed()) {
+            if (resend || !ack.idleAllowed()) {
                 send();
             }
         }
@@ -177,7 +177,7 @@ final class HeartbeatSender {
         List<Integer> stalled = loop.core().stalled(loop.now());
         boolean fullReport = full || loop.core().fullReportDue();
         boolean idle = !fullReport && !warned && !health.draining() && unreachable.isEmpty() && stalled.isEmpty();
-        long quietMillis = pace.sent(loop.core(), idle, loop.now());
+        long quietMillis = schedule.sent(loop.core(), idle, loop.now());
         List<PartitionReport> reports =
                 fullReport ? loop.core().fullReport() : loop.core().takeReports(MAX_REPORTS);
         sequence++;
@@ -231,9 +231,9 @@ final class HeartbeatSender {
 
     private void handleAnswer(String controller, HeartbeatResponse answer) {
         switch (answer) {
-            case HeartbeatResponse.Accepted heard -> acknowledged(controller, heard);
+            case HeartbeatResponse.Accepted ack -> acknowledged(controller, ack);
             case HeartbeatResponse.NotActive _, HeartbeatResponse.NotReady _ -> {}
-            case HeartbeatResponse.Rejected refused -> rejected(refused);
+            case HeartbeatResponse.Rejected rejection -> rejected(rejection);
         }
     }
 
@@ -266,30 +266,30 @@ final class HeartbeatSender {
         }
     }
 
-    private void acknowledged(String controller, HeartbeatResponse.Accepted heard) {
-        full = heard.fullReportWanted();
+    private void acknowledged(String controller, HeartbeatResponse.Accepted ack) {
+        full = ack.fullReportWanted();
         health.markControllerResponded();
         duplicateSinceNanos = 0;
-        if (warned || heard.sequence() == 1) {
+        if (warned || ack.sequence() == 1) {
             LOG.info(
                     "Worker {} is sending heartbeats to the controller at {}",
                     identity.get().worker(),
                     controller);
             warned = false;
         }
-        heard.access().ifPresent(listener::accessChanged);
+        ack.access().ifPresent(listener::accessChanged);
         authenticator.renewRules(options.accessLifetimeMillis());
         if (identity.get().confirmed() != identity.get().incarnation()) {
-            if (!listener.registered(heard.cluster())) {
+            if (!listener.registered(ack.cluster())) {
                 return;
             }
             // The controller resends its directives when it receives the confirmation.
             resend = true;
         }
         loop.input(core -> {
-            core.level(heard.level());
+            core.level(ack.level());
             core.registered(loop.now());
-            heard.map().ifPresent(map -> core.map(map, loop.now()));
+            ack.map().ifPresent(map -> core.map(map, loop.now()));
         });
     }
 

@@ -46,7 +46,7 @@ final class LinkEvents implements PeerEvents {
             return;
         }
         switch (message) {
-            case Message.HeartbeatAck heard when heartbeats != null -> heartbeats.acknowledged(from.id(), heard);
+            case Message.HeartbeatAck ack when heartbeats != null -> heartbeats.acknowledged(from.id(), ack);
             case Message.Controllers controllers
             when heartbeats != null -> heartbeats.controllers(controllers.addresses());
             case Message.Backup backup -> loop.backup(from.id(), backup.content());

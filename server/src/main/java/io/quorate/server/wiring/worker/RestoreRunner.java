@@ -67,7 +67,7 @@ final class RestoreRunner {
 
     private final WorkerLoop loop;
     private final WorkerDisk disk;
-    private final SnapshotReader loans;
+    private final SnapshotReader snapshots;
     private final BackupSecrets secrets;
     private final Consumer<RestoreProgress> controller;
     private final BackgroundTask task;
@@ -79,25 +79,25 @@ final class RestoreRunner {
     RestoreRunner(
             WorkerLoop loop,
             WorkerDisk disk,
-            SnapshotReader loans,
+            SnapshotReader snapshots,
             BackupSecrets secrets,
             Consumer<RestoreProgress> controller) {
         this.loop = loop;
         this.disk = disk;
-        this.loans = loans;
+        this.snapshots = snapshots;
         this.secrets = secrets;
         this.controller = controller;
         this.task = new BackgroundTask(disk.member().worker(), "restore", () -> stage.ifPresent(this::work));
     }
 
     /** Called on the event loop. */
-    void handleRequest(RestoreRequest wanted, ReplicaBackupService replicas) {
-        Restore restore = wanted.restore();
+    void handleRequest(RestoreRequest request, ReplicaBackupService replicas) {
+        Restore restore = request.restore();
         Stage present = stage.filter(last -> last.restore.equals(restore)).orElseGet(() -> new Stage(restore));
-        if (wanted.partitions().stream().anyMatch(partition -> replicas.logConflictsWith(restore, partition))) {
+        if (request.partitions().stream().anyMatch(partition -> replicas.logConflictsWith(restore, partition))) {
             present.logNotEmpty.set(true);
         }
-        present.ready = wanted.partitions().stream()
+        present.ready = request.partitions().stream()
                 .filter(partition -> replicas.isReadyFor(restore, partition))
                 .toList();
         stage = Optional.of(present);
@@ -135,7 +135,7 @@ final class RestoreRunner {
 
     /** Reads only the first record: client keys come first in a snapshot. */
     private void checkEmpty(Stage current, int partition) {
-        loans.read(partition, loan -> loan.source().next(1)).ifPresent(first -> {
+        snapshots.read(partition, snapshot -> snapshot.source().next(1)).ifPresent(first -> {
             if (current.logNotEmpty.get()
                     || first.filter(chunk -> KeyRecordsV1.read(chunk).next().space() == Space.KEYS)
                             .isPresent()) {
@@ -189,7 +189,7 @@ final class RestoreRunner {
             if (reply instanceof Replication.Appended installed && installed.index() == position.index()) {
                 return;
             }
-            if (!(reply instanceof Replication.SnapshotAck taken) || taken.sequence() != sequence || chunk.isEmpty()) {
+            if (!(reply instanceof Replication.SnapshotAck ack) || ack.sequence() != sequence || chunk.isEmpty()) {
                 break;
             }
         }

@@ -53,9 +53,9 @@ final class SnapshotReader {
     }
 
     /** Passes the snapshot to the waiting thread, or closes it if that thread has timed out. */
-    void deliver(Effect.OpenBackupSnapshot wanted, SnapshotSource source) {
-        CompletableFuture<Optional<OpenSnapshot>> snapshot = pending.get(wanted.requestId());
-        if (snapshot == null || !snapshot.complete(Optional.of(new OpenSnapshot(wanted, source)))) {
+    void deliver(Effect.OpenBackupSnapshot request, SnapshotSource source) {
+        CompletableFuture<Optional<OpenSnapshot>> snapshot = pending.get(request.requestId());
+        if (snapshot == null || !snapshot.complete(Optional.of(new OpenSnapshot(request, source)))) {
             source.close();
         }
     }

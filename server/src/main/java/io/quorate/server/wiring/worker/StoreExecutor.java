@@ -156,7 +156,7 @@ final class StoreExecutor {
                 sources.put(open.transfer(), new OpenSource(store.openSnapshot(partition)));
                 readChunk(partition, open.transfer());
             }
-            case Effect.OpenBackupSnapshot lend -> snapshots.deliver(lend, store.openSnapshot(partition));
+            case Effect.OpenBackupSnapshot open -> snapshots.deliver(open, store.openSnapshot(partition));
             case Effect.ReadChunk read -> readChunk(partition, read.transfer());
             case Effect.CloseSnapshot close -> {
                 OpenSource closed = sources.remove(close.transfer());

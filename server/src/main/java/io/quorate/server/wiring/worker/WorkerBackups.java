@@ -39,7 +39,7 @@ final class WorkerBackups {
                 uploader.stop();
                 reply(stopped);
             }
-            case BackupMessage.RestoreRequest wanted -> restorer.handleRequest(wanted, replicas);
+            case BackupMessage.RestoreRequest request -> restorer.handleRequest(request, replicas);
             case BackupMessage.CommitPositions _, BackupMessage.Stored _, BackupMessage.RestoreProgress _ -> {}
         }
     }

@@ -117,9 +117,9 @@ final class WorkerDisk {
         return switch (opened) {
             case RecoveredLog.Clean clean ->
                 Optional.of(new WorkerDisk(directory, file, identity, store, clean, recovery));
-            case RecoveredLog.UnsupportedVersion refused -> {
+            case RecoveredLog.UnsupportedVersion unsupported -> {
                 store.close();
-                throw new StartupException(refused.reason());
+                throw new StartupException(unsupported.reason());
             }
             case RecoveredLog.Corrupt corrupt -> {
                 store.close();
@@ -138,13 +138,13 @@ final class WorkerDisk {
     }
 
     private static Identity identify(IdentityFile file, WorkerOptions options) throws StartupException {
-        Optional<Identity> known = file.read();
-        if (known.isEmpty()) {
+        Optional<Identity> stored = file.read();
+        if (stored.isEmpty()) {
             String id = options.id()
                     .orElseGet(() -> "w-" + UUID.randomUUID().toString().substring(0, 8));
             return new Identity(id, UUID.randomUUID(), 0, Optional.empty(), options.storage());
         }
-        Identity identity = known.get();
+        Identity identity = stored.get();
         if (options.id().filter(id -> !id.equals(identity.worker())).isPresent()) {
             throw new StartupException("The data directory " + options.dataDir() + " belongs to worker "
                     + identity.worker() + ", not " + options.id().orElseThrow()

@@ -109,9 +109,9 @@ public final class WorkerNode {
                     new Subject(Subject.Kind.WORKER, id()),
                     disk.internal(DataDirectory.TLS_REQUIRED),
                     options.controllers().stream().anyMatch(HttpAddress::isTls));
-        } catch (StartupException refused) {
+        } catch (StartupException e) {
             closeDisk();
-            throw refused;
+            throw e;
         }
     }
 

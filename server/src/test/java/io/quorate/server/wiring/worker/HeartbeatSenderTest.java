@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 
 /** The log messages about failed heartbeats. */
 class HeartbeatSenderTest {
-    private static String trouble(HeartbeatResponse answer) {
+    private static String logLine(HeartbeatResponse answer) {
         return HeartbeatSender.describeFailure(new Reply.Answered("http://c1:8000", answer))
                 .orElse("none");
     }
 
     @Test
     void aControllerThatRespondedIsNotReportedAsUnreachable() {
-        assertThat(trouble(new HeartbeatResponse.NotReady("it is being registered")))
+        assertThat(logLine(new HeartbeatResponse.NotReady("it is being registered")))
                 .isEqualTo("the controller at http://c1:8000 has not accepted this worker yet: it is being"
                         + " registered; retrying");
-        assertThat(trouble(new HeartbeatResponse.NotActive(Optional.empty()))).startsWith("no controller is active;");
+        assertThat(logLine(new HeartbeatResponse.NotActive(Optional.empty()))).startsWith("no controller is active;");
         assertThat(HeartbeatSender.describeFailure(new Reply.Unanswered("http://c1:8000: timeout")))
                 .hasValueSatisfying(
                         line -> assertThat(line).startsWith("no controller is reachable (http://c1:8000: timeout)"));
