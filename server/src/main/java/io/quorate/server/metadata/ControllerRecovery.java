@@ -160,11 +160,11 @@ public final class ControllerRecovery {
         if (!Files.exists(PeersFile.in(quarantine))) {
             PeersFile.write(quarantine, membership);
         }
-        SnapshotFiles.syncDirectory(quarantine.resolve(".."));
+        Directories.sync(quarantine.resolve(".."));
         Files.deleteIfExists(directory.resolve(MetadataDirectory.NO_VOTE));
         PeersFile.write(directory, membership.reconfigured());
         Files.move(directory.resolve(MetadataDirectory.STORAGE), quarantine.resolve(MetadataDirectory.STORAGE));
-        SnapshotFiles.syncDirectory(quarantine);
+        Directories.sync(quarantine);
         MetadataDirectory.finishRecovery(directory);
         return quarantine;
     }
@@ -194,7 +194,7 @@ public final class ControllerRecovery {
         Files.write(directory.resolve(MetadataDirectory.NEXT_STORAGE).resolve(MARKER_PREFIX + nowMillis), new byte[0]);
         for (Path made :
                 List.of(log, snapshots, log.resolve(".."), directory.resolve(MetadataDirectory.NEXT_STORAGE))) {
-            SnapshotFiles.syncDirectory(made);
+            Directories.sync(made);
         }
     }
 }

@@ -57,7 +57,7 @@ final class MetadataDirectory implements AutoCloseable {
     static void finishRecovery(Path directory) throws IOException {
         if (Files.exists(directory.resolve(NEXT_STORAGE)) && !Files.exists(directory.resolve(STORAGE))) {
             Files.move(directory.resolve(NEXT_STORAGE), directory.resolve(STORAGE));
-            SnapshotFiles.syncDirectory(directory);
+            Directories.sync(directory);
         }
     }
 
@@ -134,7 +134,7 @@ final class MetadataDirectory implements AutoCloseable {
     /** Prevents further startups from this directory and returns the error to exit with. */
     synchronized MetadataLogException markRemoved() throws IOException {
         Files.write(directory.resolve(REMOVED), new byte[0]);
-        SnapshotFiles.syncDirectory(directory);
+        Directories.sync(directory);
         return new MetadataLogException(notAMemberMessage(membership.controllerId()));
     }
 

@@ -24,7 +24,8 @@ public final class MetadataLogException extends Exception {
                 .orElseGet(() -> unreadable(failure, settings));
     }
 
-    private static MetadataLogException portInUse(Throwable bindError, Exception failure, MetadataLogSettings settings) {
+    private static MetadataLogException portInUse(
+            Throwable bindError, Exception failure, MetadataLogSettings settings) {
         String address = settings.bindHost() + ":" + settings.self().port();
         return new MetadataLogException(
                 "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + bindError.getMessage()

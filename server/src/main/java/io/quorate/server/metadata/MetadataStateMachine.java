@@ -69,7 +69,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
-        termFile = new TermFile(storage.getStorageDir().getCurrentDir().toPath(), SnapshotFiles::syncDirectory);
+        termFile = new TermFile(storage.getStorageDir().getCurrentDir().toPath(), Directories::sync);
         getLifeCycle()
                 .startAndTransition(
                         () -> {

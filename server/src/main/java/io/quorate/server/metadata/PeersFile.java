@@ -1,6 +1,7 @@
 package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ final class PeersFile {
         Path unfinished = file.resolveSibling(NAME + ".unfinished");
         SnapshotFiles.writeSynced(unfinished, Bytes.utf8(encode(membership)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        SnapshotFiles.syncDirectory(directory);
+        Directories.sync(directory);
     }
 
     /** Returns empty if the file does not exist. */

@@ -1,6 +1,7 @@
 package io.quorate.server.metadata;
 
 import io.quorate.api.Bytes;
+import io.quorate.server.files.Directories;
 import io.quorate.server.metadata.SnapshotFormatV1.Snapshot;
 import java.io.File;
 import java.io.IOException;
@@ -71,8 +72,10 @@ final class SnapshotFiles {
         if (snapshot.index() != info.getIndex() || snapshot.epoch() != info.getTerm()) {
             throw new IOException("Snapshot " + file + " has a different term or index than its file name");
         }
-        sync(file, StandardOpenOption.WRITE);
-        syncDirectory(directoryOf(file));
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Directories.sync(directoryOf(file));
         return Optional.of(snapshot);
     }
 
@@ -89,7 +92,7 @@ final class SnapshotFiles {
         writeSynced(unfinished, Bytes.wrap(SnapshotFormatV1.encode(snapshot)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         FileInfo published = new FileInfo(file, digest(file.toFile()));
-        syncDirectory(directoryOf(file));
+        Directories.sync(directoryOf(file));
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(published, TermIndex.valueOf(snapshot.epoch(), snapshot.index())));
     }
@@ -103,7 +106,7 @@ final class SnapshotFiles {
     private static Path directoryOf(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null) {
-            throw new IOException("No folder holds " + file);
+            throw new IOException(file + " has no parent directory");
         }
         return directory;
     }
@@ -117,16 +120,6 @@ final class SnapshotFiles {
                 out.write(left);
             }
             out.force(true);
-        }
-    }
-
-    static void syncDirectory(Path directory) throws IOException {
-        sync(directory, StandardOpenOption.READ);
-    }
-
-    private static void sync(Path path, StandardOpenOption mode) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
         }
     }
 }

@@ -103,10 +103,6 @@ final class PeerConnection implements Transport.Receiver {
         wake();
     }
 
-    boolean isOpen() {
-        return open;
-    }
-
     /** Schedules a flush of the queue after the current event loop iteration. */
     void wake() {
         if (open && established && !writing && !flushScheduled && !queue.isEmpty()) {
