@@ -260,7 +260,7 @@ final class HeartbeatSender {
             listener.rejected(rejection);
         } else if (duplicateSinceNanos == 0) {
             duplicateSinceNanos = now;
-            LOG.warn("{} Retrying for {} s.", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
+            LOG.warn("{}; retrying for {} s", rejection.detail(), DUPLICATE_TIMEOUT_NANOS / 1_000_000_000);
         } else if (now - duplicateSinceNanos > DUPLICATE_TIMEOUT_NANOS) {
             listener.rejected(rejection);
         }
