@@ -11,6 +11,7 @@ import io.quorate.core.port.DamagedException;
 import io.quorate.server.backup.Archive;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.backup.Spool;
+import io.quorate.server.config.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -63,7 +64,11 @@ final class BackupUploader {
     BackupUploader(String worker, Path directory, WorkerOptions options, StoreExecutor store) {
         this.secrets = options.backupSecrets();
         this.store = store;
-        this.spool = new Spool(directory, secrets, options.spoolBytes(), 2 * options.diskReserveBytes());
+        this.spool = new Spool(
+                directory,
+                secrets,
+                options.settings().bytes(Setting.BACKUP_SPOOL),
+                2 * options.settings().bytes(Setting.DISK_RESERVE));
         this.uploading = new BackgroundTask(worker, "backup", this::upload);
         this.spooling = new BackgroundTask(worker, "spool", this::cut);
         this.copying = new BackgroundTask(worker, "full backup", this::copy);

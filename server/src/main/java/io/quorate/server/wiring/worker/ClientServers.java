@@ -2,6 +2,7 @@ package io.quorate.server.wiring.worker;
 
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.WorkerService;
+import io.quorate.server.config.Setting;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.outgoing.ScanPositionClient;
 import io.quorate.server.http.worker.WorkerHttp;
@@ -36,12 +37,13 @@ final class ClientServers {
         this.door = service;
         HttpSettings settings = HttpSettings.of(options.host(), options.httpPort())
                 .withAllowedHosts(options.allowedHosts())
-                .withRequestTimeoutMillis(options.requestTimeoutMillis())
-                .withMaxValueBytes(options.maxValueBytes())
+                .withRequestTimeoutMillis(options.settings().millis(Setting.REQUEST_TIMEOUT))
+                .withMaxValueBytes(options.settings().number(Setting.MAX_VALUE_BYTES))
                 .withMaxBufferedBytes(receivingBytes(options))
                 .withConnectionHook(secure::offerHttp)
                 .withAccess(access, secure);
-        this.positions = new ScanPositionClient(vertx, secure.nodes(), options.requestTimeoutMillis());
+        this.positions =
+                new ScanPositionClient(vertx, secure.nodes(), options.settings().millis(Setting.REQUEST_TIMEOUT));
         this.redis = redis(vertx, context, service, options, secure, metering, positions, access);
         this.http = new WorkerHttp(
                 vertx,
@@ -72,10 +74,10 @@ final class ClientServers {
         RedisSettings settings = new RedisSettings(
                 options.host(),
                 options.redisPort().getAsInt(),
-                options.requestTimeoutMillis(),
-                options.maxValueBytes(),
-                options.strictMultikey(),
-                options.allowFlush(),
+                options.settings().millis(Setting.REQUEST_TIMEOUT),
+                options.settings().number(Setting.MAX_VALUE_BYTES),
+                options.settings().isYes(Setting.STRICT_MULTIKEY),
+                options.settings().isYes(Setting.ALLOW_FLUSH),
                 receivingBytes(options),
                 secure::offerRedis,
                 access,

@@ -10,6 +10,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.worker.HeartbeatSchedule;
 import io.quorate.server.access.Authenticator;
+import io.quorate.server.config.Setting;
 import io.quorate.server.http.outgoing.HeartbeatClient;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -87,7 +88,7 @@ final class HeartbeatSender {
         this.health = health;
         this.authenticator = authenticator;
         this.software = software;
-        this.schedule = new HeartbeatSchedule(options.heartbeatIntervalMillis());
+        this.schedule = new HeartbeatSchedule(options.settings().millis(Setting.HEARTBEAT_INTERVAL));
         this.listener = listener;
     }
 
@@ -96,7 +97,7 @@ final class HeartbeatSender {
     }
 
     private void tick() {
-        long interval = options.heartbeatIntervalMillis();
+        long interval = options.settings().millis(Setting.HEARTBEAT_INTERVAL);
         if (compact.isLost(loop.now().monotonicNanos())) {
             inFlight = false;
         }
@@ -163,7 +164,7 @@ final class HeartbeatSender {
         if (compact.acknowledged(controller, ack) && !stopped) {
             inFlight = false;
             if (ack.idleAllowed()) {
-                authenticator.renewRules(options.accessLifetimeMillis());
+                authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
                 health.markControllerResponded();
             }
             if (resend || !ack.idleAllowed()) {
@@ -187,9 +188,9 @@ final class HeartbeatSender {
                 self.disk(),
                 self.incarnation(),
                 address,
-                options.zone(),
+                options.settings().text(Setting.ZONE),
                 health.draining(),
-                options.writeQuorum(),
+                options.settings().givenNumber(Setting.WRITE_QUORUM),
                 loop.now().wallMillis(),
                 loop.core().map().version(),
                 quietMillis,
@@ -278,7 +279,7 @@ final class HeartbeatSender {
             warned = false;
         }
         ack.access().ifPresent(listener::accessChanged);
-        authenticator.renewRules(options.accessLifetimeMillis());
+        authenticator.renewRules(options.settings().millis(Setting.ACCESS_LIFETIME));
         if (identity.get().confirmed() != identity.get().incarnation()) {
             if (!listener.registered(ack.cluster())) {
                 return;

@@ -5,6 +5,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.worker.ReplicaTotals;
+import io.quorate.server.config.Setting;
 import io.quorate.server.log.SegmentInfo;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CountDownLatch;
@@ -86,13 +87,16 @@ final class ResourceMonitor {
     private void checkDisk() {
         freeBytes = disk.log().freeBytes();
         // Hysteresis: writes in flight while leadership moves could use up the freed space again.
-        long reserve = health.diskLow() ? options.diskReserveBytes() / 8 * 9 : options.diskReserveBytes();
+        long reserve = health.diskLow()
+                ? options.settings().bytes(Setting.DISK_RESERVE) / 8 * 9
+                : options.settings().bytes(Setting.DISK_RESERVE);
         boolean low = freeBytes >= 0 && freeBytes < reserve;
         if (low != health.diskLow()) {
             logDiskState(low);
         }
         health.updateDiskLow(low);
-        boolean full = !disk.log().hasCapacity() || logBytes() > options.logMaxBytes();
+        boolean full =
+                !disk.log().hasCapacity() || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES);
         loop.input(core -> core.disk(low, full));
     }
 
@@ -126,7 +130,8 @@ final class ResourceMonitor {
     }
 
     private void checkSizes() {
-        if (shouldFlush(holdings.unflushedBytes()) || logBytes() > options.logMaxBytes() / 2) {
+        if (shouldFlush(holdings.unflushedBytes())
+                || logBytes() > options.settings().bytes(Setting.LOG_MAX_BYTES) / 2) {
             loop.input(core -> core.checkpoint(loop.now()));
         }
     }

@@ -7,10 +7,14 @@ import io.quorate.core.port.ReplicaMeta;
 import io.quorate.server.access.AuditLog;
 import io.quorate.server.backup.BackupSecrets;
 import io.quorate.server.config.MemoryBudget;
+import io.quorate.server.config.PropertiesFile;
+import io.quorate.server.config.Role;
+import io.quorate.server.config.Settings;
 import io.quorate.server.log.LogListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -32,6 +36,7 @@ class WorkerDiskTest {
     private static WorkerDisk open(Path directory) throws Exception {
         return WorkerDisk.open(
                 new WorkerOptions(
+                        Settings.of(Role.WORKER, Map.of(), Map.of(), PropertiesFile.NONE),
                         Optional.of("w1"),
                         directory,
                         List.of("http://127.0.0.1:1"),
@@ -39,25 +44,14 @@ class WorkerDiskTest {
                         0,
                         0,
                         OptionalInt.empty(),
-                        false,
-                        false,
                         Optional.empty(),
-                        Optional.empty(),
-                        "",
                         Optional.empty(),
                         StorageKind.ROCKSDB,
-                        2_000,
-                        200,
                         new MemoryBudget(16 << 20, 16 << 20, 16 << 20),
-                        64 << 20,
-                        0,
-                        1 << 20,
                         Set.of(),
                         Optional.empty(),
                         AuditLog.Scope.OFF,
-                        1_000,
-                        BackupSecrets.NONE,
-                        0),
+                        BackupSecrets.NONE),
                 NOBODY);
     }
 
