@@ -62,7 +62,7 @@ final class Gateway {
     private final Freshness freshness;
     private ClusterMap map = ClusterMap.EMPTY;
     private @Nullable Partitioning partitioning;
-    /** The earliest time at which a waiting request is to be tried again. */
+    /** The earliest time at which a waiting request is retried. */
     private long nextRetryNanos = Long.MAX_VALUE;
 
     Gateway(WorkerContext context, Replicas replicas) {

@@ -328,7 +328,7 @@ public final class WorkerCore {
     }
 
     /**
-     * Takes reports of at most {@code limit} partitions that changed since they were last taken. Those that only
+     * Collects reports of at most {@code limit} partitions that changed since their last report. Those that only
      * appended and applied more entries are included once a second.
      */
     public List<PartitionReport> takeReports(int limit) {

@@ -43,7 +43,7 @@ class ControllerLoggingTest {
             notes.paused((300 + second) * Now.NANOS_PER_MILLI, at(second * 1_000L), this::record);
         }
         assertThat(logged).hasSize(2);
-        assertThat(logged.getFirst()).startsWith("this controller did not run for 300 ms: its machine is too busy");
-        assertThat(logged.getLast()).startsWith("this controller did not run for 360 ms, the longest of 60 times");
+        assertThat(logged.getFirst()).startsWith("this controller was paused for 300 ms: its machine is overloaded");
+        assertThat(logged.getLast()).startsWith("this controller was paused for 360 ms, the longest of 60 times");
     }
 }

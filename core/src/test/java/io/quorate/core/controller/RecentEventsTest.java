@@ -35,7 +35,7 @@ class RecentEventsTest {
                 .extracting(ClusterEvent::kind)
                 .containsSubsequence(Kind.SUSPECTED, Kind.ELECTION, Kind.ELECTED, Kind.DOWN, Kind.REPLACED);
         assertThat(events).extracting(ClusterEvent::atMillis).isSorted();
-        assertThat(events.getFirst().why()).startsWith("silent for");
+        assertThat(events.getFirst().why()).startsWith("no heartbeat for");
         assertThat(partitions(of(Kind.ELECTED, events).stream()
                         .filter(event -> event.why().equals("w1 is suspected"))
                         .toList()))

@@ -77,7 +77,7 @@ class GatewayTest {
                         read("k")
                                 .rejected(
                                         Problem.OVERLOADED,
-                                        "this worker has " + InFlightLimiter.MAX_REQUESTS + " requests under way")));
+                                        "this worker has " + InFlightLimiter.MAX_REQUESTS + " requests in flight")));
 
         gateway.handleReply(1, WATCH.rejected(Problem.NO_LEADER, "it is answered"));
         context.drain();

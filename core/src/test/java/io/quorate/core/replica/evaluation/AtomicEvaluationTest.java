@@ -89,6 +89,6 @@ final class AtomicEvaluationTest {
                         new Outcome.ConditionFailed(Entries.record("1").revision(), 1)));
         assertThat(of(put("b", "2"), new Command.Add(key("text"), 1)))
                 .isEqualTo(new AtomicEvaluation.Rejected(new Outcome.NotApplied(
-                        Problem.NOT_AN_INTEGER, "item 1: the value of the key is not a whole number of 64 bits")));
+                        Problem.NOT_AN_INTEGER, "item 1: the value of the key is not a 64-bit integer")));
     }
 }

@@ -177,7 +177,7 @@ final class KeyTableTest {
         apply(remember("a"), put("z", "1"), expire(Space.IDEMPOTENCY, "b"), put("c", "1"));
         assertThat(table.freeze().sorted())
                 .extracting(change -> change.space() + " " + change.key())
-                .containsExactly("KEYS c", "KEYS z", "REMEMBERED a", "REMEMBERED b");
+                .containsExactly("KEYS c", "KEYS z", "IDEMPOTENCY a", "IDEMPOTENCY b");
     }
 
     @Test
