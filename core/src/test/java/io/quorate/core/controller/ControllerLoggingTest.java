@@ -44,6 +44,6 @@ class ControllerLoggingTest {
         }
         assertThat(logged).hasSize(2);
         assertThat(logged.getFirst()).startsWith("this controller was paused for 300 ms: its machine is overloaded");
-        assertThat(logged.getLast()).startsWith("this controller was paused for 360 ms, the longest of 60 times");
+        assertThat(logged.getLast()).startsWith("this controller was paused for 360 ms, the longest of 60 pauses");
     }
 }

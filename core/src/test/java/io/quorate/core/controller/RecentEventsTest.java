@@ -37,7 +37,7 @@ class RecentEventsTest {
         assertThat(events).extracting(ClusterEvent::atMillis).isSorted();
         assertThat(events.getFirst().why()).startsWith("no heartbeat for");
         assertThat(partitions(of(Kind.ELECTED, events).stream()
-                        .filter(event -> event.why().equals("w1 is suspected"))
+                        .filter(event -> event.why().equals("w1 is suspected to have failed"))
                         .toList()))
                 .isEqualTo(lost.leads());
         assertThat(partitions(of(Kind.REPLACED, events))).isEqualTo(lost.holds());

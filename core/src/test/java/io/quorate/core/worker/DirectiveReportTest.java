@@ -75,7 +75,7 @@ class DirectiveReportTest {
 
         assertThat(core.takeReports(10))
                 .extracting(PartitionReport::partition)
-                .as("a controller that orders it again does not know of it")
+                .as("a controller that repeats the directive has not received the report")
                 .containsExactly(0, 1);
     }
 
@@ -89,7 +89,7 @@ class DirectiveReportTest {
 
         write(NOW);
 
-        assertThat(core.hasReports()).as("there is something to report later").isTrue();
+        assertThat(core.hasReports()).as("a later report is due").isTrue();
         assertThat(core.takeReports(10)).isEmpty();
         core.tick(LATER);
         assertThat(core.takeReports(10))

@@ -40,9 +40,7 @@ class GatewayTest {
         gateway.handleReply(1, read("a").rejected(Problem.OVERLOADED, "it is answered"));
 
         tickAt(SECOND);
-        assertThat(context.wakeAtNanos())
-                .as("the deadline that is looked for next")
-                .isEqualTo(20 * SECOND);
+        assertThat(context.wakeAtNanos()).as("the next deadline").isEqualTo(20 * SECOND);
     }
 
     @Test
@@ -67,7 +65,7 @@ class GatewayTest {
         for (long requestId = watches + 1; requestId <= last; requestId++) {
             gateway.submit(requestId, read("k"), 10 * SECOND);
         }
-        assertThat(context.drain()).as("refused so far").isEmpty();
+        assertThat(context.drain()).as("rejected so far").isEmpty();
 
         gateway.submit(last + 1, read("k"), 10 * SECOND);
         assertThat(context.drain())
@@ -82,7 +80,7 @@ class GatewayTest {
         gateway.handleReply(1, WATCH.rejected(Problem.NO_LEADER, "it is answered"));
         context.drain();
         gateway.submit(last + 2, read("k"), 10 * SECOND);
-        assertThat(context.drain()).as("a watch that ended makes no room").hasSize(1);
+        assertThat(context.drain()).as("a finished watch frees no request slot").hasSize(1);
     }
 
     @Test

@@ -36,7 +36,7 @@ class HeartbeatScheduleTest {
 
         assertThat(pace.endPause(core)).isTrue();
         assertThat(pace.endPause(core))
-                .as("whoever hears it again would put the heartbeat off")
+                .as("repeating the time would postpone the heartbeat")
                 .isFalse();
         assertThat(pace.dueInMillis(core, at(350))).isEqualTo(50);
         assertThat(pace.sent(core, true, at(400))).isZero();

@@ -50,7 +50,7 @@ class ReplacedDiskTest {
     @Test
     void theLostDiskIsSentNothingOnceTheNewOneRepliesEvenAfterAReconnect() {
         assertThat(requestsOf(running -> running.linkUp("w2", at(10)), 10))
-                .as("whatever its disk is by now")
+                .as("regardless of its current disk")
                 .hasSize(2);
         reply(new Replication.Appended(PARTITION, TERM, learner, 1, 1), 20);
 

@@ -62,7 +62,7 @@ final class ScenarioCluster {
 
     ScenarioWorker worker(String id) {
         return Optional.ofNullable(workers.get(id))
-                .orElseThrow(() -> new IllegalArgumentException("there is no worker " + id));
+                .orElseThrow(() -> new IllegalArgumentException("unknown worker " + id));
     }
 
     boolean hasWorker(String id) {
@@ -205,7 +205,7 @@ final class ScenarioCluster {
     /** Returns the response to a request, in script notation. */
     String result(String name) {
         return Optional.ofNullable(results.get(name))
-                .orElseThrow(() -> new IllegalArgumentException("nothing was asked under the name " + name));
+                .orElseThrow(() -> new IllegalArgumentException("no request has the name " + name));
     }
 
     void send(String from, String to, Message message) {

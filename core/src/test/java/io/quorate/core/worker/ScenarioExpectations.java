@@ -91,7 +91,7 @@ final class ScenarioExpectations {
             case "term" -> Long.toString(report.term());
             case "role" -> report.role().name().toLowerCase(Locale.ROOT);
             case "established" -> Boolean.toString(report.established());
-            default -> throw new IllegalArgumentException("there is nothing to expect of \"" + aspect + "\"");
+            default -> throw new IllegalArgumentException("unknown expectation \"" + aspect + "\"");
         };
     }
 

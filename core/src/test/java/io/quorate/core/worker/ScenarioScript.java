@@ -91,7 +91,7 @@ public final class ScenarioScript {
             case "damage" -> damage(words);
             case "pull" -> pull(words.next());
             case "expect" -> expectations.check(words);
-            default -> throw new IllegalArgumentException("this command does not exist");
+            default -> throw new IllegalArgumentException("unknown command");
         }
         words.end();
     }
@@ -193,7 +193,7 @@ public final class ScenarioScript {
         switch (words.next()) {
             case "begins" -> worker.beginIteration();
             case "ends" -> worker.endIteration();
-            default -> throw new IllegalArgumentException("a turn begins or ends");
+            default -> throw new IllegalArgumentException("a turn must begin or end");
         }
     }
 

@@ -94,7 +94,7 @@ class ElectionTest {
         start(ABC);
         answered(B, 1, 10);
         answered(C, 1, 10);
-        assertThat(decide().isEmpty()).as("w1 may still answer").isTrue();
+        assertThat(decide().isEmpty()).as("w1 may still reply").isTrue();
 
         answered(A, 1, 10);
 

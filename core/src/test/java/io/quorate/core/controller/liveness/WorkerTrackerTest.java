@@ -21,7 +21,7 @@ class WorkerTrackerTest {
 
         assertThat(watch.needsMap(7, after(999))).isFalse();
         assertThat(watch.needsMap(8, after(999)))
-                .as("the next one goes on the same way")
+                .as("the next one behaves the same way")
                 .isFalse();
         assertThat(watch.needsMap(8, after(WorkerTracker.MAP_RESEND_MILLIS))).isTrue();
     }
