@@ -89,13 +89,13 @@ public final class CommandCodecV1 {
                 writer.bytes(key.id(), IdempotencyKey.ID_BYTES);
                 writer.fixed64(key.fingerprint());
             }
-            case SessionSequence numbered -> {
+            case SessionSequence sequenced -> {
                 writer.u8(SESSION_SEQUENCE);
-                writer.nonNegative(numbered.session().partition());
-                OutcomeCodecV1.writeRevision(writer, numbered.session().opened());
-                writer.nonNegative(numbered.lowest());
-                writer.nonNegative(numbered.sequence() - numbered.lowest());
-                writer.fixed64(numbered.fingerprint());
+                writer.nonNegative(sequenced.session().partition());
+                OutcomeCodecV1.writeRevision(writer, sequenced.session().opened());
+                writer.nonNegative(sequenced.lowest());
+                writer.nonNegative(sequenced.sequence() - sequenced.lowest());
+                writer.fixed64(sequenced.fingerprint());
             }
         }
     }
@@ -140,7 +140,7 @@ public final class CommandCodecV1 {
             case Command.Put put -> {
                 head(writer, PUT, put);
                 ValueCodecV1.write(writer, put.value());
-                writeLifetime(writer, put.lifetime());
+                writeTtl(writer, put.lifetime());
             }
             case Command.Delete delete -> head(writer, DELETE, delete);
             case Command.Get get -> head(writer, GET, get);
@@ -150,9 +150,9 @@ public final class CommandCodecV1 {
                 head(writer, ADD, add);
                 writer.zigzag(add.amount());
             }
-            case Command.Retime retime -> {
-                head(writer, EXPIRE, retime);
-                writeLifetime(writer, retime.lifetime());
+            case Command.Retime expire -> {
+                head(writer, EXPIRE, expire);
+                writeTtl(writer, expire.lifetime());
             }
             case Command.Replicate replicate -> {
                 head(writer, REPLICATE, replicate);
@@ -191,11 +191,11 @@ public final class CommandCodecV1 {
         return switch (kind) {
             case PUT -> {
                 var value = ValueCodecV1.read(reader);
-                yield new Command.Put(key, value, condition, readLifetime(reader));
+                yield new Command.Put(key, value, condition, readTtl(reader));
             }
             case DELETE -> new Command.Delete(key, condition);
             case ADD -> new Command.Add(key, reader.zigzag(), condition);
-            case EXPIRE -> new Command.Retime(key, readLifetime(reader), condition);
+            case EXPIRE -> new Command.Retime(key, readTtl(reader), condition);
             case REPLICATE -> readReplicate(reader, key);
             case GET -> new Command.Get(key, condition);
             case OPEN_SESSION -> new Command.OpenSession(key);
@@ -247,8 +247,8 @@ public final class CommandCodecV1 {
         return revisions;
     }
 
-    private static void writeLifetime(ByteWriter writer, Lifetime lifetime) {
-        switch (lifetime) {
+    private static void writeTtl(ByteWriter writer, Lifetime ttl) {
+        switch (ttl) {
             case Lifetime.Forever() -> writer.u8(FOREVER);
             case Lifetime.Keep() -> writer.u8(KEEP);
             case Lifetime.For(long millis) -> {
@@ -262,7 +262,7 @@ public final class CommandCodecV1 {
         }
     }
 
-    private static Lifetime readLifetime(ByteReader reader) {
+    private static Lifetime readTtl(ByteReader reader) {
         int kind = reader.u8();
         return switch (kind) {
             case FOREVER -> Lifetime.FOREVER;

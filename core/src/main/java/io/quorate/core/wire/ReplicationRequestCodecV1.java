@@ -61,13 +61,13 @@ final class ReplicationRequestCodecV1 {
                 head(writer, chunk.clockOffset().isNone() ? SNAPSHOT_CHUNK : OFFSET_SNAPSHOT_CHUNK, request, members);
                 writeChunk(writer, chunk);
             }
-            case Replication.ChecksumRequest wanted -> {
+            case Replication.ChecksumRequest checksum -> {
                 head(writer, CHECKSUM_REQUEST, request, members);
-                writer.varint(wanted.comparison());
+                writer.varint(checksum.comparison());
             }
-            case Replication.RepairRequest wanted -> {
+            case Replication.RepairRequest repair -> {
                 head(writer, REPAIR_REQUEST, request, members);
-                writer.nonNegative(wanted.atLeastIndex());
+                writer.nonNegative(repair.atLeastIndex());
             }
             case Replication.Trace trace -> {
                 head(writer, TRACE, request, members);
@@ -128,7 +128,7 @@ final class ReplicationRequestCodecV1 {
         long transfer = reader.varint();
         LogPosition position = ClusterCodecV1.readPosition(reader);
         long logTimeMillis = reader.zigzag();
-        int remembered = reader.nonNegativeInt();
+        int idempotencyRecords = reader.nonNegativeInt();
         int sequence = reader.nonNegativeInt();
         boolean last = reader.flag();
         boolean forced = reader.flag();
@@ -141,7 +141,7 @@ final class ReplicationRequestCodecV1 {
                 position,
                 logTimeMillis,
                 offset,
-                remembered,
+                idempotencyRecords,
                 sequence,
                 last,
                 forced,

@@ -91,7 +91,7 @@ class AuthorizerTest {
         access.update(RULES);
         assertThat(of("ann", "h1").allowsAnything()).isTrue();
         assertThat(of("ann", "d1").allowsAnything()).isTrue();
-        assertThat(of("bob", "d1").allowsAnything()).as("somebody else's token").isFalse();
+        assertThat(of("bob", "d1").allowsAnything()).as("another user's token").isFalse();
         assertThat(access.permissionsOf(new Caller("ann", "d1", ""), 1_000).allowsAnything())
                 .as("ended")
                 .isFalse();

@@ -59,7 +59,7 @@ final class MergedScanTest {
     private void run(PartitionScans scan, Random random) {
         List<ScanRequest> open = new ArrayList<>(scan.nextRequests());
         while (!scan.isFinished()) {
-            assertThat(open).as("what is asked for").isNotEmpty();
+            assertThat(open).as("pending requests").isNotEmpty();
             assertThat(open.size()).isLessThanOrEqualTo(MergedScan.MAX_IN_FLIGHT);
             ScanRequest request = open.remove(random.nextInt(open.size()));
             scan.onReply(request.partition(), reply(request));

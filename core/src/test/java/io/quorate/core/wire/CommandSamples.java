@@ -75,7 +75,7 @@ final class CommandSamples {
         return new Command.Put(KEY, VALUE, condition, Lifetime.FOREVER);
     }
 
-    private static Command putFor(Lifetime lifetime) {
-        return new Command.Put(KEY, VALUE, Condition.ALWAYS, lifetime);
+    private static Command putFor(Lifetime ttl) {
+        return new Command.Put(KEY, VALUE, Condition.ALWAYS, ttl);
     }
 }

@@ -84,7 +84,7 @@ class FormatsTest {
                 bytes[0] = 1;
                 bytes[1] = (byte) random.nextInt(9);
             }
-            assertMalformedOrMeaningful(format, Bytes.wrap(bytes));
+            assertRejectedOrRoundTrips(format, Bytes.wrap(bytes));
         }
     }
 
@@ -94,11 +94,11 @@ class FormatsTest {
         Random random = new Random(SEED);
         for (Bytes encoding : format.encodings(SEED, 200)) {
             for (int i = 0; i < 10; i++) {
-                byte[] damaged = encoding.toArray();
+                byte[] corrupt = encoding.toArray();
                 for (int hits = random.nextInt(3); hits >= 0; hits--) {
-                    damaged[random.nextInt(damaged.length)] = (byte) (random.nextBoolean() ? -1 : random.nextInt());
+                    corrupt[random.nextInt(corrupt.length)] = (byte) (random.nextBoolean() ? -1 : random.nextInt());
                 }
-                assertMalformedOrMeaningful(format, Bytes.wrap(damaged));
+                assertRejectedOrRoundTrips(format, Bytes.wrap(corrupt));
             }
         }
     }
@@ -107,8 +107,8 @@ class FormatsTest {
         assertThat(format.decode().apply(format.encode().apply(original))).isEqualTo(original);
     }
 
-    private static <T> void assertMalformedOrMeaningful(Format<T> format, Bytes bytes) {
-        // The first run links what the path to this damage needs, which allocates as well.
+    private static <T> void assertRejectedOrRoundTrips(Format<T> format, Bytes bytes) {
+        // The first run loads and links classes, which also allocates.
         Optional<T> decoded = decoded(format, bytes);
         long before = THREADS.getCurrentThreadAllocatedBytes();
         boolean malformed = decoded(format, bytes).isEmpty();
@@ -117,7 +117,7 @@ class FormatsTest {
         if (allocated > ALLOWANCE_BYTES + ALLOWANCE_FACTOR * bytes.length()) {
             fail(allocated + " bytes allocated for " + HexFormat.of().formatHex(bytes.toArray()));
         }
-        decoded.ifPresent(meant -> assertRoundTrip(format, meant));
+        decoded.ifPresent(value -> assertRoundTrip(format, value));
     }
 
     private static <T> Optional<T> decoded(Format<T> format, Bytes bytes) {

@@ -46,9 +46,9 @@ class KeyRecordsV1Test {
     @Test
     void theSameKeyInTwoSpacesIsTwoPairs() {
         KeyRecord ofClient = pair("key", 10);
-        KeyRecord remembered = new KeyRecord(Space.IDEMPOTENCY, ofClient.key(), ofClient.record());
-        Bytes chunk = chunks(List.of(ofClient, remembered), 1_000).getFirst();
-        assertThat(KeyRecordsV1.read(chunk)).toIterable().containsExactly(ofClient, remembered);
+        KeyRecord idempotency = new KeyRecord(Space.IDEMPOTENCY, ofClient.key(), ofClient.record());
+        Bytes chunk = chunks(List.of(ofClient, idempotency), 1_000).getFirst();
+        assertThat(KeyRecordsV1.read(chunk)).toIterable().containsExactly(ofClient, idempotency);
     }
 
     @Test

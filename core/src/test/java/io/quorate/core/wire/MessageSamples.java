@@ -226,8 +226,8 @@ final class MessageSamples {
         return new Message.Forward(new ForwardedRequest(77, 3, 2_500, 12, request));
     }
 
-    private static ForwardedReply replied(ClientReply answer) {
-        return new ForwardedReply.Replied(77, answer);
+    private static ForwardedReply replied(ClientReply reply) {
+        return new ForwardedReply.Replied(77, reply);
     }
 
     private static Map<String, ForwardedReply> replyBodies() {

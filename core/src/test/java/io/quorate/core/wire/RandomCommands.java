@@ -48,10 +48,10 @@ final class RandomCommands {
 
     Command command() {
         return switch (values.below(6)) {
-            case 0 -> new Command.Put(values.key(), values.value(), condition(), lifetime());
+            case 0 -> new Command.Put(values.key(), values.value(), condition(), ttl());
             case 1 -> new Command.Delete(values.key(), condition());
             case 2 -> new Command.Add(values.key(), values.anyLong(), condition());
-            case 3 -> new Command.Retime(values.key(), lifetime(), condition());
+            case 3 -> new Command.Retime(values.key(), ttl(), condition());
             case 4 -> new Command.Get(values.key(), condition());
             default ->
                 new Command.Replicate(
@@ -76,7 +76,7 @@ final class RandomCommands {
         return values.several(values.below(values.anyBoolean() ? 3 : Condition.MAX_REVISIONS + 1), values::revision);
     }
 
-    private Lifetime lifetime() {
+    private Lifetime ttl() {
         return switch (values.below(4)) {
             case 0 -> Lifetime.FOREVER;
             case 1 -> new Lifetime.Keep();

@@ -116,29 +116,33 @@ final class RandomMessages {
     }
 
     private ForwardedRequest forwarded() {
-        long ticket = values.anyLong();
+        long requestId = values.anyLong();
         int partition = values.partition();
         return switch (values.below(4)) {
             case 0 ->
                 new ForwardedRequest(
-                        ticket,
+                        requestId,
                         partition,
                         values.anyLong(),
                         values.number(),
                         new ClientRequest.Read(ReadRequest.linearizable(values.key())));
             case 1 ->
                 new ForwardedRequest(
-                        ticket, partition, values.anyLong(), values.number(), new ClientRequest.Scan(scan(partition)));
+                        requestId,
+                        partition,
+                        values.anyLong(),
+                        values.number(),
+                        new ClientRequest.Scan(scan(partition)));
             case 2 ->
                 new ForwardedRequest(
-                        ticket,
+                        requestId,
                         partition,
                         values.anyLong(),
                         values.number(),
                         new ClientRequest.Watch(watch(partition)));
             default ->
                 new ForwardedRequest(
-                        ticket,
+                        requestId,
                         partition,
                         values.anyLong(),
                         values.number(),
@@ -190,13 +194,13 @@ final class RandomMessages {
     }
 
     private ForwardedReply forwardedReply() {
-        long ticket = values.anyLong();
+        long requestId = values.anyLong();
         return switch (values.below(7)) {
-            case 0 -> new ForwardedReply.NotLeader(ticket, values.number());
-            case 6 -> new ForwardedReply.Replied(ticket, new ClientReply.Watched(watchOutcome()));
-            case 5 -> new ForwardedReply.Replied(ticket, new ClientReply.Scanned(scanOutcome()));
-            case 1, 2 -> new ForwardedReply.Replied(ticket, new ClientReply.Written(outcome()));
-            default -> new ForwardedReply.Replied(ticket, new ClientReply.Read(readOutcome()));
+            case 0 -> new ForwardedReply.NotLeader(requestId, values.number());
+            case 6 -> new ForwardedReply.Replied(requestId, new ClientReply.Watched(watchOutcome()));
+            case 5 -> new ForwardedReply.Replied(requestId, new ClientReply.Scanned(scanOutcome()));
+            case 1, 2 -> new ForwardedReply.Replied(requestId, new ClientReply.Written(outcome()));
+            default -> new ForwardedReply.Replied(requestId, new ClientReply.Read(readOutcome()));
         };
     }
 

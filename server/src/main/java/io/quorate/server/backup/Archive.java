@@ -141,7 +141,7 @@ public final class Archive {
         }
         try {
             label();
-        } catch (BackupException.LostFile damaged) {
+        } catch (BackupException.LostFile corrupt) {
             names(CATALOG).stream().findFirst().ifPresent(this::page);
         }
     }
@@ -156,7 +156,7 @@ public final class Archive {
         long last;
         try {
             last = label().token();
-        } catch (BackupException.LostFile damaged) {
+        } catch (BackupException.LostFile corrupt) {
             return this;
         }
         if (last != 0 && !tokens.contains(last)) {
@@ -239,7 +239,7 @@ public final class Archive {
             } catch (BackupException cleanupFailure) {
                 failure.addSuppressed(cleanupFailure);
             }
-            throw failure.getCause() instanceof BackupException ofPart ? ofPart : failure;
+            throw failure.getCause() instanceof BackupException cause ? cause : failure;
         }
         return new FullCopy(
                 name, bytes, parts, partition, position, logTimeMillis, ClockOffset.NONE, System.currentTimeMillis());

@@ -224,7 +224,7 @@ final class BackedUpCluster {
 
         private NavigableMap<String, Bytes> unless(boolean fails) {
             if (fails) {
-                throw new BackupException("the target does not answer");
+                throw new BackupException("the target is unreachable");
             }
             return files;
         }

@@ -55,26 +55,26 @@ class BackupFaultsTest {
         return new RestorePoints(verified()).at(Optional.of(time), OptionalInt.empty());
     }
 
-    private void assertRestores(Catalog catalog, RestorePoint mark) {
+    private void assertRestores(Catalog catalog, RestorePoint point) {
         List<KeyedRecord> restored = catalog.retryingWithoutLostFiles(() -> {
             List<KeyedRecord> records = new ArrayList<>();
-            try (Replay replay = Replay.ofAll(catalog, mark, Bytes.EMPTY)) {
+            try (Replay replay = Replay.ofAll(catalog, point, Bytes.EMPTY)) {
                 replay.records().forEachRemaining(records::add);
             }
             return records;
         });
-        assertThat(restored).isEqualTo(cluster.states.get(mark.ends()));
+        assertThat(restored).isEqualTo(cluster.states.get(point.ends()));
     }
 
     private void assertExactAndUpToDate() {
         Catalog catalog = verified();
-        List<RestorePoint> marks = catalog.pages()
+        List<RestorePoint> points = catalog.pages()
                 .flatMap(page -> page.content().restorePoints().stream())
                 .filter(catalog.coverage()::reaches)
                 .toList();
-        IntStream.range(0, 12).forEach(i -> assertRestores(catalog, marks.get(i * (marks.size() - 1) / 11)));
-        assertThat(marks.getLast().endedMillis()).isGreaterThan(cluster.wallMillis - 2_000);
-        assertThat(cluster.rounds.newest()).contains(marks.getLast());
+        IntStream.range(0, 12).forEach(i -> assertRestores(catalog, points.get(i * (points.size() - 1) / 11)));
+        assertThat(points.getLast().endedMillis()).isGreaterThan(cluster.wallMillis - 2_000);
+        assertThat(cluster.rounds.newest()).contains(points.getLast());
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ class BackupFaultsTest {
     @Test
     void anHourLongTargetOutageLosesNoRestorePoint() {
         cluster.run(10).storage.away = true;
-        assertThat(cluster.run(3_600).rounds.problems()).containsExactly("worker w1: the target does not answer");
+        assertThat(cluster.run(3_600).rounds.problems()).containsExactly("worker w1: the target is unreachable");
         cluster.storage.away = false;
         cluster.run(15);
         assertThat(spans()).singleElement().matches(span -> span.pointCount() > 3_600);
@@ -171,13 +171,13 @@ class BackupFaultsTest {
         assertThat(pruning(Duration.ofDays(7), now).fileCount()).isZero();
     }
 
-    private Pruning pruning(Duration kept, Instant now) {
+    private Pruning pruning(Duration retained, Instant now) {
         Catalog catalog = new Catalog(cluster.archive, Catalog.Check.EXISTS);
         return catalog.retryingWithoutLostFiles(
-                () -> new Pruning(catalog, new RestorePoints(catalog).firstRetained(kept, now)));
+                () -> new Pruning(catalog, new RestorePoints(catalog).firstRetained(retained, now)));
     }
 
-    private String damageTheNewestCopy() {
+    private String corruptNewestFullBackup() {
         String name = cluster.storage.list(Archive.COPIES).getLast();
         cluster.storage.files.put(name, cluster.storage.get(name).orElseThrow().slice(0, 20));
         return name;
@@ -186,8 +186,8 @@ class BackupFaultsTest {
     @Test
     void anOlderFullBackupReplacesACorruptOneAndIsNotPruned() {
         cluster.run(260);
-        String damaged = damageTheNewestCopy();
-        assertThat(verified().lost()).singleElement().asString().contains(damaged, "is corrupt");
+        String corrupt = corruptNewestFullBackup();
+        assertThat(verified().lost()).singleElement().asString().contains(corrupt, "is corrupt");
         pruning(Duration.ofSeconds(1), Instant.MAX).delete();
         assertRestores(
                 new Catalog(cluster.archive, Catalog.Check.NONE),
@@ -206,7 +206,7 @@ class BackupFaultsTest {
 
     @Test
     void pruningHonorsTheRetentionPeriodWhileTheBackupRuns() {
-        Instant kept = Instant.ofEpochMilli(cluster.run(500).wallMillis).minusSeconds(120);
+        Instant retained = Instant.ofEpochMilli(cluster.run(500).wallMillis).minusSeconds(120);
         String brokenOff = "copies/1000000000000-0123456789abcdef.0";
         String onItsWay = Archive.newName(Archive.INCREMENTS);
         Stream.of(brokenOff, onItsWay, "copies/notes.txt").forEach(name -> cluster.storage.put(name, Bytes.EMPTY));
@@ -218,7 +218,7 @@ class BackupFaultsTest {
         cluster.failover();
         cluster.run(10);
         assertThat(verified().lost()).isEmpty();
-        assertRestores(verified(), at(kept).point());
+        assertRestores(verified(), at(retained).point());
         assertExactAndUpToDate();
     }
 

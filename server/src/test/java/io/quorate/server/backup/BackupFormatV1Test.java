@@ -52,7 +52,7 @@ class BackupFormatV1Test {
                 byte[] changed = file.toArray();
                 changed[at]++;
                 Stream.of(Bytes.wrap(changed), file.slice(0, at))
-                        .forEach(damaged -> assertThatThrownBy(() -> format.open("a", damaged))
+                        .forEach(corrupt -> assertThatThrownBy(() -> format.open("a", corrupt))
                                 .isInstanceOf(BackupException.LostFile.class));
             }
         }

@@ -29,8 +29,8 @@ class IdleBackupTest {
                 .point();
     }
 
-    private long ageSeconds(Optional<RestorePoint> mark) {
-        return (cluster.wallMillis - mark.orElseThrow().startedMillis()) / 1_000;
+    private long ageSeconds(Optional<RestorePoint> point) {
+        return (cluster.wallMillis - point.orElseThrow().startedMillis()) / 1_000;
     }
 
     @Test

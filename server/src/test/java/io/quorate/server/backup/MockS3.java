@@ -71,11 +71,11 @@ final class MockS3 implements AutoCloseable {
                     System.nanoTime());
             requests.add(request);
             Optional<Failure> failure = failures.apply(request);
-            byte[] answer = failure.map(each -> each.body().getBytes(StandardCharsets.UTF_8))
+            byte[] response = failure.map(each -> each.body().getBytes(StandardCharsets.UTF_8))
                     .orElseGet(() -> apply(request, body));
             exchange.sendResponseHeaders(
-                    failure.map(Failure::status).orElse(200), answer.length == 0 ? -1 : answer.length);
-            exchange.getResponseBody().write(answer);
+                    failure.map(Failure::status).orElse(200), response.length == 0 ? -1 : response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 

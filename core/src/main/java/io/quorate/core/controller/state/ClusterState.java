@@ -220,11 +220,11 @@ public final class ClusterState {
             case LeadersElected elected -> elected.elections().forEach(election -> elect(election, changes));
             case LeadersEstablished established ->
                 established.establishments().forEach(each -> establish(each, changes));
-            case LearnersChanged changed -> changed.changes().forEach(learning -> changeLearners(learning, changes));
+            case LearnersChanged changed -> changed.changes().forEach(change -> changeLearners(change, changes));
             case LevelRaised raised -> raise(raised, changes);
             case WorkersForgotten forgotten -> forgotten.workers().forEach(worker -> forget(worker, changes));
             case AccessChanged changed -> change(changed.rules(), changes);
-            case WorkersDrained wanted -> drain(wanted, changes);
+            case WorkersDrained drain -> drain(drain, changes);
             case MetadataRecord.BackupChanged changed -> change(changed.next(), changes);
             case Salvaged salvaged -> salvage(salvaged, changes);
             case MetadataRecord.WatermarksRaised raised -> {
@@ -312,9 +312,9 @@ public final class ClusterState {
         }
     }
 
-    private void drain(WorkersDrained wanted, StateChanges changes) {
-        for (String worker : wanted.workers()) {
-            if (workers.containsKey(worker) && (wanted.draining() ? drained.add(worker) : drained.remove(worker))) {
+    private void drain(WorkersDrained drain, StateChanges changes) {
+        for (String worker : drain.workers()) {
+            if (workers.containsKey(worker) && (drain.draining() ? drained.add(worker) : drained.remove(worker))) {
                 changes.settings();
             }
         }
@@ -382,12 +382,12 @@ public final class ClusterState {
                 .ifPresent(state -> put(state.establish(), changes));
     }
 
-    private void changeLearners(LearnersChanged.LearnerChange learning, StateChanges changes) {
-        partition(learning.partition())
-                .filter(state -> state.term() == learning.term())
-                .filter(state -> learning.learners().stream()
+    private void changeLearners(LearnersChanged.LearnerChange change, StateChanges changes) {
+        partition(change.partition())
+                .filter(state -> state.term() == change.term())
+                .filter(state -> change.learners().stream()
                         .noneMatch(learner -> state.configuration().contains(learner)))
-                .ifPresent(state -> put(state.withLearners(learning.learners(), learning.move()), changes));
+                .ifPresent(state -> put(state.withLearners(change.learners(), change.move()), changes));
     }
 
     private void put(PartitionState next, StateChanges changes) {

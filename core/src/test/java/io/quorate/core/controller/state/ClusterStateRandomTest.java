@@ -68,12 +68,12 @@ class ClusterStateRandomTest {
                 .as(where)
                 .extracting(RetainedConfiguration::term)
                 .isSorted();
-        for (RetainedConfiguration kept : now.retained()) {
-            Member leader = kept.elected().leader();
-            assertThat(kept.configuration().contains(leader)).as(where).isTrue();
-            ElectedLeader first =
-                    leaders.computeIfAbsent(List.of((long) now.partition(), kept.term()), key -> kept.elected());
-            assertThat(first).as("one leader for each term; " + where).isEqualTo(kept.elected());
+        for (RetainedConfiguration retained : now.retained()) {
+            Member leader = retained.elected().leader();
+            assertThat(retained.configuration().contains(leader)).as(where).isTrue();
+            ElectedLeader first = leaders.computeIfAbsent(
+                    List.of((long) now.partition(), retained.term()), key -> retained.elected());
+            assertThat(first).as("one leader for each term; " + where).isEqualTo(retained.elected());
         }
         if (now.elected().isPresent()) {
             assertThat(now.retained().getLast().term()).as(where).isEqualTo(now.term());

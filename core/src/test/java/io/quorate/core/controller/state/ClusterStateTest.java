@@ -201,7 +201,7 @@ class ClusterStateTest {
         apply(registered(another, 1));
         assertThat(state.worker("w1").orElseThrow().member()).isEqualTo(another);
         assertThat(apply(registered(A, 5)).isEmpty())
-                .as("its first disk is remembered")
+                .as("its first disk is still recorded")
                 .isTrue();
         apply(registered(A, 6));
         assertThat(state.worker("w1").orElseThrow().member()).isEqualTo(A);

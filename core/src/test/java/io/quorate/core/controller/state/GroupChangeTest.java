@@ -24,12 +24,12 @@ class GroupChangeTest {
         "abc, ac, ab, 3, remove c first"
     })
     void aGroupChangesByOneMemberAndKeepsALiveMajority(
-            String before, String after, String alive, int level, String said) {
-        var heard = ids(alive).stream().collect(Collectors.toMap(id -> id, _ -> new Software("3", 3)));
+            String before, String after, String alive, int level, String expected) {
+        var software = ids(alive).stream().collect(Collectors.toMap(id -> id, _ -> new Software("3", 3)));
         assertThat(new GroupChange(ids(before), ids(after))
-                        .problem(level, heard)
+                        .problem(level, software)
                         .orElse("allowed"))
-                .contains(said);
+                .contains(expected);
     }
 
     private static Set<String> ids(String letters) {

@@ -151,7 +151,7 @@ class MetadataCodecTest {
 
     @Test
     void theBytesOfASalvageNeverChange() {
-        PartitionState anew = new PartitionState(
+        PartitionState restarted = new PartitionState(
                 5,
                 9,
                 AC,
@@ -160,9 +160,9 @@ class MetadataCodecTest {
                 List.of(RetainedConfiguration.ofSurvivors(1, List.of(C))),
                 List.of(),
                 Optional.empty());
-        SalvageRecord mark = new SalvageRecord(SalvageRecord.Kind.CONTROLLERS, 99, List.of("w2"), List.of(5));
+        SalvageRecord salvage = new SalvageRecord(SalvageRecord.Kind.CONTROLLERS, 99, List.of("w2"), List.of(5));
         MetadataCommand command = new MetadataCommand(
-                8, List.of(new LevelRaised(3), new Salvaged(0, mark, List.of(A, C), List.of(anew), 20, 30)));
+                8, List.of(new LevelRaised(3), new Salvaged(0, salvage, List.of(A, C), List.of(restarted), 20, 30)));
         String golden =
                 "0401030277310000000000000001000000000000000202773300000000000000050000000000000006012d00000000000000000000000000000000080208030c000163010277320105020001010509020001010001010101010102000000141efd0b4612";
         assertThat(hex(MetadataCodec.encode(command))).isEqualTo(golden);
@@ -171,7 +171,7 @@ class MetadataCodecTest {
         ClusterState state = new ClusterState();
         state.apply(command, 8);
         state.apply(command, 8);
-        assertThat(state.salvages()).as("the second was overtaken").containsExactly(mark);
+        assertThat(state.salvages()).as("the second is outdated").containsExactly(salvage);
         assertThat(MetadataCodec.decodeState(MetadataCodec.encode(state)).contents())
                 .isEqualTo(state.contents());
     }
