@@ -33,8 +33,7 @@ class DeletePrefixTest {
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         address = "http://127.0.0.1:" + server.getAddress().getPort();
-        String workers = "{\"workers\":[{\"id\":\"w1\",\"address\":\"" + address + "\"}]}";
-        server.createContext("/workers", exchange -> send(exchange, new Response(200, workers)));
+        server.createContext("/map", exchange -> StoringWorker.respond(exchange, 200, StoringWorker.map("c", address)));
         server.createContext("/kv", exchange -> {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
             send(exchange, responses.removeFirst());
@@ -62,7 +61,7 @@ class DeletePrefixTest {
         responses.add(new Response(
                 status,
                 "{\"type\":\"urn:quorate:problem:" + type + "\",\"detail\":\"Because\",\"outcome\":\"" + outcome
-                        + "\"}"));
+                        + "\",\"retryable\":true}"));
     }
 
     private int run(String... more) {
@@ -89,7 +88,8 @@ class DeletePrefixTest {
         assertThat(run("--yes")).isEqualTo(8);
         assertThat(command.errors.toString().lines())
                 .containsExactly(
-                        "1000 keys deleted so far", "1000 keys are deleted, then: Because. Run it again to go on.");
+                        "1000 keys deleted so far",
+                        "1000 keys were deleted before this error: Because. Run the command again to continue.");
 
         deletes(1_000, ",\"unknown\":0,\"cursor\":\"c1\"");
         rejectWith(507, "disk-full", "not_applied");
@@ -112,7 +112,7 @@ class DeletePrefixTest {
 
     @Test
     void theRestOfAPartlyDeletedPageIsRetried() {
-        deletes(3, ",\"unknown\":0,\"cursor\":\"c1\",\"detail\":\"Nobody leads it.\"");
+        deletes(3, ",\"unknown\":0,\"cursor\":\"c1\",\"detail\":\"No leader.\"");
         deletes(7, ",\"unknown\":0");
 
         assertThat(run("--yes")).isZero();
@@ -135,8 +135,9 @@ class DeletePrefixTest {
                 .hasSize(3)
                 .startsWith("{\"deleted\":1000,\"error\":\"deadline\",\"outcome\":\"unknown\",\"detail\":\"Because\"}");
         assertThat(command.errors.toString())
-                .contains("1000 keys are deleted, then: Unknown outcome: Because. Run it again")
-                .contains("3 keys are deleted, then: Unknown outcome: No time was left. Run it again");
+                .contains("1000 keys were deleted before this error: Unknown outcome: Because. Run the command again")
+                .contains(
+                        "3 keys were deleted before this error: Unknown outcome: No time was left. Run the command again");
     }
 
     @Test

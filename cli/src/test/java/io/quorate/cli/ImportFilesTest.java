@@ -107,13 +107,13 @@ class ImportFilesTest {
                 arguments("key,value\nx,'big\nz,7'\n", "add --quotes none"),
                 arguments("key,value\n'x,big\nz',7\n", "look like separate rows"),
                 arguments("key,value\nx,'big\nz',7\n", "3 cells instead of 2"),
-                arguments("key,value\nx,'a\nb'\ny,'big' box\n", "line 4: it is not CSV: a quote is not closed"),
+                arguments("key,value\nx,'a\nb'\ny,'big' box\n", "line 4: invalid CSV: a quote is not closed"),
                 arguments(
                         "key,value\nx,'" + "y,1\n".repeat(2_000_000),
                         "line 2: a quote is not closed, or the row has more"),
-                arguments("x,red\ny,blue\n", "line 1: this is not a header"),
-                arguments("x,red\nkey,value\ny,blue\n", "line 1: this is not a header"),
-                arguments("key,expiresMillis\nx,\n", "there is no column value"),
+                arguments("x,red\ny,blue\n", "line 1: the header has no column key"),
+                arguments("x,red\nkey,value\ny,blue\n", "line 1: the header has no column key"),
+                arguments("key,expiresMillis\nx,\n", "the header has no column value"),
                 arguments("key,value,\nx,red,dark\n", "line 2: cell 3 is not empty, but its column has no name"),
                 arguments("key,value,expiresMillis\nx,red,1.9E+12\n", "1.9E+12"),
                 arguments("{'key':'x','value':'red','expiresMillis':1900000000}", "seconds"),
@@ -127,7 +127,7 @@ class ImportFilesTest {
                 arguments("{'key':'x','value':'','\\u001b[2J\\r':1}", "'\\u001b[2J\\u000d'"),
                 arguments("key,value,\u001b[2J\nx,,\n", "\\u001b[2J"),
                 arguments("PK\u0003\u0004\u0014", "save it as CSV"),
-                arguments("{'header':'colors'}\n{'key':'x','value':'red'}", "Remove that first object"),
+                arguments("{'header':'colors'}\n{'key':'x','value':'red'}", "Remove the first object"),
                 arguments("REDIS0011", "redis://"));
     }
 
@@ -172,7 +172,7 @@ class ImportFilesTest {
     void theLineWithInvalidUtf8IsReported() throws IOException {
         assertThat(run("import", "key,value\nx,red\ny,grün\n".getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(command.errors.toString()).contains("line 3: it is not UTF-8");
+        assertThat(command.errors.toString()).contains("line 3: the text is not UTF-8");
     }
 
     @Test

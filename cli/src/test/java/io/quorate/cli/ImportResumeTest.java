@@ -132,7 +132,8 @@ class ImportResumeTest {
             if (exchange.getRequestURI().getQuery().contains("cursor")) {
                 StoringWorker.reject(exchange, 403, "forbidden", "No.");
             } else {
-                StoringWorker.respond(exchange, 200, "{'items':[{'key':'a','value':'1'}],'cursor':'c1'}");
+                StoringWorker.respond(
+                        exchange, 200, "{'items':[{'key':'a','value':'1','revision':'7-41'}],'cursor':'c1'}");
             }
         });
         String[] export = {"export", root.resolve("out").toString(), "--resume", "--controller", worker.address()};

@@ -212,13 +212,13 @@ class KeyCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "put k v --ttl never, A time to live",
-        "expire k 0s, A time to live",
-        "get k --consistency vague, There is no consistency 'vague'",
+        "put k v --ttl never, A TTL must be",
+        "expire k 0s, A TTL must be",
+        "get k --consistency vague, Unknown consistency 'vague'",
         "get k --consistency bounded --max-staleness 2h, from 1 ms to 1 h",
-        "get k --consistency bounded --max-staleness soon, --max-staleness is",
+        "get k --consistency bounded --max-staleness soon, --max-staleness must be",
         "get k --max-staleness 1s, consistency BOUNDED only",
-        "get k --min-revision 7, --min-revision is a revision",
+        "get k --min-revision 7, --min-revision must be a revision",
         "put k v --idempotency-key ä, an idempotency key"
     })
     void invalidArgumentsAreRejectedWithoutARequest(String line, String expected) {

@@ -149,7 +149,7 @@ class MultiKeyCommandsTest {
     @ValueSource(strings = {"--limit=5", "--from=c1", "--values"})
     void countRejectsListingOptions(String option) {
         assertThat(run("scan", "--count", option)).isEqualTo(ExitCode.USAGE);
-        assertThat(errors.toString()).contains("leave --values, --limit and --from out");
+        assertThat(errors.toString()).contains("cannot be combined with --values, --limit or --from");
         assertThat(requests).isEmpty();
     }
 
@@ -171,7 +171,7 @@ class MultiKeyCommandsTest {
         answers(400, problem("bad-request", "not_applied"));
 
         assertThat(run("scan", "p/", "--limit", "5")).isEqualTo(ExitCode.USAGE);
-        assertThat(errors.toString()).startsWith("Go on with: quorate scan --from c1 --limit 3 p/ --worker ");
+        assertThat(errors.toString()).startsWith("Continue with: quorate scan --from c1 --limit 3 p/ --worker ");
     }
 
     @Test
@@ -184,7 +184,7 @@ class MultiKeyCommandsTest {
                 .hasSize(2)
                 .first()
                 .asString()
-                .startsWith("Go on with: quorate scan --from c1 p/ --worker http://127.0.0.1:");
+                .startsWith("Continue with: quorate scan --from c1 p/ --worker http://127.0.0.1:");
         assertThat(run("scan", "--limit", "0")).isEqualTo(ExitCode.USAGE);
     }
 
@@ -229,7 +229,7 @@ class MultiKeyCommandsTest {
                 .startsWith(
                         "{\"key\":\"a\",\"outcome\":\"applied\",\"revision\":\"7-41\",\"existed\":false}",
                         "{\"key\":\"a\",\"error\":\"condition-failed\",\"outcome\":\"not_applied\",\"detail\":\"The"
-                                + " condition did not hold; nothing was written.\"}",
+                                + " condition failed; nothing was written.\"}",
                         "{\"key\":\"a\",\"error\":\"key-not-found\",\"outcome\":\"not_applied\",\"detail\":\"There is no"
                                 + " key a.\"}");
     }
@@ -247,7 +247,7 @@ class MultiKeyCommandsTest {
         assertThat(requests.getLast())
                 .isEqualTo(
                         "POST /batch {\"atomic\":true,\"items\":[" + "{\"op\":\"add\",\"key\":\"{t}a\",\"add\":1}]}");
-        assertThat(errors.toString()).contains("The condition of item 0 did not hold");
+        assertThat(errors.toString()).contains("The condition of item 0 failed");
     }
 
     @Test
@@ -259,25 +259,25 @@ class MultiKeyCommandsTest {
         assertThat(batch(line.repeat(128 + 2) + "{\"items\":[" + line + "]}")).isEqualTo(6);
         assertThat(requests).hasSize(2);
         assertThat(printed.toString().lines()).hasSize(130);
-        assertThat(errors.toString()).contains("The items after these were not sent.");
+        assertThat(errors.toString()).contains("The remaining items were not sent.");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"op\":\"get\",\"key\":\"a\"} {\"op\":\"fly\"}| Item 1 (they begin with 0) has an op",
+                "{\"op\":\"get\",\"key\":\"a\"} {\"op\":\"fly\"}| Item 1 (counted from 0) has an unknown op",
                 "{\"op\":\"get\",\"key\":\"a\",\"ttl\":\"1s\"}| has a member",
-                "{\"op\":\"put\",\"key\":\"a\"}| needs exactly one of value",
-                "{\"op\":\"put\",\"key\":\"a\",\"value\":1,\"ttl\":\"soon\"}| has a ttl",
-                "{\"op\":\"add\",\"key\":\"a\",\"add\":1.5}| has no add",
+                "{\"op\":\"put\",\"key\":\"a\"}| requires exactly one of value",
+                "{\"op\":\"put\",\"key\":\"a\",\"value\":1,\"ttl\":\"soon\"}| has an invalid ttl",
+                "{\"op\":\"add\",\"key\":\"a\",\"add\":1.5}| requires a 64-bit integer in add",
                 "{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"*\",\"ifNoneMatch\":\"*\"}| has both",
-                "{\"op\":\"get\",\"key\":\"a\",\"ifMatch\":\"*\"}| A get has a condition only in a batch",
+                "{\"op\":\"get\",\"key\":\"a\",\"ifMatch\":\"*\"}| A get can have a condition only in an atomic batch",
                 "{\"items\":[],\"atomic\":true}| 1 to 128 items",
-                "{\"items\":[],\"more\":1}| A batch is",
-                "{\"op\":\"get\"| is not JSON",
+                "{\"items\":[],\"more\":1}| A batch must have the form",
+                "{\"op\":\"get\"| is not valid JSON",
                 "[1]| is not a JSON object",
-                "''| There are no items"
+                "''| The input contains no items"
             })
     void anInvalidBatchIsRejectedWithoutARequest(String content, String expected) throws IOException {
         assertThat(batch(content)).isEqualTo(ExitCode.USAGE);
@@ -306,7 +306,7 @@ class MultiKeyCommandsTest {
         assertThat(errors.toString().lines())
                 .singleElement()
                 .asString()
-                .startsWith("Item 128 (they begin with 0) " + expected)
+                .startsWith("Item 128 (counted from 0) " + expected)
                 .endsWith(". Nothing was sent.");
         assertThat(requests).isEmpty();
     }

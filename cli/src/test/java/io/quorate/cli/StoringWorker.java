@@ -27,11 +27,14 @@ final class StoringWorker implements AutoCloseable {
     volatile String cluster = "first";
 
     StoringWorker() throws IOException {
-        server.createContext(
-                "/workers", exchange -> respond(exchange, 200, "{'workers':[{'address':'" + address() + "'}]}"));
-        server.createContext("/map", exchange -> respond(exchange, 200, "{'cluster':'" + cluster + "'}"));
+        server.createContext("/map", exchange -> respond(exchange, 200, map(cluster, address())));
         server.createContext("/batch", this::batch);
         server.start();
+    }
+
+    /** Returns a partition map with one worker and no partitions. */
+    static String map(String cluster, String worker) {
+        return "{'cluster':'%s','version':1,'partitions':0,'workers':{'w1':{'http':'%s'}}}".formatted(cluster, worker);
     }
 
     String address() {

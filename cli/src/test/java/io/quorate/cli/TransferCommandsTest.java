@@ -36,15 +36,13 @@ class TransferCommandsTest {
     private String address = "";
     private int status = 200;
     private String page = "{\"items\":[" + LINE.strip() + "],\"count\":1}";
-    private String batch = "{\"items\":[{\"status\":201}]}";
+    private String batch = "{\"items\":[{\"status\":201,\"revision\":\"7-41\"}]}";
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         address = "http://127.0.0.1:" + server.getAddress().getPort();
-        server.createContext(
-                "/workers",
-                exchange -> answer(exchange, 200, "{\"workers\":[{\"id\":\"w1\",\"address\":\"" + address + "\"}]}"));
+        server.createContext("/map", exchange -> StoringWorker.respond(exchange, 200, StoringWorker.map("c", address)));
         server.createContext("/kv", exchange -> answer(exchange, status, page));
         server.createContext(
                 "/ui/api/keys", exchange -> answer(exchange, 200, "{\"keys\":[\"a\\nb\",{\"keyBase64\":\"/w==\"}]}"));
@@ -65,10 +63,8 @@ class TransferCommandsTest {
     }
 
     private void answer(HttpExchange exchange, int code, String text) throws IOException {
-        if (!exchange.getRequestURI().getPath().equals("/workers")) {
-            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-        }
+        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+                + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(code, body.length);
         exchange.getResponseBody().write(body);
@@ -85,7 +81,7 @@ class TransferCommandsTest {
 
         assertThat(run("export", file.toString(), "--prefix", "a/b")).isZero();
         assertThat(file).hasContent(LINE);
-        assertThat(requests).containsExactly("GET /kv?values=true&limit=1000&prefix=a%2Fb ");
+        assertThat(requests).containsExactly("GET /kv?prefix=a%2Fb&limit=1000&values=true ");
         assertThat(printed.toString().strip()).isEqualTo("1 keys written to " + file);
 
         printed.getBuffer().setLength(0);
@@ -110,14 +106,24 @@ class TransferCommandsTest {
     }
 
     @Test
+    void keysAcceptsThePrefixAsAnArgumentOrAnOption() {
+        assertThat(run("keys", "user:")).isZero();
+        assertThat(run("keys", "--prefix", "user:")).isZero();
+        assertThat(run("keys", "user:", "--prefix", "other:")).isEqualTo(ExitCode.USAGE);
+
+        assertThat(requests).hasSize(2).containsOnly("GET /ui/api/kv?limit=1000&prefix=user%3A ");
+    }
+
+    @Test
     void importSendsABatchAndPrintsTheCounts() throws IOException {
         Path file = Files.writeString(folder.resolve("f"), LINE);
 
         assertThat(run("import", file.toString(), "--prefix-with", "p:", "--if-absent"))
                 .isZero();
         assertThat(requests)
-                .containsExactly("POST /batch {\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
-                        + "\"ifNoneMatch\":\"*\"}]}");
+                .containsExactly(
+                        "POST /batch {\"atomic\":false,\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
+                                + "\"ifNoneMatch\":\"*\"}]}");
         assertThat(printed.toString().strip())
                 .isEqualTo("1 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
 
@@ -138,12 +144,13 @@ class TransferCommandsTest {
         batch = "{\"type\":\"urn:quorate:problem:disk-full\",\"detail\":\"Full\",\"outcome\":\"not_applied\"}";
         assertThat(run("import", file.toString())).isEqualTo(8);
         assertThat(errors.toString().lines())
-                .containsExactly("The import stopped at line 1: Full. Go on with --resume.");
+                .containsExactly("The import stopped at line 1: Full. Continue with --resume.");
 
         errors.getBuffer().setLength(0);
         page = batch;
         assertThat(run("export", folder.resolve("g").toString())).isEqualTo(8);
-        assertThat(errors.toString().lines()).containsExactly("0 keys are exported, then: Full. Go on with --resume.");
+        assertThat(errors.toString().lines())
+                .containsExactly("0 keys were exported before this error: Full. Continue with --resume.");
     }
 
     @Test

@@ -27,13 +27,13 @@ class UnavailablePartitionTest {
 
     UnavailablePartitionTest() throws IOException {}
 
-    private void refuseUntilReported(HttpExchange exchange) throws IOException {
+    private void rejectUntilReported(HttpExchange exchange) throws IOException {
         if (command.errors.toString().contains(REASON)) {
             StoringWorker.respond(
                     exchange,
                     200,
                     exchange.getRequestMethod().equals("POST")
-                            ? "{'items':[{'status':201}]}"
+                            ? "{'items':[{'status':201,'revision':'7-41'}]}"
                             : "{'items':[],'count':0,'deleted':0}");
         } else {
             StoringWorker.reject(exchange, 503, "no-leader", REASON);
@@ -51,8 +51,8 @@ class UnavailablePartitionTest {
     void theReasonIsShownWhileTheCommandWaits(String line) throws IOException {
         Path file = Files.writeString(folder.resolve("f"), "key,value\na,1\n");
         worker.server.removeContext("/batch");
-        worker.server.createContext("/batch", this::refuseUntilReported);
-        worker.server.createContext("/kv", this::refuseUntilReported);
+        worker.server.createContext("/batch", this::rejectUntilReported);
+        worker.server.createContext("/kv", this::rejectUntilReported);
         String[] words = line.split(" ", -1);
         words[1] = words[1].replace("FILE", file.toString());
 

@@ -27,16 +27,16 @@ class UsageErrorTest {
 
     static Stream<Arguments> wrongCommandLines() {
         return Stream.of(
-                Arguments.of("up --workers 0", "--workers is 0"),
+                Arguments.of("up --workers 0", "--workers must be from 1 to 99, not 0"),
                 Arguments.of("up --workers 100", "1 to 99"),
                 Arguments.of("up --controllers 2", "1, 3 or 5"),
-                Arguments.of("up --port 65000", "--port is 65000"),
-                Arguments.of("up --replicas 2 --write-quorum 3", "a quorum cannot be larger"),
+                Arguments.of("up --port 65000", "--port must be from 1 to 64000, not 65000"),
+                Arguments.of("up --replicas 2 --write-quorum 3", "cannot exceed the number of replicas"),
                 Arguments.of("up --workers 1", "--write-quorum 1"),
                 Arguments.of("up --partitions 100", "power of two"),
                 Arguments.of("up --storage tape", "one of rocksdb, json"),
                 Arguments.of("worker --port none", "PORT is 'none' (from --port)"),
-                Arguments.of("worker --host 0.0.0.0 --port 8001", "set ADDRESS as well"),
+                Arguments.of("worker --host 0.0.0.0 --port 8001", "Set ADDRESS"),
                 Arguments.of("worker --port 65000", "PEER_PORT"),
                 Arguments.of("controller --controllers c1@a:1:2,c2@b:1:2", "1, 3 or 5"),
                 Arguments.of("controller --config none.properties", "--config"),
@@ -81,7 +81,7 @@ class UsageErrorTest {
             assertThat(errors.toString().lines())
                     .singleElement()
                     .asString()
-                    .contains("Port " + taken.getLocalPort())
+                    .contains("Cannot bind port " + taken.getLocalPort())
                     .contains("w1");
         }
     }
@@ -98,7 +98,7 @@ class UsageErrorTest {
     @Test
     void anUnreachableClusterIsNotReportedAsAFailedWrite() {
         assertThat(run("put k v --controller http://127.0.0.1:1")).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(errors.toString().lines()).singleElement().asString().contains("No controller or worker answered");
+        assertThat(errors.toString().lines()).singleElement().asString().contains("No controller or worker returned");
         assertThat(run("put k v -o json --worker http://127.0.0.1:1")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(printed.toString()).contains("\"outcome\":\"not_applied\"");
     }

@@ -115,7 +115,7 @@ class WatchCommandTest {
                 .startsWith("Position: p1")
                 .endsWith("Because.")
                 .anySatisfy(line -> assertThat(line)
-                        .startsWith("Go on with: quorate watch --from p1 'it'\\''s' --worker http://127.0.0.1:"));
+                        .startsWith("Continue with: quorate watch --from p1 'it'\\''s' --worker http://127.0.0.1:"));
     }
 
     @Test

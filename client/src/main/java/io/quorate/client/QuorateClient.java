@@ -4,11 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Consistency;
 import io.quorate.api.Value;
+import io.quorate.client.call.BulkWriter;
 import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.stream.ClientWatches;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads, writes, lists and watches the keys of a cluster. The client routes each request to the leader of the key's
@@ -213,6 +215,45 @@ public final class QuorateClient implements AutoCloseable {
     /** Resolves an atomic batch whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
     public AtomicResult atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
         return runner.call(ClientCalls.atomicBatch(commands, earlier));
+    }
+
+    /**
+     * Reads several keys with their modification and expiry times. Each read is linearizable; together they are not a
+     * snapshot.
+     *
+     * @param keys 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} keys, whose values total at most 4 MiB
+     * @throws IllegalArgumentException for an invalid number of keys
+     */
+    public RecordsResult getRecords(List<Bytes> keys) {
+        return runner.call(ClientCalls.records(keys));
+    }
+
+    /**
+     * Loads or deletes many keys at high throughput. The commands are grouped by partition, and sent in no particular
+     * order in up to 16 concurrent requests, each of which counts as a call with its own deadline. An interrupt stops
+     * further requests, and waits for those in flight.
+     *
+     * <p>Delivery is at least once. Unlike {@link #batch(List)}, this method uses no idempotency keys, which cost the
+     * cluster storage and are limited per partition. A retry can therefore overwrite another client's concurrent write,
+     * unless the command has a condition.
+     *
+     * @param commands up to 10,000 puts and deletes; a put may have an absolute expiry time
+     * @return the results, in the order of the commands
+     * @throws IllegalArgumentException for more commands or other kinds, and for {@code Lifetime.Keep}
+     */
+    public List<BulkResult> bulkWrite(List<Command> commands) {
+        return BulkWriter.write(runner, commands);
+    }
+
+    /**
+     * Deletes up to {@value ListOptions#PAGE_SIZE} keys with a prefix, not atomically. Repeat the call with the returned
+     * cursor until there is none.
+     *
+     * @param prefix empty for all keys
+     * @param cursor empty for the first call
+     */
+    public DeletePrefixResult deletePrefix(Bytes prefix, Optional<String> cursor) {
+        return runner.call(ClientCalls.deletePrefix(prefix, cursor));
     }
 
     /** Lists the keys with a prefix in ascending order. No request is sent until iteration starts. */

@@ -65,6 +65,7 @@ public final class QuorateClientBuilder {
     private final List<Address> addresses = new ArrayList<>();
     private Optional<SSLContext> tls = Optional.empty();
     private Optional<Credentials> credentials = Optional.empty();
+    private Optional<RetryPolicy> retryPolicy = Optional.empty();
     private boolean fixed;
     private String region = "";
     private Duration deadline = DEADLINE;
@@ -170,6 +171,15 @@ public final class QuorateClientBuilder {
     }
 
     /**
+     * Replaces the default backoff of calls, which honors {@code Retry-After} and fails immediately if no node was ever
+     * reached. The deadline and {@link #maxAttempts} still apply. Watches are not affected.
+     */
+    public QuorateClientBuilder retryPolicy(RetryPolicy policy) {
+        retryPolicy = Optional.of(policy);
+        return this;
+    }
+
+    /**
      * Limits the response body of a single-key read or write, from 1 byte to 1 GiB. A larger value is not read. A page
      * of a listing or a watch event may be eight times as large, and the response to a batch may always have 32 MiB.
      */
@@ -208,7 +218,15 @@ public final class QuorateClientBuilder {
             throw new IllegalStateException("a client needs the address of a controller or of a worker");
         }
         ClientSettings settings = new ClientSettings(
-                deadline, attemptLimit, connectLimit, maxInFlight, maxAttempts, maxResponseBytes, maxMapBytes, region);
+                deadline,
+                attemptLimit,
+                connectLimit,
+                maxInFlight,
+                maxAttempts,
+                maxResponseBytes,
+                maxMapBytes,
+                region,
+                retryPolicy);
         return start(settings);
     }
 

@@ -70,7 +70,7 @@ class ClientLimitsTest {
             assertThat(client.add(KEY, 1))
                     .isInstanceOfSatisfying(
                             NotApplied.class,
-                            refused -> assertThat(refused.why().detail()).contains("more than 100 bytes"));
+                            refused -> assertThat(refused.why().detail()).contains("exceeds 100 bytes"));
         }
         assertThat(worker.received()).isEmpty();
     }

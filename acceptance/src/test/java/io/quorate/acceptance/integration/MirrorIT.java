@@ -64,11 +64,7 @@ class MirrorIT {
         }
     }
 
-    /** On a busy machine, a page of several megabytes can take longer than the default deadline. */
     private static QuorateClient client(TestCluster cluster) {
-        return QuorateClient.builder()
-                .address(cluster.address("c1"))
-                .deadline(Programs.PATIENCE)
-                .build();
+        return QuorateClient.builder().address(cluster.address("c1")).build();
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.api.Problem;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Sentence;
 import io.quorate.client.Refusal;
-import java.util.Arrays;
+import io.quorate.client.protocol.ProblemBody;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -21,9 +21,11 @@ public final class RequestFailedException extends Exception {
     private final int exitCode;
     private final String type;
     private final String outcome;
+    private final boolean retryable;
 
-    private RequestFailedException(int exitCode, String type, String outcome, String message) {
+    private RequestFailedException(int exitCode, String type, String outcome, boolean retryable, String message) {
         super(message);
+        this.retryable = retryable;
         this.exitCode = exitCode;
         this.type = type;
         this.outcome = outcome;
@@ -31,39 +33,50 @@ public final class RequestFailedException extends Exception {
 
     /** No node was reachable, so nothing was changed. */
     static RequestFailedException unreachable(String message) {
-        return new RequestFailedException(ExitCode.UNREACHABLE, Refusal.UNREACHED, NOT_APPLIED, message);
+        return new RequestFailedException(ExitCode.UNREACHABLE, Refusal.UNREACHED, NOT_APPLIED, true, message);
     }
 
     /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Problem problem, String message) {
-        return new RequestFailedException(problem.exitCode(), problem.type(), NOT_APPLIED, message);
+        return new RequestFailedException(
+                problem.exitCode(), problem.type(), NOT_APPLIED, problem.retryable(), message);
     }
 
     /** The request was definitely not applied. */
     public static RequestFailedException notApplied(Refusal refusal) {
         return refusal.type().equals(Refusal.UNREACHED)
                 ? unreachable(Sentence.terminated(refusal.detail()) + " Nothing was changed.")
-                : new RequestFailedException(
-                        exitCode(refusal.type()),
-                        refusal.type(),
-                        NOT_APPLIED,
-                        withHint(refusal.type(), refusal.detail()));
+                : of(refusal);
+    }
+
+    /** Like {@link #notApplied(Refusal)}, for one step of a command whose earlier steps may have made changes. */
+    public static RequestFailedException of(Refusal refusal) {
+        String type = refusal.type();
+        return new RequestFailedException(
+                exitCode(refusal), type, NOT_APPLIED, refusal.retryable(), withHint(type, refusal.detail()));
+    }
+
+    /** The request may have been applied. */
+    public static RequestFailedException unknownOutcome(Refusal refusal) {
+        return refusal.type().equals(Refusal.UNREACHED)
+                ? noResponse(refusal.detail())
+                : new RequestFailedException(ExitCode.UNKNOWN, refusal.type(), UNKNOWN, true, refusal.detail());
     }
 
     /** The outcome was still unknown at the deadline. */
     public static RequestFailedException unknownOutcome(String message) {
-        return new RequestFailedException(ExitCode.UNKNOWN, Problem.DEADLINE.type(), UNKNOWN, message);
+        return new RequestFailedException(ExitCode.UNKNOWN, Problem.DEADLINE.type(), UNKNOWN, true, message);
     }
 
     /** The write was applied, but on fewer replicas than requested. */
     static RequestFailedException tooFewAcks(String message) {
         return new RequestFailedException(
-                Problem.TOO_FEW_ACKS.exitCode(), Problem.TOO_FEW_ACKS.type(), APPLIED, message);
+                Problem.TOO_FEW_ACKS.exitCode(), Problem.TOO_FEW_ACKS.type(), APPLIED, false, message);
     }
 
     /** The request was sent, but no response arrived. */
     static RequestFailedException noResponse(String message) {
-        return new RequestFailedException(ExitCode.UNKNOWN, "no-answer", UNKNOWN, message);
+        return new RequestFailedException(ExitCode.UNKNOWN, "no-answer", UNKNOWN, true, message);
     }
 
     /** Reads the problem from an error response. */
@@ -73,9 +86,11 @@ public final class RequestFailedException extends Exception {
         String outcome = body.path("outcome").asString(UNKNOWN);
         String detail =
                 body.path("detail").asString("The server responded with HTTP status " + response.status() + ".");
-        boolean unknown = outcome.equals(UNKNOWN);
-        int exitCode = unknown ? ExitCode.UNKNOWN : exitCode(type);
-        return new RequestFailedException(exitCode, type, outcome, withHint(type, detail));
+        Refusal refusal = new Refusal(type, body.path("retryable").asBoolean(false), detail);
+        return outcome.equals(UNKNOWN)
+                ? unknownOutcome(refusal)
+                : new RequestFailedException(
+                        exitCode(refusal), type, outcome, refusal.retryable(), withHint(type, detail));
     }
 
     /** Adds command-line advice to authentication and authorization errors. */
@@ -89,12 +104,20 @@ public final class RequestFailedException extends Exception {
                 : detail;
     }
 
-    private static int exitCode(String type) {
-        return Arrays.stream(Problem.values())
-                .filter(problem -> problem.type().equals(type))
-                .findFirst()
-                .map(Problem::exitCode)
-                .orElse(ExitCode.FAILED);
+    private static int exitCode(Refusal refusal) {
+        return refusal.type().equals(Refusal.UNREACHED)
+                ? ExitCode.UNREACHABLE
+                : refusal.problem().map(Problem::exitCode).orElse(ExitCode.FAILED);
+    }
+
+    /** Whether the cause is transient. If the outcome is unknown, only an idempotent request may be retried. */
+    public boolean isRetryable() {
+        return retryable;
+    }
+
+    /** Whether the content or the size of the request was rejected. */
+    public boolean isInvalidRequest() {
+        return !isUnknown() && ProblemBody.isInvalidRequest(new Refusal(type, retryable, message()));
     }
 
     public int exitCode() {
@@ -113,7 +136,8 @@ public final class RequestFailedException extends Exception {
 
     /** Returns a copy with a sentence of advice appended. */
     public RequestFailedException withAdvice(String sentence) {
-        return new RequestFailedException(exitCode, type, outcome, Sentence.terminated(message()) + " " + sentence);
+        return new RequestFailedException(
+                exitCode, type, outcome, retryable, Sentence.terminated(message()) + " " + sentence);
     }
 
     private String message() {

@@ -4,10 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
-import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.transfer.Patience;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListingEndedException;
 import io.quorate.client.Watch;
@@ -86,7 +84,7 @@ public final class Mirror {
             } catch (WatchEndedException ended) {
                 backlog.watchEnded(side);
                 if (!ended.why().is(Problem.POSITION_GONE)) {
-                    pauseOrStop(RequestFailedException.notApplied(ended.why()));
+                    pauseOrStop(RequestFailedException.of(ended.why()));
                 }
             }
         }
@@ -122,7 +120,7 @@ public final class Mirror {
                 round(differing);
                 return;
             } catch (ListingEndedException ended) {
-                pauseOrStop(RequestFailedException.notApplied(ended.why()));
+                pauseOrStop(RequestFailedException.of(ended.why()));
             } catch (RequestFailedException failure) {
                 pauseOrStop(failure);
             }
@@ -142,14 +140,14 @@ public final class Mirror {
             try {
                 return reconciler.reconcile(keys);
             } catch (RequestFailedException failure) {
-                if (failure.exitCode() == ExitCode.USAGE && keys.size() > 1) {
+                if (failure.isInvalidRequest() && keys.size() > 1) {
                     return keys.stream()
                             .gather(Gatherers.windowFixed(Math.ceilDiv(keys.size(), 2)))
                             .flatMap(half -> reconcile(half).stream())
                             .toList();
                 }
                 pauseOrStop(
-                        failure.exitCode() == ExitCode.USAGE
+                        failure.isInvalidRequest()
                                 ? failure.withAdvice("The key is " + keys.getFirst() + ".")
                                 : failure);
             }
@@ -158,7 +156,7 @@ public final class Mirror {
     }
 
     private void pauseOrStop(RequestFailedException failure) {
-        if (Patience.passes(failure.exitCode()) || failure.exitCode() == Problem.DISK_FULL.exitCode()) {
+        if (failure.isRetryable()) {
             // Strips the advice after the cause, since the mirror retries by itself.
             trouble = String.valueOf(failure.getMessage()).replaceFirst("\\): [^)]*$", ")");
             Pause.millis(PAUSE_MILLIS);

@@ -1,5 +1,6 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.client.BulkResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -25,13 +26,12 @@ public record ImportCounts(
     static final ImportCounts UNKNOWN = new ImportCounts(0, 0, 0, 0, 0, 1, 0);
     static final ImportCounts WRITTEN_OR_EXISTING = new ImportCounts(0, 0, 0, 0, 0, 0, 1);
 
-    static ImportCounts of(RecordOutcome outcome) {
+    static ImportCounts of(BulkResult outcome) {
         return switch (outcome) {
-            case RecordOutcome.Written _ -> WRITTEN;
-            case RecordOutcome.Existing _ -> EXISTING;
-            case RecordOutcome.WrittenOrExisting _ -> WRITTEN_OR_EXISTING;
-            case RecordOutcome.Rejected _ -> REFUSED;
-            case RecordOutcome.Failed undone -> undone.unknown() ? UNKNOWN : REFUSED;
+            case BulkResult.Applied _ -> WRITTEN;
+            case BulkResult.ConditionFailed(boolean inDoubt) -> inDoubt ? WRITTEN_OR_EXISTING : EXISTING;
+            case BulkResult.NotApplied _ -> REFUSED;
+            case BulkResult.Unknown _ -> UNKNOWN;
         };
     }
 

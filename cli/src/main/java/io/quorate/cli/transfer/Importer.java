@@ -1,11 +1,20 @@
 package io.quorate.cli.transfer;
 
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Lifetime;
+import io.quorate.api.Problem;
+import io.quorate.api.Record;
+import io.quorate.api.Revision;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Printable;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.transfer.BatchSource.Batch;
 import io.quorate.cli.transfer.BatchSource.Item;
+import io.quorate.client.BulkResult;
+import io.quorate.client.Refusal;
+import io.quorate.client.protocol.ProblemBody;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import tools.jackson.databind.JsonNode;
@@ -28,35 +38,17 @@ public final class Importer {
 
     private static final int SAMPLE_RECORDS = 10;
 
+    /** Enough for several full requests per partition. */
+    private static final int BATCH_RECORDS = 7_000;
+
     private final ImportOptions options;
-    private final BatchWrites writes;
-    private final String cluster;
+    private final Function<List<Command>, List<BulkResult>> bulkWrite;
+    private final ClusterInfo cluster;
     private final LongSupplier clockMillis;
     private final Consumer<String> notes;
     private final LongConsumer progress;
     private final List<KeyedRecord> sample = new ArrayList<>();
     private int warnings;
-
-    /** Takes batches of writes. */
-    public interface Door {
-        /** What is answered to a {@code POST /batch} with this body. */
-        JsonNode batch(String body) throws RequestFailedException;
-
-        /** The same for keys that are all in one partition. */
-        default JsonNode batch(int partition, String body) throws RequestFailedException {
-            return batch(body);
-        }
-
-        /** How many partitions the cluster has. With 0, for not known, batches are sent one at a time. */
-        default int partitions() {
-            return 0;
-        }
-
-        /** The ID of the cluster, once {@link #partitions} was called; empty if it is unknown. */
-        default String cluster() {
-            return "";
-        }
-    }
 
     /**
      * The result of an import.
@@ -67,9 +59,35 @@ public final class Importer {
 
     /**
      * @param clockMillis milliseconds since 1970
-     * @param notes is told, in lines, what is not written and why
-     * @param progress is told how many records have their outcome
+     * @param notes receives a line for each record that is skipped or rejected
+     * @param progress receives the number of records processed
      */
+    public Importer(
+            ImportOptions options,
+            Function<List<Command>, List<BulkResult>> bulkWrite,
+            ClusterInfo cluster,
+            LongSupplier clockMillis,
+            Consumer<String> notes,
+            LongConsumer progress) {
+        this.options = options;
+        this.bulkWrite = bulkWrite;
+        this.cluster = cluster;
+        this.clockMillis = clockMillis;
+        this.notes = notes;
+        this.progress = progress;
+    }
+
+    /** The previous transport, which only the restore command still uses. */
+    public interface Door {
+        JsonNode batch(String body) throws RequestFailedException;
+
+        JsonNode batch(int partition, String body) throws RequestFailedException;
+
+        int partitions();
+
+        String cluster();
+    }
+
     public Importer(
             ImportOptions options,
             Door door,
@@ -77,23 +95,48 @@ public final class Importer {
             LongSupplier clockMillis,
             Consumer<String> notes,
             LongConsumer progress) {
-        this.options = options;
-        this.writes = new BatchWrites(
-                door,
-                patience.reportingTo(notes),
+        this(
+                options,
+                adapt(new BatchWrites(
+                        door, patience.reportingTo(notes), () -> 0, options.onlyAbsent(), door.partitions())),
+                new ClusterInfo(door.cluster(), door.partitions()),
                 clockMillis,
-                options.onlyAbsent(),
-                options.dryRun() ? 0 : door.partitions());
-        this.cluster = door.cluster();
-        this.clockMillis = clockMillis;
-        this.notes = notes;
-        this.progress = progress;
+                notes,
+                progress);
+    }
+
+    private static Function<List<Command>, List<BulkResult>> adapt(BatchWrites writes) {
+        return commands -> writes
+                .write(commands.stream()
+                        .map(Command.Put.class::cast)
+                        .map(put -> new KeyedRecord(
+                                put.key(),
+                                new Record(
+                                        put.value(),
+                                        Revision.NONE,
+                                        0,
+                                        put.lifetime().expiresMillis(0, Optional.empty()),
+                                        "")))
+                        .toList())
+                .stream()
+                .<BulkResult>map(outcome -> switch (outcome) {
+                    case RecordOutcome.Written _ -> new BulkResult.Applied(Revision.NONE);
+                    case RecordOutcome.Existing _ -> new BulkResult.ConditionFailed(false);
+                    case RecordOutcome.WrittenOrExisting _ -> new BulkResult.ConditionFailed(true);
+                    case RecordOutcome.Rejected bad ->
+                        new BulkResult.NotApplied(Refusal.of(Problem.BAD_REQUEST, bad.detail()));
+                    case RecordOutcome.Failed failed ->
+                        failed.unknown()
+                                ? new BulkResult.Unknown(failed.detail())
+                                : new BulkResult.NotApplied(Refusal.unreached(failed.detail()));
+                })
+                .toList();
     }
 
     public Result run(ImportInput input) throws IOException, InvalidTransferException {
         Optional<Path> progressPath = options.dryRun() ? Optional.empty() : input.path();
         ImportJournal journal = new ImportJournal(progressPath, clockMillis, notes);
-        ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster), options.resume());
+        ImportProgress start = journal.open(ImportProgress.start(options.keyPrefix(), cluster.id()), options.resume());
         try (RecordSource source = input.open()) {
             BatchSource batches = new BatchSource(source, options, clockMillis, this::warn);
             if (!batches.skipTo(start.place())) {
@@ -111,18 +154,18 @@ public final class Importer {
         ImportProgress done = start;
         boolean more = true;
         while (more) {
-            Batch batch = batches.next(writes.mostRecords());
+            Batch batch = batches.next(cluster.partitions() == 0 ? BatchSource.MAX_RECORDS : BATCH_RECORDS);
             if (batch.malformed().isPresent()) {
                 journal.save(done);
                 return new Result(
                         done.counts(), ExitCode.USAGE, batch.malformed().map(Printable::of));
             }
-            List<RecordOutcome> outcomes = outcomes(batch);
+            List<BulkResult> outcomes = outcomes(batch);
             ImportProgress next = done.at(batch.after(), counts(batch, outcomes));
-            Optional<String> stopped = stopped(batch, outcomes);
+            Optional<Result> stopped = stopped(batch, outcomes, next.counts());
             if (stopped.isPresent()) {
                 journal.save(done);
-                return new Result(next.counts(), stoppedCode(outcomes), stopped.map(Printable::of));
+                return stopped.get();
             }
             done = next;
             journal.saveIfDue(done);
@@ -142,45 +185,58 @@ public final class Importer {
         return List.copyOf(sample);
     }
 
-    private List<RecordOutcome> outcomes(Batch batch) {
+    private List<BulkResult> outcomes(Batch batch) {
         batch.items().stream()
                 .limit((long) SAMPLE_RECORDS - sample.size())
                 .map(Item::record)
                 .forEach(sample::add);
         if (batch.items().isEmpty() || options.dryRun()) {
-            return Collections.nCopies(batch.items().size(), new RecordOutcome.Written());
+            return Collections.nCopies(batch.items().size(), new BulkResult.Applied(Revision.NONE));
         }
-        return writes.write(batch.items().stream().map(Item::record).toList());
+        return bulkWrite.apply(
+                batch.items().stream().map(Item::record).map(this::put).toList());
     }
 
-    private ImportCounts counts(Batch batch, List<RecordOutcome> outcomes) {
+    private Command put(KeyedRecord each) {
+        long expiresMillis = each.record().expiresMillis();
+        Lifetime ttl = expiresMillis == Record.NEVER
+                ? Lifetime.FOREVER
+                : new Lifetime.For(Math.clamp(expiresMillis - clockMillis.getAsLong(), 1, Lifetime.MAX_MILLIS));
+        return new Command.Put(
+                each.key(),
+                each.record().value(),
+                options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS,
+                ttl);
+    }
+
+    private ImportCounts counts(Batch batch, List<BulkResult> outcomes) {
         ImportCounts counts = batch.skipped();
         for (int i = 0; i < outcomes.size(); i++) {
             counts = counts.plus(ImportCounts.of(outcomes.get(i)));
-            if (outcomes.get(i) instanceof RecordOutcome.Rejected(int _, String detail)) {
-                warn(batch.items().get(i).location() + ": " + detail);
+            if (outcomes.get(i) instanceof BulkResult.NotApplied(Refusal why) && ProblemBody.isInvalidRequest(why)) {
+                warn(batch.items().get(i).location() + ": " + why.detail());
             }
         }
         return counts;
     }
 
-    private static Optional<String> stopped(Batch batch, List<RecordOutcome> outcomes) {
+    /** Returns the result if a record failed for a reason other than its own content, which stops the import. */
+    private static Optional<Result> stopped(Batch batch, List<BulkResult> outcomes, ImportCounts counts) {
         for (int i = 0; i < outcomes.size(); i++) {
-            if (outcomes.get(i) instanceof RecordOutcome.Failed(int _, boolean _, String detail)) {
-                return Optional.of(batch.items().get(i).location() + ": " + detail);
+            RequestFailedException failure;
+            if (outcomes.get(i) instanceof BulkResult.Unknown(String detail)) {
+                failure = RequestFailedException.unknownOutcome(detail);
+            } else if (outcomes.get(i) instanceof BulkResult.NotApplied(Refusal why)
+                    && !ProblemBody.isInvalidRequest(why)) {
+                failure = RequestFailedException.of(why);
+            } else {
+                continue;
             }
+            String message = Printable.of(batch.items().get(i).location() + ": " + failure.getMessage());
+            return Optional.of(new Result(
+                    counts, counts.unknown() > 0 ? ExitCode.UNKNOWN : failure.exitCode(), Optional.of(message)));
         }
         return Optional.empty();
-    }
-
-    private static int stoppedCode(List<RecordOutcome> outcomes) {
-        List<RecordOutcome.Failed> undone = outcomes.stream()
-                .filter(RecordOutcome.Failed.class::isInstance)
-                .map(RecordOutcome.Failed.class::cast)
-                .toList();
-        return undone.stream().anyMatch(RecordOutcome.Failed::unknown)
-                ? ExitCode.UNKNOWN
-                : undone.getFirst().exitCode();
     }
 
     private void warn(String line) {

@@ -26,13 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code valueBase64}, {@code contentType} (for raw values), {@code revision}, and {@code expiresMillis} (for keys with
  * a TTL).
  */
-public final class RecordLine {
+final class RecordLine {
     /** The maximum line length: every byte of the largest key and value may be a six-character escape. */
     static final int MAX_BYTES = 6 * (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) + 4_096;
 
     private static final String EXAMPLE = "; example of a record: {\"key\":\"a\",\"value\":\"1\"}";
 
-    public static final Set<String> MEMBERS =
+    static final Set<String> MEMBERS =
             Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -72,14 +72,14 @@ public final class RecordLine {
     }
 
     /** Adds the bytes as a string, or as {@code <name>Base64} if they are not UTF-8. */
-    public static void put(ObjectNode object, String name, Bytes bytes) {
+    static void put(ObjectNode object, String name, Bytes bytes) {
         bytes.asUtf8()
                 .ifPresentOrElse(
                         text -> object.put(name, text),
                         () -> object.put(name + "Base64", Base64.getEncoder().encodeToString(bytes.toArray())));
     }
 
-    public static void putValue(ObjectNode object, Value value) {
+    static void putValue(ObjectNode object, Value value) {
         put(object, "value", value.bytes());
         if (value.form() == ValueForm.RAW) {
             object.put("contentType", value.contentType());
@@ -101,7 +101,7 @@ public final class RecordLine {
         }
     }
 
-    public static ParseResult read(JsonNode object) {
+    static ParseResult read(JsonNode object) {
         try {
             return new ParseResult.Parsed(record(object));
         } catch (InvalidRecordException invalid) {

@@ -73,7 +73,7 @@ class CredentialsFileTest {
     void aMissingFileIsRejected() {
         assertThatThrownBy(() -> CredentialsFile.read(folder.resolve("none")))
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("cannot be read (NoSuchFileException): name a file with");
+                .hasMessageContaining("cannot be read (NoSuchFileException). Specify a file with");
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The output of an export, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ExporterTest {
-    private static final Patience THREE_TIMES = new Patience(3, 0, 0);
 
     private static final String LINES = """
             {"key":"a","value":"text","revision":"7-41"}
@@ -36,7 +36,9 @@ class ExporterTest {
     @TempDir
     Path root;
 
+    @AutoClose
     private final FakeCluster cluster = new FakeCluster();
+
     private Path file;
     private Path folder;
 
@@ -53,9 +55,9 @@ class ExporterTest {
 
     private long export(ExportTarget target, String prefix, boolean resume)
             throws RequestFailedException, IOException, InvalidTransferException {
-        Exporter run = new Exporter(cluster, THREE_TIMES, keys -> {});
+        Exporter run = new Exporter(keys -> {});
         try (target) {
-            run.run(prefix, target, resume);
+            run.run(cluster.client, "", prefix, target, resume);
             return run.keys();
         }
     }
@@ -202,7 +204,7 @@ class ExporterTest {
     }
 
     @Test
-    void whatFailsForReasonsThatPassIsAskedAgain() throws Exception {
+    void aTransientErrorIsRetried() throws Exception {
         cluster.failsAt = 1;
         cluster.failures = 2;
         cluster.failureStatus = 503;
@@ -213,25 +215,24 @@ class ExporterTest {
     }
 
     @Test
-    void anAnswerThatIsNoPageIsNotTheEndOfTheKeys() {
-        cluster.records.firstEntry().getValue().put("later", 1);
+    void aMalformedPageIsNotMistakenForTheEnd() {
+        cluster.records.firstEntry().getValue().remove("value");
         assertThatExceptionOfType(RequestFailedException.class)
                 .isThrownBy(() -> export(new JsonLinesTarget(file), "", false))
-                .withMessageContaining("not understood")
-                .withMessageContaining("'later'");
+                .withMessageContaining("malformed");
     }
 
     @Test
     void unrelatedFilesAreNeverOverwritten() throws Exception {
-        refused(() -> new JsonLinesTarget(Path.of("/dev/null")), "is not a file");
-        refused(() -> new JsonLinesTarget(root), "is not a file");
+        refused(() -> new JsonLinesTarget(Path.of("/dev/null")), "is not a regular file");
+        refused(() -> new JsonLinesTarget(root), "is not a regular file");
         refused(() -> new JsonLinesTarget(Path.of("/")), "is no");
         refused(() -> new DirectoryTarget(root.getRoot()), "is");
         Files.writeString(root.resolve("all.ndjson.part"), "mine");
-        refused(() -> export(new JsonLinesTarget(file), "", false), "in the way");
+        refused(() -> export(new JsonLinesTarget(file), "", false), "does not belong to an export");
         Files.createDirectory(folder);
         Files.writeString(folder.resolve("mine"), "mine");
-        refused(() -> new DirectoryTarget(folder), "is there already");
+        refused(() -> new DirectoryTarget(folder), "already exists");
         assertThat(folder.resolve("mine")).hasContent("mine");
         assertThat(root.resolve("all.ndjson.part")).hasContent("mine");
     }
@@ -245,9 +246,9 @@ class ExporterTest {
 
         refused(() -> export(new JsonLinesTarget(file), "user", true), "with the prefix ''");
         Files.writeString(root.resolve("all.ndjson.part"), "");
-        refused(() -> export(new JsonLinesTarget(file), "", true), "shorter");
+        refused(() -> export(new JsonLinesTarget(file), "", true), "truncated");
         Files.writeString(root.resolve("all.ndjson.export-progress"), "{");
-        refused(() -> export(new JsonLinesTarget(file), "", true), "begin without --resume");
+        refused(() -> export(new JsonLinesTarget(file), "", true), "run the command without --resume");
         Files.writeString(root.resolve("all.ndjson.export-progress"), "{\"format\":2,\"prefix\":\"\"}");
         refused(() -> export(new JsonLinesTarget(file), "", true), "another release");
         assertThat(export(new JsonLinesTarget(file), "", false)).isEqualTo(5);

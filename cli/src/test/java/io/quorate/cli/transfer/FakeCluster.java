@@ -1,8 +1,15 @@
 package io.quorate.cli.transfer;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
-import io.quorate.cli.client.Http;
-import io.quorate.cli.client.RequestFailedException;
+import io.quorate.client.QuorateClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -10,55 +17,109 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers pages of keys and batches as a worker does, and fails when it is told to. Not thread-safe. */
-final class FakeCluster implements Exporter.Pages, Importer.Door {
+/** A fake worker that serves pages and batches over HTTP, one request at a time, and injects failures. */
+final class FakeCluster implements AutoCloseable {
+    private static final int ATTEMPTS = 3;
     static final long NOW_MILLIS = 1_700_000_000_000L;
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** By their keys, with the members of an item of a listing but for key and revision. */
+    /** The members of each listed item, other than its key and revision. */
     final NavigableMap<Bytes, ObjectNode> records = new TreeMap<>();
 
-    /** How many items each batch had. */
+    /** The size of each batch received. */
     final List<Integer> batches = new ArrayList<>();
 
     int pageKeys = 2;
     int pages;
-    /** The number, from 0, of the first page or batch that fails; less than 0 for none. */
+    /** The index of the first request that fails; negative for none. */
     int failsAt = -1;
 
     int failures = Integer.MAX_VALUE;
     int failureStatus = 400;
     String failure = problem("bad-request", "not_applied");
-    /** What is made of the status and members of an item. */
+    /** Replaces an item with its result, or with empty for {@code no-quorum}. */
     UnaryOperator<Optional<ObjectNode>> items = UnaryOperator.identity();
+
+    /** A batch with a matching body is rejected as a whole. */
+    Predicate<String> tooLarge = _ -> false;
+
+    final QuorateClient client;
+    private final HttpServer server;
+
+    FakeCluster() {
+        try {
+            server =
+                    HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::handle);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.start();
+        client = QuorateClient.builder()
+                .address("http://127.0.0.1:" + server.getAddress().getPort())
+                .onlyTheseWorkers()
+                .deadline(Duration.ofMinutes(1))
+                .attemptLimit(Duration.ofMinutes(1))
+                .retryPolicy((failed, _) -> Optional.of(Duration.ZERO).filter(_ -> failed < ATTEMPTS))
+                .build();
+    }
+
+    private synchronized void handle(HttpExchange exchange) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        if (!body.isEmpty()) {
+            batches.add(MAPPER.readTree(body).path("items").size());
+        }
+        if (fails()) {
+            respond(exchange, failureStatus, failure);
+        } else if (tooLarge.test(body)) {
+            respond(exchange, 413, problem("value-too-large", "not_applied"));
+        } else {
+            respond(
+                    exchange,
+                    200,
+                    (body.isEmpty() ? page(exchange.getRequestURI().toString()) : batch(body)).toString());
+        }
+    }
+
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
+        try (exchange) {
+            byte[] body = json.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        server.stop(0);
+    }
 
     static String problem(String type, String outcome) {
         return "{\"type\":\"urn:quorate:problem:" + type + "\",\"detail\":\"Because.\",\"outcome\":\"" + outcome
-                + "\"}";
+                + "\",\"retryable\":" + type.startsWith("no-") + "}";
     }
 
-    /** Stores what an item of a listing has beside its key. */
     void put(Bytes key, String members) {
         records.put(key, (ObjectNode) MAPPER.readTree(members));
     }
 
-    private void failIfToldTo() throws RequestFailedException {
+    private boolean fails() {
         if (failsAt == 0 && failures > 0) {
             failures--;
-            throw RequestFailedException.fromResponse(new Http.Reply.Response(failureStatus, failure));
+            return true;
         }
         failsAt = Math.max(-1, failsAt - 1);
+        return false;
     }
 
-    @Override
-    public JsonNode page(String target) throws RequestFailedException {
-        failIfToldTo();
+    private JsonNode page(String target) {
         pages++;
         Bytes prefix = Bytes.utf8(parameter(target, "prefix"));
         Bytes from = Bytes.wrap(Base64.getUrlDecoder().decode(parameter(target, "cursor")));
@@ -92,21 +153,17 @@ final class FakeCluster implements Exporter.Pages, Importer.Door {
         return "";
     }
 
-    @Override
-    public JsonNode batch(String body) throws RequestFailedException {
-        JsonNode asked = MAPPER.readTree(body).path("items");
-        batches.add(asked.size());
-        failIfToldTo();
-        ObjectNode answer = MAPPER.createObjectNode();
-        ArrayNode answered = answer.putArray("items");
-        asked.forEach(item -> answered.add(items.apply(Optional.of((ObjectNode) item))
+    private JsonNode batch(String body) {
+        JsonNode requested = MAPPER.readTree(body).path("items");
+        ObjectNode response = MAPPER.createObjectNode();
+        ArrayNode results = response.putArray("items");
+        requested.forEach(item -> results.add(items.apply(Optional.of((ObjectNode) item))
                 .map(this::write)
-                .orElseGet(() -> told(503, problem("no-quorum", "not_applied")))));
-        return answer;
+                .orElseGet(() -> result(503, problem("no-quorum", "not_applied")))));
+        return response;
     }
 
-    /** An item of an answer with that status. */
-    static ObjectNode told(int status, String members) {
+    static ObjectNode result(int status, String members) {
         return ((ObjectNode) MAPPER.readTree(members)).put("status", status);
     }
 
@@ -118,7 +175,7 @@ final class FakeCluster implements Exporter.Pages, Importer.Door {
                 ? Bytes.utf8(item.path("key").stringValue())
                 : Bytes.wrap(Base64.getDecoder().decode(item.path("keyBase64").stringValue()));
         if (item.has("ifNoneMatch") && records.containsKey(key)) {
-            return told(412, problem("condition-failed", "not_applied"));
+            return result(412, problem("condition-failed", "not_applied"));
         }
         ObjectNode stored = item.deepCopy();
         List.of("op", "key", "keyBase64", "ifNoneMatch").forEach(stored::remove);
@@ -128,6 +185,6 @@ final class FakeCluster implements Exporter.Pages, Importer.Door {
             stored.put("expiresMillis", NOW_MILLIS + remainingMillis);
         }
         records.put(key, stored);
-        return told(201, "{\"outcome\":\"applied\"}");
+        return result(201, "{\"outcome\":\"applied\",\"revision\":\"7-41\"}");
     }
 }

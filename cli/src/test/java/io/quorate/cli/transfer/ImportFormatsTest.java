@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,11 +37,19 @@ class ImportFormatsTest {
     @TempDir
     Path root;
 
+    @AutoClose
     private final FakeCluster cluster = new FakeCluster();
+
     private final List<String> notes = new ArrayList<>();
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
-        return new Importer(plan, cluster, new Patience(1, 0, 0), () -> FakeCluster.NOW_MILLIS, notes::add, keys -> {})
+        return new Importer(
+                        plan,
+                        cluster.client::bulkWrite,
+                        ClusterInfo.UNKNOWN,
+                        () -> FakeCluster.NOW_MILLIS,
+                        notes::add,
+                        keys -> {})
                 .run(input);
     }
 
@@ -104,7 +113,7 @@ class ImportFormatsTest {
                 SKIP, text("[{\"key\":\"a\",\"value\":\"1\"},\n{\"key\":\"b\" 2}, {\"key\":\"c\",\"value\":\"3\"}]"));
 
         assertThat(ending.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(ending.stopped().orElse("")).startsWith("line 2: it is not JSON");
+        assertThat(ending.stopped().orElse("")).startsWith("line 2: it is not valid JSON");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.quorate.cli.transfer;
 
 import static io.quorate.cli.transfer.FakeCluster.NOW_MILLIS;
 import static io.quorate.cli.transfer.FakeCluster.problem;
-import static io.quorate.cli.transfer.FakeCluster.told;
+import static io.quorate.cli.transfer.FakeCluster.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** The writes, counts and exit codes of an import, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ImporterTest {
-    private static final Patience THREE_TIMES = new Patience(3, 0, 0);
     private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false);
     private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false);
     private static final ImportOptions ABSENT = new ImportOptions("", true, false, false, false);
@@ -39,7 +39,9 @@ class ImporterTest {
     @TempDir
     Path root;
 
+    @AutoClose
     private final FakeCluster cluster = new FakeCluster();
+
     private final List<String> notes = new ArrayList<>();
     private Path file;
     private Path progress;
@@ -51,7 +53,9 @@ class ImporterTest {
     }
 
     private Result read(ImportOptions plan, ImportInput input) throws IOException, InvalidTransferException {
-        return new Importer(plan, cluster, THREE_TIMES, () -> NOW_MILLIS, notes::add, keys -> {}).run(input);
+        return new Importer(
+                        plan, cluster.client::bulkWrite, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
+                .run(input);
     }
 
     private Result read(ImportOptions plan) throws IOException, InvalidTransferException {
@@ -90,7 +94,7 @@ class ImporterTest {
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path folder = root.resolve("folder");
         for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(folder))) {
-            new Exporter(cluster, THREE_TIMES, keys -> {}).run("", target, false);
+            new Exporter(keys -> {}).run(cluster.client, "", "", target, false);
             target.close();
         }
 
@@ -171,7 +175,7 @@ class ImporterTest {
                 ending,
                 ExitCode.USAGE,
                 "128 written, 0 left out (0 expired, 0 there already, 0 malformed), 0 refused, 0 unknown");
-        assertThat(ending.stopped()).hasValue("line 201: exactly one of value and valueBase64 is needed");
+        assertThat(ending.stopped()).hasValue("line 201: exactly one of value and valueBase64 is required");
         assertThat(cluster.records).hasSize(128);
         assertThat(progress).exists();
 
@@ -194,7 +198,7 @@ class ImporterTest {
                 read(new ImportOptions("", false, false, false, true), lines),
                 ExitCode.OK,
                 "1 written, 29 left out (0 expired, 0 there already, 29 malformed), 0 refused, 0 unknown");
-        assertThat(notes).hasSize(21).last().isEqualTo("Further ones are not shown.");
+        assertThat(notes).hasSize(21).last().isEqualTo("Further errors are not shown.");
         assertThat(notes).first().asString().startsWith("line 1: ");
     }
 
@@ -245,7 +249,7 @@ class ImporterTest {
         Files.writeString(file, line("a"));
         refused(RESUME, "records differ");
         Files.writeString(progress, "{");
-        refused(RESUME, "begin without --resume");
+        refused(RESUME, "run the command without --resume");
         assertThat(read(PLAN).exitCode()).isZero();
         assertThat(progress).doesNotExist();
     }
@@ -271,7 +275,7 @@ class ImporterTest {
             boolean second = item.orElseThrow().path("key").stringValue().equals("b");
             tries.add(second ? 1 : 0);
             return second && tries.stream().filter(each -> each == 1).count() < 3
-                    ? Optional.of(told(504, problem("deadline", "unknown")))
+                    ? Optional.of(result(504, problem("deadline", "unknown")))
                     : item;
         };
         ended(
@@ -287,7 +291,7 @@ class ImporterTest {
         cluster.items = item -> item.orElseThrow().path("key").stringValue().equals("a")
                 ? item
                 : Optional.of(
-                        told(503, problem("no-quorum", answers.isEmpty() ? "not_applied" : answers.removeLast())));
+                        result(503, problem("no-quorum", answers.isEmpty() ? "not_applied" : answers.removeLast())));
         Result ending = read(PLAN, line("a"), line("b"), line("c"));
 
         ended(
@@ -296,6 +300,25 @@ class ImporterTest {
                 "1 written, 0 left out (0 expired, 0 there already, 0 malformed), 1 refused, 1 unknown");
         assertThat(ending.stopped()).hasValue("line 2: Because.");
         assertThat(cluster.batches).containsExactly(3, 2, 2);
+    }
+
+    @Test
+    void aKeyThatALostRequestMayHaveWrittenIsNotCountedAsExisting() throws Exception {
+        cluster.put(Bytes.utf8("b"), "{\"value\":\"v\"}");
+        cluster.items = item -> {
+            if (cluster.records.containsKey(Bytes.utf8("a"))) {
+                return item;
+            }
+            cluster.put(Bytes.utf8("a"), "{\"value\":\"v\"}");
+            return Optional.of(result(504, problem("deadline", "unknown")));
+        };
+
+        ended(
+                read(ABSENT, line("a"), line("b"), line("c")),
+                ExitCode.OK,
+                "1 written, 1 left out (0 expired, 1 there already, 0 malformed), 0 refused, 0 unknown,"
+                        + " 1 written or there already");
+        assertThat(cluster.batches).containsExactly(3, 1);
     }
 
     @Test
@@ -313,19 +336,10 @@ class ImporterTest {
     @Test
     void aRejectedRecordIsIsolatedAndTheOthersAreWritten() throws Exception {
         String[] lines = lines(100);
-        Importer.Door door = body -> {
-            if (body.contains("k0071") || body.contains("k0072")) {
-                cluster.failsAt = 0;
-                cluster.failure = problem("value-too-large", "not_applied");
-            }
-            try {
-                return cluster.batch(body);
-            } finally {
-                cluster.failsAt = -1;
-            }
-        };
+        cluster.tooLarge = body -> body.contains("k0071") || body.contains("k0072");
         Files.writeString(file, String.join("\n", lines));
-        Result ending = new Importer(PLAN, door, THREE_TIMES, () -> NOW_MILLIS, notes::add, keys -> {})
+        Result ending = new Importer(
+                        PLAN, cluster.client::bulkWrite, ClusterInfo.UNKNOWN, () -> NOW_MILLIS, notes::add, keys -> {})
                 .run(new ImportInput.File(file, Quotes.AUTO));
         ended(
                 ending,

@@ -1,11 +1,13 @@
 package io.quorate.client.call;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.client.Refusal;
 import io.quorate.client.http.Transport;
 import io.quorate.client.routing.Router;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -13,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Limits the calls in flight, and runs each on a thread that may block: the caller's, or one from the executor. */
 public final class CallRunner implements AutoCloseable {
+    static final String INTERRUPTED = "The thread was interrupted before the request was sent.";
+
+    private final Router router;
     private final ClientCall.Context context;
     private final Transport transport;
     private final CallTiming timing;
@@ -25,6 +30,7 @@ public final class CallRunner implements AutoCloseable {
             Router router, Transport transport, CallTiming timing, ClientSettings settings, Executor executor) {
         RetryLoop retryLoop = new RetryLoop(router, transport, timing, settings);
         this.context = new ClientCall.Context(retryLoop, new SessionWrites(retryLoop, router, timing, settings));
+        this.router = router;
         this.transport = transport;
         this.timing = timing;
         this.settings = settings;
@@ -35,6 +41,11 @@ public final class CallRunner implements AutoCloseable {
     /** Runs the call on the calling thread, waiting for a permit until the deadline. */
     public <T> T call(RoutedCall<T> routed) {
         requireOpen();
+        return run(routed);
+    }
+
+    /** Like {@link #call}, but returns a failed result if the client is closed. */
+    <T> T run(RoutedCall<T> routed) {
         Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
         ClientCall<T> call = routed.call();
         if (routed.rejection().isPresent()) {
@@ -46,12 +57,22 @@ public final class CallRunner implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return call.rejected(Refusal.unreached("The thread was interrupted before the request was sent."));
+            return call.rejected(Refusal.unreached(INTERRUPTED));
         }
         try {
             return call.run(context, routed.route(), deadline);
         } finally {
             permits.release();
+        }
+    }
+
+    /** Returns the partition of the key, or empty without a partition map. */
+    OptionalInt partition(Bytes key) {
+        try {
+            return router.partition(key, Deadline.in(settings.deadline(), timing.nanoTime()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return OptionalInt.empty();
         }
     }
 

@@ -14,10 +14,12 @@ import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
+import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
 import io.quorate.client.ReadOptions;
 import io.quorate.client.ReadResult;
+import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
@@ -65,6 +67,23 @@ public final class ClientCalls {
     public static RoutedCall<PageResult> page(ListOptions options) {
         return new RoutedCall<>(
                 routeOf(options.prefix()), new RetryablePage(options), validatePrefix(options.prefix()));
+    }
+
+    public static RoutedCall<RecordsResult> records(List<Bytes> keys) {
+        List<BatchItem> items =
+                keys.stream().<BatchItem>map(BatchItem.Read::new).toList();
+        requireSize(items);
+        WireRequest request = BatchRequests.reads(keys);
+        Retryable<RecordsResult> call = new RetryableRead<>(
+                request, false, response -> ReadReplies.records(response, items.size()), RecordsResult.NotServed::new);
+        return new RoutedCall<>(keys.get(0), call, validate(items, request));
+    }
+
+    public static RoutedCall<DeletePrefixResult> deletePrefix(Bytes prefix, Optional<String> cursor) {
+        return new RoutedCall<>(
+                routeOf(prefix),
+                new RetryablePrefixDelete(KeyRequests.deletePrefix(prefix, cursor)),
+                validatePrefix(prefix));
     }
 
     public static RoutedCall<CountResult> count(Bytes prefix) {

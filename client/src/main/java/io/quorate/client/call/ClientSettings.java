@@ -1,6 +1,8 @@
 package io.quorate.client.call;
 
+import io.quorate.client.RetryPolicy;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of a client, as documented in {@code QuorateClientBuilder}.
@@ -15,4 +17,5 @@ public record ClientSettings(
         int maxAttempts,
         int maxResponseBytes,
         int maxMapBytes,
-        String region) {}
+        String region,
+        Optional<RetryPolicy> retryPolicy) {}

@@ -77,8 +77,7 @@ final class OpenSessionCall implements Retryable<OpenSessionCall.Result> {
 
     @Override
     public Result finalResult() {
-        return rejected(
-                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
+        return rejected(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
     }
 
     @Override

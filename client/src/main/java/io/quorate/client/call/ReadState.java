@@ -2,12 +2,15 @@ package io.quorate.client.call;
 
 import io.quorate.api.Problem;
 import io.quorate.client.Refusal;
+import io.quorate.client.protocol.ProblemBody;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the errors of a read across attempts. A read has no side effects, so it can always be retried. */
 final class ReadState<T> {
+    static final String NO_TIME = "The deadline expired before a worker could be contacted.";
+
     private final Function<Refusal, T> notServed;
     private @Nullable Refusal last;
 
@@ -32,7 +35,7 @@ final class ReadState<T> {
     }
 
     Optional<T> onMalformed() {
-        return onRejected(new Refusal(Problem.INTERNAL.type(), true, "The response to the read is malformed."));
+        return onRejected(ProblemBody.MALFORMED);
     }
 
     Optional<T> onTooLarge(int limitBytes) {
@@ -50,7 +53,6 @@ final class ReadState<T> {
 
     /** Returns the result when there are no more attempts. */
     T finalResult() {
-        return notServed.apply(
-                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
+        return notServed.apply(last == null ? Refusal.unreached(NO_TIME) : last);
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.Problem;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
+import io.quorate.client.protocol.ProblemBody;
 import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.Rotation;
 import io.quorate.client.routing.Router;
@@ -12,6 +13,7 @@ import io.quorate.client.routing.Router.Candidates;
 import io.quorate.client.timing.Backoff;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +52,7 @@ final class RetryLoop {
     private <T> T attempt(Bytes key, Retryable<T> call, Deadline deadline) throws InterruptedException {
         Rotation rotation = new Rotation();
         int offset = call.isForAnyReplica() ? roundRobin.getAndIncrement() : 0;
+        int failures = 0;
         for (int attempt = 1; attempt <= settings.maxAttempts() && canAttempt(deadline); attempt++) {
             List<KnownWorker> workers = List.of();
             boolean mayRecover = everReached;
@@ -67,10 +70,12 @@ final class RetryLoop {
             if (result.isPresent()) {
                 return result.get();
             }
-            boolean retry = reply instanceof WireReply.NotSent
-                    ? !rotation.isRoundComplete(workers) || (mayRecover && pause(attempt, reply, deadline))
-                    : pause(attempt, reply, deadline);
-            if (!retry) {
+            boolean notSent = reply instanceof WireReply.NotSent;
+            if (notSent ? !rotation.isRoundComplete(workers) : call.retriesImmediately(reply)) {
+                continue;
+            }
+            Optional<Duration> delay = delay(attempt, ++failures, reply, mayRecover || !notSent);
+            if (delay.isEmpty() || !pause(delay.get().toMillis(), deadline)) {
                 break;
             }
         }
@@ -120,11 +125,17 @@ final class RetryLoop {
                 .isPresent();
     }
 
-    /**
-     * Waits before the next attempt. Returns false if there is no time for another attempt, or the client is closed.
-     */
-    private boolean pause(int attempt, WireReply reply, Deadline deadline) throws InterruptedException {
-        long pauseMillis = Backoff.CALLS.pauseMillis(attempt, Backoff.retryAfterMillis(reply), timing.random());
+    /** Returns the pause before the next attempt, or empty to give up. */
+    private Optional<Duration> delay(int attempt, int failures, WireReply reply, boolean mayRecover) {
+        if (settings.retryPolicy().isPresent()) {
+            return settings.retryPolicy().get().delay(failures, ProblemBody.refusalOf(reply));
+        }
+        long millis = Backoff.CALLS.pauseMillis(attempt, Backoff.retryAfterMillis(reply), timing.random());
+        return mayRecover ? Optional.of(Duration.ofMillis(millis)) : Optional.empty();
+    }
+
+    /** Returns false if there is no time for another attempt, or the client is closed. */
+    private boolean pause(long pauseMillis, Deadline deadline) throws InterruptedException {
         return pauseMillis + Backoff.MIN_ATTEMPT_MILLIS <= deadline.remainingMillis(timing.nanoTime())
                 && timing.pause(pauseMillis);
     }

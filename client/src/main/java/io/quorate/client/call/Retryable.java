@@ -36,6 +36,11 @@ interface Retryable<T> extends ClientCall<T> {
         return maxResponseBytes;
     }
 
+    /** Whether this reply changed the request, so that a backoff would serve no purpose. */
+    default boolean retriesImmediately(WireReply reply) {
+        return false;
+    }
+
     /** Whether one attempt may use all of the remaining time. */
     default boolean isLongRunning() {
         return false;

@@ -17,12 +17,12 @@ final class RetryablePage implements Retryable<PageResult> {
      */
     static final int BODY_FACTOR = 8;
 
-    /** The number of keys is divided by this for the next attempt. */
-    private static final int SHRINK = 4;
-
     private final ListOptions options;
     private final RetryableRead<PageResult> read;
     private int keys;
+
+    /** Squared after each use: a worker caps a page by bytes, so a much smaller limit may return the same page. */
+    private long divisor = 4;
 
     RetryablePage(ListOptions options) {
         this.options = options;
@@ -39,10 +39,16 @@ final class RetryablePage implements Retryable<PageResult> {
     @Override
     public Optional<PageResult> onReply(WireReply reply) {
         if (reply instanceof WireReply.TooLarge && keys > 1) {
-            keys = Math.max(1, keys / SHRINK);
+            keys = (int) Math.max(1, keys / divisor);
+            divisor *= divisor;
             return Optional.empty();
         }
         return read.onReply(reply);
+    }
+
+    @Override
+    public boolean retriesImmediately(WireReply reply) {
+        return reply instanceof WireReply.TooLarge;
     }
 
     @Override

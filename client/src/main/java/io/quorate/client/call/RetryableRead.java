@@ -3,6 +3,7 @@ package io.quorate.client.call;
 import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
+import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
 import java.util.Optional;
 import java.util.function.Function;
@@ -59,7 +60,7 @@ final class RetryableRead<T> implements Retryable<T> {
     @Override
     public Optional<T> onReply(WireReply reply) {
         if (reply instanceof WireReply.Response response) {
-            return reader.apply(response).or(() -> withoutResult(response));
+            return reader.apply(response).or(() -> state.onRejected(ProblemBody.refusalOf(response)));
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
             return state.onTooLarge(tooLarge.limitBytes());
@@ -72,10 +73,10 @@ final class RetryableRead<T> implements Retryable<T> {
         return Optional.empty();
     }
 
-    private Optional<T> withoutResult(WireReply.Response response) {
-        return response.isSuccess()
-                ? state.onMalformed()
-                : state.onRejected(ProblemBody.of(response).refusal());
+    @Override
+    public int maxBodyBytes(int maxResponseBytes) {
+        boolean isBatch = request.body().isPresent();
+        return isBatch ? Math.max(maxResponseBytes, BatchRequests.MAX_RESPONSE_BYTES) : maxResponseBytes;
     }
 
     @Override

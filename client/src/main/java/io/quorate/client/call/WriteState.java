@@ -62,8 +62,7 @@ final class WriteState<T> {
         if (open != null) {
             return unknown.apply(idempotencyKey, unknown(open));
         }
-        return notApplied.apply(
-                last == null ? Refusal.unreached("The deadline expired before a worker could be contacted.") : last);
+        return notApplied.apply(last == null ? Refusal.unreached(ReadState.NO_TIME) : last);
     }
 
     private String unknown(String detail) {

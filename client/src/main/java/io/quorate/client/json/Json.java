@@ -5,13 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** A parsed JSON value. The accessors return empty if a member is missing or has another type. */
 public sealed interface Json {
-    /** Integers that always fit into 64 bits. */
-    Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
-
     /** An object with unique member names. */
     record Members(Map<String, Json> members) implements Json {}
 
@@ -41,11 +37,13 @@ public sealed interface Json {
 
     /** Returns the member if it is a 64-bit integer. */
     default OptionalLong number(String name) {
-        if (member(name).orElse(null) instanceof Numeral number
-                && INTEGER.matcher(number.digits()).matches()) {
-            return OptionalLong.of(Long.parseLong(number.digits()));
+        try {
+            return member(name).orElse(null) instanceof Numeral number
+                    ? OptionalLong.of(Long.parseLong(number.digits()))
+                    : OptionalLong.empty();
+        } catch (NumberFormatException notAnInteger) {
+            return OptionalLong.empty();
         }
-        return OptionalLong.empty();
     }
 
     default Optional<Boolean> bool(String name) {

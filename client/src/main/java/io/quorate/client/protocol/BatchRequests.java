@@ -2,6 +2,7 @@ package io.quorate.client.protocol;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Encodes batches as HTTP requests. Throws for arguments that the HTTP API cannot express. */
 public final class BatchRequests {
@@ -46,14 +48,42 @@ public final class BatchRequests {
      * @throws IllegalArgumentException for an item that the HTTP API cannot express
      */
     public static WireRequest batch(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        String body = items.stream()
-                .map(BatchRequests::json)
-                .collect(Collectors.joining(",", "{\"atomic\":" + atomic + ",\"items\":[", "]}"));
+        return batch(items.stream().map(BatchRequests::json), atomic)
+                .withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
+    }
+
+    /** Builds a request without an idempotency key from encoded items. */
+    public static WireRequest batch(Stream<String> items, boolean atomic) {
+        String body = items.collect(Collectors.joining(",", "{\"atomic\":" + atomic + ",\"items\":[", "]}"));
         return new WireRequest(
-                "POST",
-                "/batch",
-                Map.of(Header.CONTENT_TYPE, KeyRequests.JSON, Header.IDEMPOTENCY_KEY, idempotencyKey),
-                Optional.of(Bytes.utf8(body)));
+                "POST", "/batch", Map.of(Header.CONTENT_TYPE, KeyRequests.JSON), Optional.of(Bytes.utf8(body)));
+    }
+
+    public static WireRequest reads(List<Bytes> keys) {
+        return batch(keys.stream().map(BatchItem.Read::new).map(BatchRequests::json), false);
+    }
+
+    /** Encodes a command of a bulk write. The worker validates the value, so that a bad one fails only its own command. */
+    public static String bulkItem(Command command) {
+        if (command instanceof Command.Delete) {
+            return json(new BatchItem.Write(command));
+        }
+        if (!(command instanceof Command.Put put)) {
+            throw new IllegalArgumentException("a bulk write accepts only puts and deletes");
+        }
+        StringBuilder json = new StringBuilder("{\"op\":\"put\"");
+        append(json, "key", put.key());
+        append(json, "value", put.value().bytes());
+        if (put.value().form() == ValueForm.RAW) {
+            append(json, "contentType", put.value().contentType());
+        }
+        if (put.lifetime() instanceof Lifetime.Until until) {
+            json.append(",\"expiresMillis\":").append(until.unixMillis());
+        } else if (!(put.lifetime() instanceof Lifetime.Forever)) {
+            append(json, "ttl", KeyRequests.ttl(put.lifetime()));
+        }
+        append(json, put.condition());
+        return json.append('}').toString();
     }
 
     private static String json(BatchItem item) {
@@ -61,11 +91,7 @@ public final class BatchRequests {
         append(json, "key", item.key());
         if (item instanceof BatchItem.Write write) {
             appendArguments(json, write.command());
-            KeyRequests.addCondition(
-                    write.command().condition(),
-                    NO_TAG,
-                    tags -> append(json, "ifMatch", tags),
-                    tags -> append(json, "ifNoneMatch", tags));
+            append(json, write.command().condition());
         }
         return json.append('}').toString();
     }
@@ -81,6 +107,11 @@ public final class BatchRequests {
         } else if (command instanceof Command.Retime retime) {
             append(json, "ttl", KeyRequests.ttl(retime.lifetime()));
         }
+    }
+
+    private static void append(StringBuilder json, Condition condition) {
+        KeyRequests.addCondition(
+                condition, NO_TAG, tags -> append(json, "ifMatch", tags), tags -> append(json, "ifNoneMatch", tags));
     }
 
     private static void append(StringBuilder json, Value value) {

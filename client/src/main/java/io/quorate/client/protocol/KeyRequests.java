@@ -54,11 +54,18 @@ public final class KeyRequests {
 
     /** Encodes the request for a page of at most {@code keys} keys. */
     public static WireRequest page(ListOptions options, int keys) {
-        String begin = options.from()
-                .map(cursor -> "&cursor=" + UriEncoding.encode(Bytes.utf8(cursor)))
-                .orElse("");
         return WireRequest.get("/kv?prefix=" + UriEncoding.encode(options.prefix()) + "&limit=" + keys + "&values="
-                + options.values() + begin);
+                + options.values() + cursor(options.from()));
+    }
+
+    public static WireRequest deletePrefix(Bytes prefix, Optional<String> cursor) {
+        String target = "/kv?confirm=yes&limit=" + ListOptions.PAGE_SIZE + "&prefix=" + UriEncoding.encode(prefix);
+        return new WireRequest("DELETE", target + cursor(cursor), Map.of(), Optional.empty());
+    }
+
+    private static String cursor(Optional<String> cursor) {
+        return cursor.map(text -> "&cursor=" + UriEncoding.encode(Bytes.utf8(text)))
+                .orElse("");
     }
 
     public static WireRequest count(Bytes prefix) {

@@ -5,6 +5,7 @@ import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.json.Json;
 import io.quorate.client.json.JsonReader;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  */
 public record ProblemBody(Refusal refusal, String outcome) {
     public static final String NOT_APPLIED = "not_applied";
+    public static final Refusal MALFORMED = new Refusal(Problem.INTERNAL.type(), true, "The response is malformed.");
     static final String UNKNOWN = "unknown";
     private static final String TYPE_PREFIX = "urn:quorate:problem:";
 
@@ -40,5 +42,31 @@ public record ProblemBody(Refusal refusal, String outcome) {
                                 json.bool("retryable").orElse(false),
                                 json.text("detail").orElse("")),
                         json.text("outcome").orElse(UNKNOWN)));
+    }
+
+    /** Returns why an attempt did not complete its call. In a batch, that is a failed item, preferably a retryable one. */
+    public static Refusal refusalOf(WireReply reply) {
+        if (reply instanceof WireReply.Response response) {
+            return response.isSuccess() ? failedItem(response) : of(response).refusal();
+        }
+        if (reply instanceof WireReply.TooLarge tooLarge) {
+            return Refusal.unreached("The response exceeds " + tooLarge.limitBytes() + " bytes.");
+        }
+        return Refusal.unreached(
+                reply instanceof WireReply.Lost lost ? lost.detail() : ((WireReply.NotSent) reply).detail());
+    }
+
+    private static Refusal failedItem(WireReply.Response response) {
+        return JsonReader.read(response.body()).orElseGet(Json.Null::new).elements("items").stream()
+                .flatMap(item -> of(item).stream())
+                .map(ProblemBody::refusal)
+                .filter(why -> !why.is(Problem.KEY_NOT_FOUND) && !why.is(Problem.CONDITION_FAILED))
+                .max(Comparator.comparing(Refusal::retryable))
+                .orElse(MALFORMED);
+    }
+
+    /** Whether the content or the size of the request was rejected, regardless of the state of the cluster. */
+    public static boolean isInvalidRequest(Refusal why) {
+        return why.is(Problem.BAD_REQUEST) || why.is(Problem.VALUE_TOO_LARGE) || why.is(Problem.KEY_TOO_LARGE);
     }
 }

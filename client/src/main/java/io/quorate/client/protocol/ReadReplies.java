@@ -5,6 +5,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome.Served;
+import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
@@ -12,6 +13,7 @@ import io.quorate.client.CountResult;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.ReadResult;
+import io.quorate.client.RecordsResult;
 import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.json.Json;
@@ -158,6 +160,32 @@ public final class ReadReplies {
         } catch (MissingException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Parses a batch of reads, all of which must have succeeded. */
+    public static Optional<RecordsResult> records(WireReply.Response response, int keys) {
+        List<Optional<Record>> records = new ArrayList<>();
+        try {
+            for (Json item : body(response).orElseGet(Json.Null::new).elements("items")) {
+                boolean missing = ProblemBody.of(item)
+                        .filter(problem -> problem.refusal().is(Problem.KEY_NOT_FOUND))
+                        .isPresent();
+                records.add(missing ? Optional.empty() : Optional.of(record(item)));
+            }
+        } catch (MissingException failed) {
+            return Optional.empty();
+        }
+        return records.size() == keys ? Optional.of(new RecordsResult.Records(records)) : Optional.empty();
+    }
+
+    private static Record record(Json item) throws MissingException {
+        RequiredMembers members = new RequiredMembers(item);
+        return new Record(
+                members.value().orElseThrow(MissingException::new),
+                members.revision(),
+                item.number("modifiedMillis").orElse(0),
+                item.number("expiresMillis").orElse(Record.NEVER),
+                "");
     }
 
     public static Optional<CountResult> count(WireReply.Response response) {

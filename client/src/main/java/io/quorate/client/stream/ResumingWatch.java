@@ -195,18 +195,7 @@ public final class ResumingWatch implements AutoCloseable {
 
     private void failed(WireReply reply, boolean mayRecover) throws InterruptedException {
         reached |= !(reply instanceof WireReply.NotSent);
-        failed(refusalOf(reply), Backoff.retryAfterMillis(reply), mayRecover);
-    }
-
-    private static Refusal refusalOf(WireReply reply) {
-        if (reply instanceof WireReply.Response response) {
-            return ProblemBody.of(response).refusal();
-        }
-        if (reply instanceof WireReply.TooLarge tooLarge) {
-            return Refusal.unreached("The response exceeds " + tooLarge.limitBytes() + " bytes.");
-        }
-        return Refusal.unreached(
-                reply instanceof WireReply.Lost lost ? lost.detail() : ((WireReply.NotSent) reply).detail());
+        failed(ProblemBody.refusalOf(reply), Backoff.retryAfterMillis(reply), mayRecover);
     }
 
     /** Backs off before the next attempt, or ends the watch if there is none. */

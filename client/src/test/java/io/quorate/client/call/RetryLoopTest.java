@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
+import io.quorate.client.ListOptions;
+import io.quorate.client.PageResult;
 import io.quorate.client.Refusal;
+import io.quorate.client.RetryPolicy;
 import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.NotApplied;
@@ -47,6 +50,7 @@ class RetryLoopTest {
     private final long beginNanos = timing.nanoTime();
     private final List<Sent> sent = new ArrayList<>();
     private final List<WireReply> script = new ArrayList<>();
+    private Optional<RetryPolicy> policy = Optional.empty();
     private int invalidations;
     private long eachTakesMillis;
     private long attemptLimitMillis = 2_500;
@@ -100,6 +104,10 @@ class RetryLoopTest {
 
     private WriteResult add(WireReply... replies) {
         script.addAll(List.of(replies));
+        return run(RetryableWrite.of(KeyRequests.write(new Command.Add(KEY, 1)), "name"));
+    }
+
+    private <T> T run(Retryable<T> call) {
         ClientSettings settings = new ClientSettings(
                 DEADLINE,
                 Duration.ofMillis(attemptLimitMillis),
@@ -108,8 +116,8 @@ class RetryLoopTest {
                 MAX_ATTEMPTS,
                 1_000,
                 1_000,
-                "");
-        Retryable<WriteResult> call = RetryableWrite.of(KeyRequests.write(new Command.Add(KEY, 1)), "name");
+                "",
+                policy);
         return new RetryLoop(new ThreeWorkers(), new Script(), timing, settings)
                 .run(KEY, call, Deadline.in(DEADLINE, timing.nanoTime()));
     }
@@ -243,6 +251,33 @@ class RetryLoopTest {
         assertThat(add(APPLIED)).isInstanceOf(NotApplied.class);
         assertThat(sent).isEmpty();
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void anOversizedPageShrinksWithoutBackoff() {
+        script.add(new WireReply.TooLarge(8_000));
+
+        PageResult result = run(new RetryablePage(ListOptions.of(KEY).pageSize(10_000)));
+
+        assertThat(result).isInstanceOf(PageResult.NotServed.class);
+        assertThat(sent)
+                .extracting(each -> each.request().target().replaceAll(".*limit=|&.*", ""))
+                .containsExactly("10000", "2500", "156", "1");
+        assertThat(nowMillis()).isZero();
+    }
+
+    @Test
+    void aRetryPolicyReplacesTheBackoffAndCountsARoundOfConnectionFailuresOnce() {
+        List<String> failures = new ArrayList<>();
+        policy = Optional.of((failed, why) -> {
+            failures.add(failed + " " + why.type());
+            return failed < 2 ? Optional.of(Duration.ofMillis(700)) : Optional.empty();
+        });
+
+        assertThat(add(NOT_SENT)).isInstanceOf(WriteResult.NotApplied.class);
+
+        assertThat(failures).containsExactly("1 unreached", "2 unreached");
+        assertThat(sent).extracting(Sent::atMillis).containsExactly(0L, 0L, 0L, 700L, 700L, 700L);
     }
 
     @Test

@@ -106,7 +106,7 @@ class RetryableReadTest {
     @Test
     void aWorkersErrorIsRetainedWhenTheDeadlineCutsAnAttemptShort() {
         read.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
-        read.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));
+        read.onReply(new WireReply.Lost("w1 did not respond within 700 ms"));
 
         assertThat(((NotServed) read.finalResult()).why().problem()).contains(Problem.NO_LEADER);
     }
@@ -115,7 +115,7 @@ class RetryableReadTest {
     void aWorkersErrorIsRetainedWhenOpeningASessionTimesOut() {
         OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"));
         opening.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
-        opening.onReply(new WireReply.Lost("w1 did not answer within 700 ms"));
+        opening.onReply(new WireReply.Lost("w1 did not respond within 700 ms"));
 
         assertThat(((OpenSessionCall.Result.Rejected) opening.finalResult())
                         .why()

@@ -113,7 +113,7 @@ class RetryableWriteTest {
                 .get()
                 .isInstanceOfSatisfying(
                         WriteResult.Unknown.class,
-                        unknown -> assertThat(unknown.detail()).contains("never"));
+                        unknown -> assertThat(unknown.detail()).contains("can no longer be determined"));
     }
 
     @Test

@@ -38,6 +38,6 @@ class CaCertificatesTest {
 
         assertThatThrownBy(() -> CaCertificates.trusted(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith(file + " holds no certificate in PEM");
+                .hasMessageStartingWith(file + " contains no PEM certificate");
     }
 }

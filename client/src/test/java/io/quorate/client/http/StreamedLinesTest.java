@@ -61,7 +61,7 @@ class StreamedLinesTest {
         body.onComplete();
 
         assertThat(List.of(next(), next(), next(), next())).containsExactly("a", "bcd", "", "12345678");
-        assertThat(next()).isEqualTo("ended: the answer ended");
+        assertThat(next()).isEqualTo("ended: the response ended");
     }
 
     @Test
@@ -80,7 +80,7 @@ class StreamedLinesTest {
     @Test
     void theIdleTimeoutEndsTheStream() throws InterruptedException {
         arrives("a\nb");
-        assertThat(List.of(next(), next())).containsExactly("a", "ended: nothing came for 0 ms");
+        assertThat(List.of(next(), next())).containsExactly("a", "ended: no data was received for 0 ms");
     }
 
     @Test

@@ -137,7 +137,7 @@ class ListingSubscriptionTest {
     @Test
     void aFailedPageSignalsAnError() throws Exception {
         RecordingSubscriber<ListedKey> told =
-                subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "Nobody leads.")));
+                subscriber(1, Optional.of(Refusal.of(Problem.NO_LEADER, "No leader for.")));
         told.request(Long.MAX_VALUE);
 
         assertThat(told.end()).isInstanceOfSatisfying(ListingEndedException.class, end -> {

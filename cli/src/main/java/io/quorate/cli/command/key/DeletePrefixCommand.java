@@ -1,19 +1,23 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.Sentence;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.transfer.Patience;
+import io.quorate.cli.command.RemoteCommand;
+import io.quorate.client.DeletePrefixResult;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Refusal;
+import io.quorate.server.config.InvalidSettingsException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** {@code quorate del-prefix}: deletes all keys with a prefix. */
 @Command(
@@ -24,9 +28,7 @@ import tools.jackson.databind.JsonNode;
                     + " be run again. With -o json, the outcome is then partly_applied, or unknown if some"
                     + " deletions are in doubt."
         })
-public final class DeletePrefixCommand extends ClientCommand {
-    private static final int PAGE = 1_000;
-
+public final class DeletePrefixCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "PREFIX", description = "The key prefix; \"\" for all keys.")
     private String prefix = "";
 
@@ -34,79 +36,72 @@ public final class DeletePrefixCommand extends ClientCommand {
     private boolean yes;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
         if (!yes) {
             throw CommandFailedException.usage("This deletes every key that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
-        String begin = "/kv?confirm=yes&limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix);
+        requireReachable(cluster);
         long deleted = 0;
-        try {
-            Optional<String> from = Optional.empty();
+        try (QuorateClient client = BulkClient.open(cluster, out)) {
+            Optional<String> cursor = Optional.empty();
             do {
-                JsonNode answer = page(client, begin + cursor(from), from.isPresent(), out);
-                long now = answer.path("deleted").asLong(0);
-                deleted += now;
-                requireProgress(answer, now);
-                from = next(answer);
-                if (from.isPresent()) {
+                switch (client.deletePrefix(Bytes.utf8(prefix), cursor)) {
+                    case DeletePrefixResult.Deleted(long count, Optional<String> next) -> {
+                        deleted += count;
+                        cursor = next;
+                    }
+                    case DeletePrefixResult.NotApplied(Refusal why) -> throw RequestFailedException.of(why);
+                    case DeletePrefixResult.Unknown(long count, Refusal why) -> {
+                        deleted += count;
+                        throw RequestFailedException.unknownOutcome(why);
+                    }
+                }
+                if (cursor.isPresent()) {
                     out.note(deleted + " keys deleted so far");
                 }
-            } while (from.isPresent());
-        } catch (RequestFailedException refused) {
+            } while (cursor.isPresent());
+        } catch (RequestFailedException failure) {
             if (deleted == 0) {
-                throw refused;
+                throw failure;
             }
-            throw stopped(deleted, refused, out);
+            throw stopped(deleted, failure, out);
         }
         out.print(deleted + " keys deleted", json(deleted));
     }
 
-    /** Asks again only where nothing is deleted or open, and, where nobody was there at first, not at all. */
-    private static JsonNode page(ClusterClient client, String target, boolean begun, Output out)
-            throws RequestFailedException {
-        return Patience.USUAL
-                .reportingTo(out::note)
-                .ask(
-                        () -> client.anyWorker("DELETE", target),
-                        refused -> !refused.isUnknown()
-                                && Patience.passes(refused.exitCode())
-                                && (begun || !refused.isUnreachable()));
-    }
-
-    /** A page of which only a part is deleted is asked for again: what is left of it is deleted, or refused with its reason. */
-    private static void requireProgress(JsonNode answer, long deleted) throws RequestFailedException {
-        if (answer.has("detail") && (deleted == 0 || answer.path("unknown").asLong(0) > 0)) {
-            throw RequestFailedException.unknownOutcome(answer.path("detail").asString(""));
+    /** A wrong address fails immediately. Any other error is left to the first deletion, which retries. */
+    private static void requireReachable(ControllerOption cluster)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+        try (ClusterClient controllers = cluster.client()) {
+            controllers.controller("/map");
+        } catch (RequestFailedException failure) {
+            if (failure.isUnreachable()) {
+                throw failure;
+            }
         }
     }
 
-    private static CommandFailedException stopped(long deleted, RequestFailedException refused, Output out) {
+    private static CommandFailedException stopped(long deleted, RequestFailedException failure, Output out) {
         if (out.isJson()) {
             Map<String, Object> json = json(deleted);
-            json.putAll(refused.json());
-            if (!refused.isUnknown()) {
+            json.putAll(failure.json());
+            if (!failure.isUnknown()) {
                 json.put("outcome", "partly_applied");
             }
             out.print("", json);
         }
         return new CommandFailedException(
-                refused.exitCode(),
-                deleted + " keys are deleted, then: " + (refused.isUnknown() ? "Unknown outcome: " : "")
-                        + Sentence.terminated(String.valueOf(refused.getMessage())) + " Run it again to go on.");
+                failure.exitCode(),
+                deleted + " keys were deleted before this error: " + (failure.isUnknown() ? "Unknown outcome: " : "")
+                        + Sentence.terminated(String.valueOf(failure.getMessage()))
+                        + " Run the command again to continue.");
     }
 
     private static Map<String, Object> json(long deleted) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("deleted", deleted);
         return json;
-    }
-
-    private static String cursor(Optional<String> cursor) {
-        return cursor.map(from -> "&cursor=" + ClusterClient.encoded(from)).orElse("");
-    }
-
-    private static Optional<String> next(JsonNode page) {
-        return Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
     }
 }

@@ -3,17 +3,18 @@ package io.quorate.cli.command.key;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.transfer.DirectoryTarget;
 import io.quorate.cli.transfer.ExportTarget;
 import io.quorate.cli.transfer.Exporter;
 import io.quorate.cli.transfer.InvalidTransferException;
 import io.quorate.cli.transfer.JsonLinesTarget;
-import io.quorate.cli.transfer.Patience;
 import io.quorate.cli.transfer.StreamTarget;
+import io.quorate.client.QuorateClient;
+import io.quorate.server.config.InvalidSettingsException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /** {@code quorate export}: writes the keys of a cluster to a file or directory. */
 @Command(
@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
                     + " exactly once; a key that is created or deleted meanwhile may be missing.",
             "The output is written to FILE.part or DIR.part, and renamed when it is complete."
         })
-public final class ExportCommand extends ClientCommand {
+public final class ExportCommand extends RemoteCommand {
     @Mixin
     private TransferLocation location = new TransferLocation();
 
@@ -48,18 +48,20 @@ public final class ExportCommand extends ClientCommand {
     private boolean resume;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out)
+            throws CommandFailedException, InvalidSettingsException {
         location.validate();
         ProgressMeter meter = new ProgressMeter(out, resumeHint());
-        Exporter run = new Exporter(new ClusterPages(client), Patience.USUAL.reportingTo(out::note), meter);
-        try (ExportTarget target = target()) {
-            run.run(prefix, target, resume);
-        } catch (RequestFailedException refused) {
+        Exporter run = new Exporter(meter);
+        try (QuorateClient client = BulkClient.open(cluster, out);
+                ExportTarget target = target()) {
+            run.run(client, BulkClient.clusterInfo(cluster).id(), prefix, target, resume);
+        } catch (RequestFailedException failure) {
             throw new CommandFailedException(
-                    refused.exitCode(),
-                    stopped(run.keys()) + Sentence.terminated(String.valueOf(refused.getMessage())) + resumeHint());
-        } catch (InvalidTransferException refused) {
-            throw CommandFailedException.usage(String.valueOf(refused.getMessage()));
+                    failure.exitCode(),
+                    stopped(run.keys()) + Sentence.terminated(String.valueOf(failure.getMessage())) + resumeHint());
+        } catch (InvalidTransferException failure) {
+            throw CommandFailedException.usage(String.valueOf(failure.getMessage()));
         } catch (IOException e) {
             throw new CommandFailedException(stopped(run.keys()) + location.displayName() + " cannot be written: "
                     + FileFailure.reason(e) + "." + resumeHint());
@@ -73,22 +75,6 @@ public final class ExportCommand extends ClientCommand {
             json.put(location.isDirectory() ? "folder" : "file", location.displayName());
             json.put("keys", run.keys());
             out.print(run.keys() + " keys written to " + location.displayName(), json);
-        }
-    }
-
-    private record ClusterPages(ClusterClient client) implements Exporter.Pages {
-        @Override
-        public JsonNode page(String target) throws RequestFailedException {
-            return client.anyWorker("GET", target);
-        }
-
-        @Override
-        public String sourceCluster() {
-            try {
-                return client.controller("/map").path("cluster").asString("");
-            } catch (RequestFailedException reportedByTheFirstPage) {
-                return "";
-            }
         }
     }
 

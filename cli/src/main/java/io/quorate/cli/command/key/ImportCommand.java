@@ -4,18 +4,20 @@ import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.FileFailure;
 import io.quorate.cli.Sentence;
-import io.quorate.cli.client.ClusterClient;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.client.RequestFailedException;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.source.Quotes;
 import io.quorate.cli.source.RedisAddress;
 import io.quorate.cli.source.RedisSockets;
+import io.quorate.cli.transfer.ClusterInfo;
 import io.quorate.cli.transfer.ImportInput;
 import io.quorate.cli.transfer.ImportOptions;
 import io.quorate.cli.transfer.Importer;
 import io.quorate.cli.transfer.InvalidTransferException;
-import io.quorate.cli.transfer.LeadersDoor;
-import io.quorate.cli.transfer.Patience;
+import io.quorate.client.QuorateClient;
+import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ import picocli.CommandLine.Option;
             "The import is not atomic: records written before a failure stay written. Running it again"
                     + " is safe and writes the same values."
         })
-public final class ImportCommand extends ClientCommand {
+public final class ImportCommand extends RemoteCommand {
     @Mixin
     private TransferLocation location = new TransferLocation();
 
@@ -89,7 +91,8 @@ public final class ImportCommand extends ClientCommand {
     private @Nullable Path redisKey;
 
     @Override
-    protected void run(ClusterClient client, Output out) throws CommandFailedException {
+    protected void execute(ControllerOption cluster, Output out)
+            throws RequestFailedException, CommandFailedException, InvalidSettingsException {
         location.validate();
         if (dryRun && resume) {
             throw CommandFailedException.usage(
@@ -103,13 +106,14 @@ public final class ImportCommand extends ClientCommand {
         ImportInput input = input();
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         ProgressMeter meter = new ProgressMeter(out, resumeHint);
-        Importer run = new Importer(
-                options, new LeadersDoor(client), Patience.USUAL, System::currentTimeMillis, out::note, meter);
+        ClusterInfo target = dryRun ? ClusterInfo.UNKNOWN : BulkClient.clusterInfo(cluster);
+        Importer run;
         Importer.Result result;
-        try {
+        try (QuorateClient client = BulkClient.open(cluster, out)) {
+            run = new Importer(options, client::bulkWrite, target, System::currentTimeMillis, out::note, meter);
             result = run.run(input);
-        } catch (InvalidTransferException refused) {
-            throw CommandFailedException.usage(String.valueOf(refused.getMessage()));
+        } catch (InvalidTransferException invalid) {
+            throw CommandFailedException.usage(String.valueOf(invalid.getMessage()));
         } catch (IOException e) {
             String shown = location.redis().map(RedisAddress::toString).orElseGet(location::displayName);
             throw CommandFailedException.usage(shown + " cannot be read: " + FileFailure.reason(e) + ".");

@@ -6,17 +6,21 @@ import io.quorate.cli.ExitCode;
 import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
-import io.quorate.cli.command.ClientCommand;
+import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
+import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.ReadResult;
+import io.quorate.server.config.InvalidSettingsException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -81,17 +85,34 @@ public final class KeyCommands {
             name = "keys",
             description = "Lists the keys of the cluster, or the keys stored on one worker. Without --worker,"
                     + " it fails if a partition is unavailable.")
-    public static final class Keys extends ClientCommand {
+    public static final class Keys extends RemoteCommand {
         private static final int PAGE = 1_000;
 
         @Option(names = "--worker", paramLabel = "ID", description = "Lists only the keys stored on this worker.")
         private @Nullable String worker;
 
         @Option(names = "--prefix", paramLabel = "TEXT", description = "The same as PREFIX.")
-        private String prefix = "";
+        private @Nullable String prefixOption;
+
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "PREFIX",
+                description = "The key prefix. Default: all keys.")
+        private @Nullable String prefixArgument;
 
         @Override
-        protected void run(ClusterClient client, Output out) throws RequestFailedException {
+        protected void execute(ControllerOption cluster, Output out)
+                throws RequestFailedException, CommandFailedException, InvalidSettingsException {
+            if (prefixOption != null && prefixArgument != null) {
+                throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
+            }
+            try (ClusterClient client = cluster.client()) {
+                list(client, out);
+            }
+        }
+
+        private void list(ClusterClient client, Output out) throws RequestFailedException {
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, cursor);
@@ -108,6 +129,7 @@ public final class KeyCommands {
          * writes.
          */
         private JsonNode page(ClusterClient client, Optional<String> cursor) throws RequestFailedException {
+            String prefix = prefixArgument != null ? prefixArgument : Objects.requireNonNullElse(prefixOption, "");
             String query = "limit=" + PAGE + "&prefix=" + ClusterClient.encoded(prefix)
                     + cursor.map(from -> "&cursor=" + ClusterClient.encoded(from))
                             .orElse("");
@@ -116,11 +138,11 @@ public final class KeyCommands {
             }
             try {
                 return client.controller("/ui/api/kv?" + query);
-            } catch (RequestFailedException refused) {
-                throw refused.exitCode() == ExitCode.UNREACHABLE && !refused.isUnreachable()
-                        ? refused.withAdvice("The list is incomplete. 'quorate keys --worker ID' lists the keys"
+            } catch (RequestFailedException failure) {
+                throw failure.exitCode() == ExitCode.UNREACHABLE && !failure.isUnreachable()
+                        ? failure.withAdvice("The list is incomplete. 'quorate keys --worker ID' lists the keys"
                                 + " stored on one running worker.")
-                        : refused;
+                        : failure;
             }
         }
 

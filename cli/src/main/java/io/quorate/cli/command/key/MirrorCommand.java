@@ -5,7 +5,6 @@ import io.quorate.api.Bytes;
 import io.quorate.cli.CommandFailedException;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Pause;
-import io.quorate.cli.client.ClusterClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
@@ -14,6 +13,9 @@ import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.mirror.ClusterSite;
 import io.quorate.cli.mirror.LedgerV1;
 import io.quorate.cli.mirror.Mirror;
+import io.quorate.client.ListOptions;
+import io.quorate.client.PageResult;
+import io.quorate.client.Refusal;
 import io.quorate.server.config.InvalidSettingsException;
 import io.quorate.server.peer.HostPort;
 import java.io.IOException;
@@ -34,8 +36,7 @@ import picocli.CommandLine.Option;
         description = {
             "Continuously replicates this cluster's keys to another cluster, until Ctrl-C.",
             "After an outage of any length, it finds and repairs every difference, including deletions."
-        },
-        footer = "%nExample:%n  quorate mirror --controller http://eu.example.com:8000 --to http://us.example.com:8000")
+        })
 public final class MirrorCommand extends RemoteCommand {
     private static final long POLL_MILLIS = 200;
     private static final int POLLS_PER_LINE = 25;
@@ -124,7 +125,10 @@ public final class MirrorCommand extends RemoteCommand {
     private ClusterSite targetSite() throws CommandFailedException {
         try {
             ClusterSite site = site(ControllerOption.of(to, toCa, toCredentials));
-            site.http().anyWorker("GET", "/kv?limit=1&prefix=" + ClusterClient.encoded(prefix));
+            if (site.client().page(ListOptions.of(Bytes.utf8(prefix)).pageSize(1))
+                    instanceof PageResult.NotServed(Refusal why)) {
+                throw RequestFailedException.of(why);
+            }
             return site;
         } catch (RequestFailedException | InvalidSettingsException failure) {
             throw new CommandFailedException(
@@ -138,7 +142,13 @@ public final class MirrorCommand extends RemoteCommand {
 
     private static ClusterSite site(ControllerOption cluster)
             throws RequestFailedException, CommandFailedException, InvalidSettingsException {
-        return ClusterSite.of(cluster.client(), new WorkerOption().client(cluster));
+        return ClusterSite.of(
+                cluster.client(),
+                new WorkerOption()
+                        .client(
+                                cluster,
+                                builder -> builder.attemptLimit(BulkClient.ATTEMPT_TIMEOUT)
+                                        .deadline(BulkClient.ATTEMPT_TIMEOUT)));
     }
 
     private void reportProgress(Mirror mirror, Output out) throws RequestFailedException {

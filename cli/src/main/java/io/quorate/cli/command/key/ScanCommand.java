@@ -7,7 +7,6 @@ import io.quorate.cli.client.KeyClient;
 import io.quorate.cli.client.RequestFailedException;
 import io.quorate.cli.command.ControllerOption;
 import io.quorate.cli.command.Output;
-import io.quorate.cli.transfer.Patience;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.ListingEndedException;
@@ -107,7 +106,7 @@ public final class ScanCommand extends KeyClientCommand {
             if (!reason.isEmpty()
                     && !reason.equals(before)
                     && !Thread.currentThread().isInterrupted()) {
-                out.note("The count is waiting: " + Patience.withAdvice(reason));
+                out.note("The count is waiting: " + BulkClient.withAdvice(reason));
             }
             before = reason;
         }

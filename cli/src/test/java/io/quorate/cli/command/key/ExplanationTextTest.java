@@ -34,11 +34,11 @@ class ExplanationTextTest {
                         new ReplicaTimes("w4", unknown, unknown, unknown, unknown)));
         assertThat(ExplanationText.lines(how))
                 .containsExactly(
-                        "w3 took the write, and w1 got it after 0.40 ms: it leads partition 31 in term 2; entry 7",
+                        "w3 received the write and forwarded it in 0.40 ms to w1, the leader of partition 31 in term 2; entry 7",
                         "               0                                4.00 ms   received   on disk     acked   applied  quorum without it",
-                        "w1 leader      ...============....|....................    0.40 ms   1.50 ms   1.50 ms   2.00 ms  another would lead first",
+                        "w1 leader      ...============....|....................    0.40 ms   1.50 ms   1.50 ms   2.00 ms  needs a failover",
                         "w2             .......=========---|...................*    0.80 ms   1.60 ms   2.00 ms   4.00 ms  not reached",
                         "w4             ...................|....................          ?         ?         ?         ?  2.00 ms",
-                        "= to disk   - acknowledgement under way   * applied   | quorum of 2 after 2.00 ms; applied after 2.00 ms");
+                        "= writing to disk   - ack in flight   * applied   | quorum of 2 after 2.00 ms; applied after 2.00 ms");
     }
 }

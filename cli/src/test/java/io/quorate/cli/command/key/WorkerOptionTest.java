@@ -15,7 +15,7 @@ class WorkerOptionTest {
     @Test
     void aControllerIsSuspectedOnlyIfThereIsNoMap() {
         assertThat(advised(Router.NO_MAP + " (no connection).")).hasMessageContaining("--controller");
-        assertThat(advised("http://w1:8001 did not answer within 2500 ms"))
+        assertThat(advised("http://w1:8001 did not respond within 2500 ms"))
                 .hasMessageContaining("'quorate status'")
                 .hasMessageNotContaining("controller");
     }

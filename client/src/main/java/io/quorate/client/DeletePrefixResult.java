@@ -1,0 +1,19 @@
+package io.quorate.client;
+
+import java.util.Optional;
+
+/** The outcome of one call of {@link QuorateClient#deletePrefix}. Immutable and thread-safe. */
+public sealed interface DeletePrefixResult {
+    /**
+     * Exactly this many keys were deleted.
+     *
+     * @param cursor the cursor for the next call; empty if no keys remain
+     */
+    record Deleted(long count, Optional<String> cursor) implements DeletePrefixResult {}
+
+    /** No key was deleted. */
+    record NotApplied(Refusal why) implements DeletePrefixResult {}
+
+    /** At least {@code count} keys were deleted, and others may have been. */
+    record Unknown(long count, Refusal why) implements DeletePrefixResult {}
+}
