@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Has a secure cluster ask everybody to sign in, once there is somebody who can. */
+/** Creates the first administrator of a secure cluster, and then makes authentication mandatory. */
 final class AdminBootstrap {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int PASSWORD_CHARS = 20;
@@ -31,15 +31,15 @@ final class AdminBootstrap {
         this.directory = directory;
     }
 
-    /** The password, if this start has made one; it is kept nowhere else. */
+    /** Returns the password if it was generated during this run. It is not stored anywhere. */
     Optional<String> password() {
         return Optional.ofNullable(password);
     }
 
     /**
-     * Makes the administrator and shuts the cluster, if that is not done. Whatever ends this early, it can be done again.
+     * Performs the remaining steps. Safe to repeat after an interruption at any point.
      *
-     * @return what keeps it from that; empty if nothing does
+     * @return the unmet conditions; empty once the cluster is secured
      */
     List<String> advance() {
         if (!plan.secure() || directory.isAuthenticationRequired()) {
@@ -61,11 +61,11 @@ final class AdminBootstrap {
             directory.markAuthenticationRequired();
             return List.of();
         } catch (RequestFailedException | CommandFailedException | IOException notYet) {
-            return List.of("nobody has to sign in yet (" + notYet.getMessage() + ")");
+            return List.of("authentication is not required yet (" + notYet.getMessage() + ")");
         }
     }
 
-    /** The workers that have not received the setting yet, which comes with the answer to a heartbeat. */
+    /** Returns the workers that have not yet received the setting, which arrives in a heartbeat response. */
     private List<String> unsecuredWorkers() {
         ConnectionSecurity anonymous = ConnectionSecurity.of(
                 Optional.of(CaCertificates.trusted(directory.caCertificate())), Optional.empty(), List.of());
@@ -80,7 +80,7 @@ final class AdminBootstrap {
         }
     }
 
-    /** Keeps a token in the folder; answers the password. */
+    /** Creates the user, stores a token for it in the cluster directory, and returns the password. */
     private String createAdministrator(ClusterClient cluster) throws RequestFailedException, IOException {
         String made = Secrets.newToken().substring(0, PASSWORD_CHARS);
         cluster.change(

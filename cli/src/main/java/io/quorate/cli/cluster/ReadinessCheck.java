@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/** Whether a cluster does what it is there for, asked of its controllers. */
+/** Queries the controllers to determine whether a cluster is ready to serve requests. */
 final class ReadinessCheck {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
@@ -19,14 +19,14 @@ final class ReadinessCheck {
     /** Set once the cluster has served. Securing it makes the controllers refuse the anonymous checks of this class. */
     private boolean served;
 
-    /** @param securing takes the next steps of securing a cluster that serves, and says what is left to do */
+    /** @param securing advances the security setup once the cluster is serving, and returns its unmet conditions */
     ReadinessCheck(Http http, ClusterPlan plan, Supplier<List<String>> securing) {
         this.http = http;
         this.plan = plan;
         this.securing = securing;
     }
 
-    /** What the cluster still lacks, in words; empty when it is ready. */
+    /** Returns the unmet conditions; empty when the cluster is ready. */
     List<String> unmetConditions() {
         List<String> unmet = served ? List.of() : unmetServingConditions();
         served = unmet.isEmpty();
@@ -39,7 +39,7 @@ final class ReadinessCheck {
         for (NodePlan controller : plan.controllerNodes()) {
             Optional<JsonNode> health = json(plan.http(controller), "/health");
             if (health.isEmpty()) {
-                unmet.add("controller " + controller.id() + " does not answer");
+                unmet.add("controller " + controller.id() + " is not responding");
             } else if (health.get().path("active").asBoolean(false)) {
                 active = Optional.of(plan.http(controller));
             }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which cluster a verb is about. */
+/** The options that select a cluster and authenticate to it. */
 public final class ControllerOption {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
@@ -32,27 +32,25 @@ public final class ControllerOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The folder of a cluster started by 'quorate up'; its controllers are asked.")
+            description = "The directory of a cluster started by 'quorate up'. Connects to its controllers.")
     private @Nullable Path data;
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
             defaultValue = "${env:CA_FILE}",
-            description =
-                    "Asks by TLS, and trusts the certificates of the authority in this file, in PEM. Variable: CA_FILE.")
+            description = "Connects over TLS and trusts the CA certificates in this PEM file. Variable: CA_FILE.")
     private @Nullable Path caFile;
 
     @Option(
             names = "--credentials",
             paramLabel = "FILE",
             defaultValue = "${env:CREDENTIALS}",
-            description =
-                    "Signs in with what this file says: a line user=… and a line password=…, or a line token=…. Variable:"
-                            + " CREDENTIALS.")
+            description = "Authenticates with the credentials in this file: user=… and password=… lines, or a"
+                    + " token=… line. Variable: CREDENTIALS.")
     private @Nullable Path credentials;
 
-    /** A second cluster, which a verb names by options of its own. */
+    /** Selects a second cluster, which a command identifies with its own options. */
     public static ControllerOption of(String controllers, @Nullable Path authority, @Nullable Path credentials) {
         ControllerOption other = new ControllerOption();
         other.controllers = controllers;
@@ -77,9 +75,9 @@ public final class ControllerOption {
     }
 
     /**
-     * Has a client trust whom this says, and sign in.
+     * Sets the CA certificate and the credentials on a client.
      *
-     * @throws IllegalArgumentException when a file cannot be used
+     * @throws IllegalArgumentException if a file is unusable
      */
     public void configureSecurity(QuorateClientBuilder client) throws CommandFailedException {
         caFile().ifPresent(client::certificateAuthority);
@@ -96,7 +94,7 @@ public final class ControllerOption {
         return file.isPresent() ? Optional.of(CredentialsFile.read(file.get())) : Optional.empty();
     }
 
-    /** The secure cluster that is asked if nobody says which one, or that somebody names by its folder. */
+    /** Returns the security files of the 'quorate up' cluster, if it is secured and no other cluster was selected. */
     private Optional<SecurityFiles> localSecureCluster() {
         boolean remote =
                 controllers != null || (data == null && environmentAddresses().isPresent());
@@ -110,7 +108,6 @@ public final class ControllerOption {
                 .filter(text -> !text.isBlank());
     }
 
-    /** The folder of the cluster, for a verb that needs one. */
     ClusterDirectory directory() {
         return new ClusterDirectory(root());
     }
@@ -119,7 +116,7 @@ public final class ControllerOption {
         return data == null ? Path.of("quorate-data") : data;
     }
 
-    /** The controllers' addresses, without a slash at the end. */
+    /** Returns the controllers' addresses, without a trailing slash. */
     public List<String> addresses() throws InvalidSettingsException, CommandFailedException {
         if (controllers == null && (data != null || localSecureCluster().isPresent())) {
             return directory().existingPlan().controllerAddresses();
@@ -131,9 +128,9 @@ public final class ControllerOption {
         for (String address : given.split(",", -1)) {
             addresses.add(Address.parse(address.strip())
                     .map(Address::toString)
-                    .orElseThrow(() -> new InvalidSettingsException("'" + address
-                            + "' is not the address of a controller: give --controller or CONTROLLER http:// or"
-                            + " https://, a host and a port, with commas between several.")));
+                    .orElseThrow(() -> new InvalidSettingsException("Invalid controller address '" + address
+                            + "'. Set --controller or CONTROLLER to a comma-separated list of URLs, such as"
+                            + " http://10.0.0.1:8000.")));
         }
         return addresses;
     }

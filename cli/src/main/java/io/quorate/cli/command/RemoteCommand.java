@@ -8,7 +8,7 @@ import io.quorate.server.config.InvalidSettingsException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
-/** A verb that asks a running cluster, prints what it says, and ends with the exit code of that. */
+/** A command that sends requests to a running cluster. A failed request determines the exit code. */
 public abstract class RemoteCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
@@ -16,12 +16,10 @@ public abstract class RemoteCommand implements Callable<Integer> {
     @Mixin
     private ControllerOption controller = new ControllerOption();
 
-    /** The folder of the cluster, for a verb that needs one. */
     public ClusterDirectory directory() {
         return controller.directory();
     }
 
-    /** Asks the cluster and prints the answer. */
     protected abstract void execute(ControllerOption cluster, Output out)
             throws RequestFailedException, CommandFailedException, InvalidSettingsException;
 

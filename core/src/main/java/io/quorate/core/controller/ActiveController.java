@@ -49,13 +49,28 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A controller while it is active: what it has heard, what it wants, and the one command that it waits for.
+ * The state and logic of a controller during one epoch as the active controller. It is created on election and
+ * discarded on deactivation, so everything here must be recoverable from the committed {@link ClusterState} and from
+ * heartbeats.
  *
- * <p>It decides only on what is applied: while a command is on its way nothing further is decided, so nothing is decided
- * twice and what happens meanwhile goes into the next command together.
+ * <p>Each input first updates the volatile state: {@link Workers} tracks liveness, {@link PartitionReconciler} tracks
+ * what the replicas report, and {@link AdminRequests} holds operator requests. Then {@link #flush} sends the directives
+ * and the partition map that follow from the current state, and {@link #propose} lets each component add records to one
+ * metadata command. The command changes the state only when it comes back committed, in {@link #applied}.
+ *
+ * <p>Invariants:
+ * <ul>
+ * <li>At most one command is in flight, and records are derived from applied state only. So no change is proposed
+ *     twice, and changes that accumulate in the meantime are batched into the next command.
+ * <li>Directives are derived from committed state and reports, never from a proposal, so a lost directive is simply
+ *     derived again.
+ * <li>A command carries its epoch, and has no effect if the log commits it in another one.
+ * <li>While a salvage is required, the state may be missing committed changes. No directive or map is sent, and only
+ *     registrations, settings, cancelled drains and the salvage itself are proposed.
+ * </ul>
  */
 final class ActiveController {
-    /** While nothing happens the balance is looked at every CHECK_INTERVAL, and after one more for so many partitions. */
+    /** On an idle cluster, balancing runs every CHECK_INTERVAL, plus one interval for each this many partitions. */
     private static final int PARTITIONS_PER_BALANCE_PAUSE = 4_096;
 
     private static final long BALANCE_PAUSE_MILLIS = 200;
@@ -89,7 +104,7 @@ final class ActiveController {
 
     private Optional<Long> inFlight = Optional.empty();
 
-    /** Whether something was applied since the command in flight was proposed. */
+    /** Whether any change was applied since the command in flight was proposed. */
     private boolean tookEffect;
 
     private long lastCheckNanos;
@@ -201,7 +216,10 @@ final class ActiveController {
         }
     }
 
-    /** Map versions and terms come only from the metadata log, so a later one proves that the log was rolled back. */
+    /**
+     * Map versions and terms come only from the metadata log, so a worker with a later one proves that the log was
+     * rolled back.
+     */
     private boolean provesRollback(Heartbeat heartbeat) {
         return heartbeat.cluster().isPresent()
                 && heartbeat.cluster().equals(state.cluster())
@@ -224,7 +242,7 @@ final class ActiveController {
             check(now, effects);
         }
         if (watermarks.reported(heartbeat.member(), heartbeat.watermark())) {
-            // The worker has ignored all orders up to its confirmation.
+            // The worker ignored all directives until its watermark was confirmed.
             partitions.markWorkerDirty(watch.id);
         }
         if (wasUnreachable && watch.up()) {
@@ -242,7 +260,10 @@ final class ActiveController {
                         state.level())));
     }
 
-    /** The rules if the worker has others. While nobody signs in, hashes are of no use to it, and anybody could ask. */
+    /**
+     * Returns the access rules if the worker has another version. With security off, password hashes are omitted: the
+     * worker does not need them, and any client could send a heartbeat.
+     */
     private Optional<AccessRules> access(Heartbeat heartbeat) {
         AccessRules rules = state.access();
         return rules.version() == heartbeat.accessVersion()
@@ -283,7 +304,7 @@ final class ActiveController {
         balanceNeeded |= !changed.isEmpty();
     }
 
-    /** Whether there is nothing to decide, to say or to wait for. */
+    /** Whether there is nothing to propose, send or wait for. */
     boolean isIdle(Now now) {
         return inFlight.isEmpty()
                 && proposalBackoff.due(now)
@@ -292,7 +313,7 @@ final class ActiveController {
                 && workers.isQuiescent();
     }
 
-    /** Takes in that this controller did not run for a while. */
+    /** Accounts for a pause of this process, during which no heartbeat could be received. */
     void handlePause(long gapNanos, long lateNanos, Now now, Consumer<ControllerEffect> effects) {
         workers.controllerPaused(lateNanos, now);
         pauseLog.paused(gapNanos, now, effects);
@@ -337,7 +358,7 @@ final class ActiveController {
         return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request(), backup);
     }
 
-    /** Takes in what a command changed. */
+    /** Updates the volatile state after a command was applied. */
     void applied(StateChanges changes, Now now, Consumer<ControllerEffect> effects) {
         changes.acceptedStaleDisks().forEach(watermarks::forget);
         for (String worker : changes.workers()) {
@@ -386,11 +407,11 @@ final class ActiveController {
         } else {
             proposalBackoff.sent(now);
             partitions.markAllDirty();
-            effects.accept(new Log(Severity.WARNING, "a decision came to nothing and is made anew: " + outcome));
+            effects.accept(new Log(Severity.WARNING, "Metadata command was not committed; retrying: " + outcome));
         }
     }
 
-    /** Does what there is to be done after an input. */
+    /** Sends pending directives and proposes the next command. Called after every input. */
     void flush(long nextProposal, Now now, Consumer<ControllerEffect> effects) {
         if (!salvage.isRequired()) {
             partitions.sendDirectives(now, outbox);
@@ -455,7 +476,7 @@ final class ActiveController {
                 settings.writeQuorum());
     }
 
-    /** Answers everybody who waits, as this controller is not active any more. */
+    /** Replies to all pending requests, because this controller is no longer active. */
     void deactivate(Optional<String> activeController, Consumer<ControllerEffect> effects) {
         registration.close(activeController, effects);
         settingRequests.deactivate(effects);

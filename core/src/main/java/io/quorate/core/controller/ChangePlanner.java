@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Says what a change would lead to, by making it in a copy of the state and asking the rules that would carry it out. */
+/** Predicts the result of a change by applying it to a copy of the state and running the real placement rules. */
 final class ChangePlanner {
     private final ClusterState hypothetical = new ClusterState();
     private final PartitionIndex index = new PartitionIndex();
@@ -59,7 +59,7 @@ final class ChangePlanner {
                                 .toList());
     }
 
-    /** Makes the change, or says what speaks against it. */
+    /** Applies the change to the copy, or returns why it would be rejected. */
     private Optional<String> applyChange() {
         return switch (question) {
             case Change.Drain(List<String> ids) -> {
@@ -73,7 +73,7 @@ final class ChangePlanner {
             case Change.LoseZone(String zone) ->
                 hypothetical.workers().values().stream().anyMatch(worker -> Zones.isIn(worker.zone(), zone))
                         ? Optional.empty()
-                        : Optional.of("no worker is in zone " + zone);
+                        : Optional.of("No worker is in zone " + zone + ".");
         };
     }
 
@@ -111,7 +111,10 @@ final class ChangePlanner {
                 missing));
     }
 
-    /** The configuration after the move under way and the next one. It counts as load for the partitions that follow. */
+    /**
+     * Returns the configuration after the current move and the next one. It counts as load for the remaining
+     * partitions.
+     */
     private Configuration goal(PartitionState partition) {
         Configuration next = partition.move().map(Move::target).orElse(partition.configuration());
         Configuration goal =
@@ -120,7 +123,7 @@ final class ChangePlanner {
         return goal;
     }
 
-    /** The partition with that configuration, after a leader that is to go has gone. */
+    /** Returns the partition with this configuration, and without its leader if that worker is leaving. */
     private PartitionState with(PartitionState partition, Configuration configuration) {
         return new PartitionState(
                 partition.partition(),

@@ -49,24 +49,32 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A controller without its surroundings: inputs and the time go in, effects come out, nothing else happens.
+ * The controller as a deterministic state machine: {@link #handle} takes an input and the current time, and emits
+ * effects. It has no threads, clock or I/O, so the server and the simulation run the same code.
  *
- * <p>Decisions become commands of the metadata log and count once they come back committed; only that changes the
- * state. A controller that is not active applies what is committed and decides nothing. Not thread-safe.
+ * <p>Every controller applies the committed commands of the metadata log to its {@link ClusterState}. Nothing else
+ * changes that state, so all controllers agree on it at the same log index. Only the leader of the log, the active
+ * controller, also has an {@link ActiveController}, which handles heartbeats and admin requests and proposes commands.
+ * A standby rejects both.
+ *
+ * <p>Every input that has a request ID gets exactly one reply, at the latest when the controller is deactivated.
+ *
+ * <p>Not thread-safe and not reentrant: an effect must not call {@link #handle}.
  */
 public final class ControllerCore {
-    /** How often {@link ControllerInput.Tick} comes, in milliseconds, while anything is going on. */
+    /** The normal interval between {@link ControllerInput.Tick}s. */
     public static final long TICK_MILLIS = 100;
 
-    /** How often it comes while every worker rests and every partition is as it should be. */
+    /** The tick interval while all workers are quiesced and all partitions are healthy. */
     public static final long IDLE_TICK_MILLIS = 500;
 
-    /** What a person is told who asks for a change while the controller is {@link #awaitsSalvage}. */
+    /** The error for an admin request while the controller {@link #awaitsSalvage}. */
     public static final String AWAITS_SALVAGE =
-            "this controller was recovered or restored from an old copy, and decides nothing: run \"quorate salvage\""
-                    + " first";
+            "This controller was recovered or restored from a stale snapshot and makes no changes. Run"
+                    + " 'quorate salvage' first.";
 
-    private static final String NOT_ACTIVE = "this controller is not active: ask the one that is";
+    private static final String NOT_ACTIVE =
+            "This controller is not active. Send the request to the active controller.";
 
     private final ControllerSettings settings;
     private final UUID newCluster;
@@ -82,39 +90,33 @@ public final class ControllerCore {
     private OptionalLong recoveredMillis = OptionalLong.empty();
     private Optional<Long> lastTickNanos = Optional.empty();
 
-    /** How long after the last tick the next one was to come. */
+    /** The expected interval between the last tick and the next. */
     private long plannedTickMillis = TICK_MILLIS;
 
-    /** Whether nothing is going on that has to be looked at often. */
     private boolean idle;
 
-    /** Whether everything is applied that was decided before this controller was started. */
+    /** Whether all commands committed before startup have been applied. */
     private boolean caughtUp;
 
-    /** Whether the settings that it was started with were compared with the cluster's. */
+    /** Whether the startup settings have been compared with the cluster's. */
     private boolean settingsChecked;
 
-    /** Whether the log already says that no worker is in LEADER_REGION. */
+    /** Whether the warning that LEADER_REGION has no workers has been logged. */
     private boolean regionLogged;
 
-    /**
-     * @param newCluster the cluster's UUID in case that this controller creates it
-     */
+    /** @param newCluster the cluster's UUID if this controller creates the cluster */
     public ControllerCore(ControllerSettings settings, UUID newCluster) {
         this(settings, newCluster, ControllerRules.STANDARD);
     }
 
-    /**
-     * @param newCluster the cluster's UUID in case that this controller creates it
-     * @param rules what it decides by
-     */
+    /** Accepts other rules, so that the simulation can inject bugs. */
     public ControllerCore(ControllerSettings settings, UUID newCluster, ControllerRules rules) {
         this.settings = settings;
         this.newCluster = newCluster;
         this.rules = rules;
     }
 
-    /** Takes an input in; what is to be done because of it is handed to {@code effects} before this returns. */
+    /** Handles one input. All resulting effects are passed to {@code effects} before this method returns. */
     public void handle(ControllerInput input, Now now, Consumer<ControllerEffect> effects) {
         detectPause(now, effects);
         switch (input) {
@@ -167,7 +169,7 @@ public final class ControllerCore {
         updateIdle(input, now);
     }
 
-    /** Nothing that happens leaves a controller at rest but a heartbeat of a worker that rests too. */
+    /** Any input ends the idle state, except a controller probe and a heartbeat from a quiesced worker. */
     private void updateIdle(ControllerInput input, Now now) {
         switch (input) {
             case Tick _ -> {
@@ -180,12 +182,12 @@ public final class ControllerCore {
         }
     }
 
-    /** How many milliseconds are to be between two ticks; an input may shorten it. */
+    /** Returns the current tick interval. Any input may shorten it. */
     public long tickMillis() {
         return idle ? IDLE_TICK_MILLIS : TICK_MILLIS;
     }
 
-    /** Compares once: a controller that runs already goes on when the settings are changed. */
+    /** Checks only once, so that a running controller is not stopped by a later change of the settings. */
     private void checkSettings(Consumer<ControllerEffect> effects) {
         if (!settingsChecked
                 && (caughtUp || active.isPresent())
@@ -205,7 +207,7 @@ public final class ControllerCore {
         });
     }
 
-    /** A loop that comes late heard nothing meanwhile: it must not blame the workers for that. */
+    /** Detects a stalled event loop, so that workers are not suspected for heartbeats that it could not receive. */
     private void detectPause(Now now, Consumer<ControllerEffect> effects) {
         long allowed = (plannedTickMillis + settings.heartbeatIntervalMillis()) * Now.NANOS_PER_MILLI;
         long since = now.monotonicNanos() - lastTickNanos.orElse(now.monotonicNanos());
@@ -224,7 +226,7 @@ public final class ControllerCore {
     private void tick(Now now, Consumer<ControllerEffect> effects) {
         lastTickNanos = Optional.of(now.monotonicNanos());
         active.ifPresent(current -> current.tick(now, effects));
-        // A standby logs it too: its setting would otherwise go unnoticed until it takes over.
+        // A standby logs this too; otherwise its setting would go unnoticed until a failover.
         Optional<String> region = Warnings.leaderRegion(settings, state).filter(_ -> caughtUp || active());
         region.filter(_ -> !regionLogged).ifPresent(line -> effects.accept(new Log(Log.Severity.WARNING, line)));
         regionLogged = region.isPresent();
@@ -279,61 +281,62 @@ public final class ControllerCore {
         active.ifPresentOrElse(request, () -> effects.accept(new AdminReply(requestId, Optional.of(NOT_ACTIVE))));
     }
 
-    /** Whether it has applied all that was decided before it was started. */
+    /** Whether all commands committed before startup have been applied. */
     public boolean caughtUp() {
         return caughtUp;
     }
 
-    /** Whether this controller decides. */
     public boolean active() {
         return active.isPresent();
     }
 
-    /** What was decided, as far as this controller has applied it; not to be changed. */
+    /** Returns the applied state. The caller must not modify it. */
     public ClusterState state() {
         return state;
     }
 
-    /** The cluster map as decided so far. */
     public ClusterMap map() {
         return maps.map();
     }
 
-    /** Every registered worker by id; empty while this controller is not active. */
+    /** Returns the registered workers, sorted by ID; empty on a standby. */
     public List<WorkerView> workers(Now now) {
         return active.map(current -> new WorkerViews(state, current).all(now)).orElse(List.of());
     }
 
-    /** Every partition; while this controller is not active only as decided, not as heard. */
+    /** Returns all partitions. On a standby, the view has committed state only, without replica reports. */
     public ClusterView partitions(Now now) {
         return new PartitionViews(state, active, now).all();
     }
 
-    /** What each controller runs, as this one heard last; empty until they were asked. */
+    /** Returns the release of each controller as of the last probe; empty before the first. */
     public SortedMap<String, Software> controllers() {
         return Collections.unmodifiableSortedMap(controllers);
     }
 
-    /** How far the partitions have taken the cluster's settings over. */
+    /** Returns how many partitions have adopted the cluster's settings. */
     public SettingsProgress settingsProgress() {
         return new SettingsRollout(state, active).progress();
     }
 
-    /** Whether it has outlived its group, and orders nothing until a person confirms a salvage. */
+    /**
+     * Whether the state may be missing committed changes, so that no directives are sent until an operator confirms a
+     * salvage.
+     */
     public boolean awaitsSalvage() {
         return active.filter(current -> current.salvage().isRequired()).isPresent();
     }
 
-    /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
+    /** Returns why the cluster is below this feature level and how to raise it; empty if it has the level. */
     public Optional<String> levelProblem(int level) {
         return active.map(current -> current.upgrades().levelProblem(level)).orElse(Optional.of(NOT_ACTIVE));
     }
 
     /**
-     * Why the group of controllers may not change so; empty if it may. A silent controller that leaves does not hold the feature
-     * level back, or one that was never started could not be removed.
+     * Returns why the membership change is not allowed; empty if it is. An unreachable controller that is being removed
+     * does not block the feature level, or a controller that was never started could not be removed.
      *
-     * @param heard what the controllers run, the new one included
+     * @param heard the release of each controller, including the new one
      */
     public Optional<String> groupProblem(GroupChange change, Map<String, Software> heard) {
         if (active.isEmpty() || awaitsSalvage()) {
@@ -347,7 +350,6 @@ public final class ControllerCore {
                 .or(() -> active.get().upgrades().blockers(GroupChange.LEVEL, staying, List.of()));
     }
 
-    /** What people have set going, and what waits for them. */
     public Maintenance maintenance() {
         List<String> draining = state.drained().stream().filter(state::needs).toList();
         return new Maintenance(
@@ -369,22 +371,21 @@ public final class ControllerCore {
         return Stream.concat(salvages, restore).toList();
     }
 
-    /** What a salvage would give up now; empty while this controller is not active. */
+    /** Returns what a salvage would discard now; empty on a standby. */
     public Optional<SalvagePlan> salvagePlan(Now now) {
         return active.map(current -> current.salvage().plan(now));
     }
 
-    /** What would follow from a change; empty while this controller is not active. */
+    /** Returns the predicted result of a change; empty on a standby. */
     public Optional<ChangePlan> plan(ChangePlan.Change question, Now now) {
         return active.map(current -> new ChangePlanner(state, current, question, now).plan());
     }
 
-    /** What happened lately, the oldest first; empty while this controller is not active. */
+    /** Returns the recent events, oldest first; empty on a standby. */
     public List<ClusterEvent> events() {
         return active.map(current -> current.events().all()).orElse(List.of());
     }
 
-    /** How many workers are up. */
     public int workersUp() {
         return active.map(current -> current.workers().up()).orElse(0);
     }

@@ -9,47 +9,46 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a controller wants done; effects are carried out in their order. */
+/** An action that the controller core requests from its environment. Effects must be executed in order. */
 public sealed interface ControllerEffect {
-    /** Propose the command to the metadata log and say later what became of it. */
+    /** Proposes a command to the metadata log. The outcome returns as {@link ControllerInput.ProposalCompleted}. */
     record Propose(long proposal, Bytes command) implements ControllerEffect {}
 
-    /** Send orders to a worker; they may be dropped while it is not connected. */
+    /** Sends directives to a worker. They may be dropped if it is disconnected. */
     record SendOrders(String worker, Message.Directives orders) implements ControllerEffect {}
 
-    /** Send the map to these workers; it may be dropped for those not connected. */
+    /** Sends the partition map to workers. It may be dropped for disconnected ones. */
     record SendMap(List<String> workers, ClusterMap map) implements ControllerEffect {
         public SendMap {
             workers = List.copyOf(workers);
         }
     }
 
-    /** Have these workers send a heartbeat now, as there is news for them; those not connected come by themselves. */
+    /**
+     * Prompts workers to send a heartbeat now, to fetch an update. Disconnected ones get it with their next heartbeat.
+     */
     record RequestHeartbeats(List<String> workers) implements ControllerEffect {
         public RequestHeartbeats {
             workers = List.copyOf(workers);
         }
     }
 
-    /** Answer a heartbeat. */
     record HeartbeatReply(long requestId, HeartbeatResponse answer) implements ControllerEffect {}
 
-    /** Answer a request for other settings: an empty text when it was decided, else why not. */
+    /** Replies to an admin request. The problem is empty on success. */
     record AdminReply(long requestId, Optional<String> problem) implements ControllerEffect {}
 
-    /** Keep links to exactly these workers; told on every controller, while it is active. */
+    /** Maintains connections to exactly these workers. Emitted only by the active controller. */
     record Connect(SortedMap<String, WorkerAddress> workers) implements ControllerEffect {}
 
-    /** The controller was started with settings that contradict the cluster's: one line that says what to do. */
+    /** Stops the controller with this message, because its startup settings conflict with the cluster's. */
     record SettingsConflict(String line) implements ControllerEffect {}
 
-    /** Something happened that a person may want to read in the log. */
+    /** Writes a line to the log. */
     record Log(Severity severity, String line) implements ControllerEffect {
-        /** How much a note matters. */
+        /** The log level. */
         public enum Severity {
-            /** Everything goes as it should. */
             INFO,
-            /** Something is wrong, or was done because something was. */
             WARNING
         }
     }

@@ -13,43 +13,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a controller is told. */
+/** An event for {@link ControllerCore#handle}. */
 public sealed interface ControllerInput {
-    /** A heartbeat; it is answered with the ticket, sometimes only after a decision. */
+    /** A heartbeat. If it registers the worker, the reply waits for the commit. */
     record HeartbeatArrived(long requestId, Heartbeat heartbeat) implements ControllerInput {}
 
-    /** What a worker answers to orders. */
+    /** A worker's replies to directives. */
     record RepliesArrived(String worker, List<DirectiveReply> answers) implements ControllerInput {
         public RepliesArrived {
             answers = List.copyOf(answers);
         }
     }
 
-    /** Time passed; comes as often as {@link ControllerCore#tickMillis} says. */
+    /** The timer, which fires every {@link ControllerCore#tickMillis}. */
     record Tick() implements ControllerInput {}
 
     /**
-     * The metadata log committed a command, as {@link MetadataLog.Listener#applied} says it.
+     * The metadata log committed a command; see {@link MetadataLog.Listener#applied}.
      *
-     * @param index its place
-     * @param epoch the leadership in which the log took it
+     * @param epoch the epoch in which the command was appended
      */
     record Committed(long index, long epoch, Bytes command) implements ControllerInput {}
 
-    /** The metadata log replaced everything up to {@code index} by a state. */
+    /** The metadata log replaced all commands up to {@code index} with a snapshot. */
     record Restored(long index, Bytes snapshot) implements ControllerInput {}
 
-    /** The metadata log has handed over everything that was committed when this process came to it. */
+    /** The metadata log has delivered every command that was committed when this process started. */
     record CaughtUp() implements ControllerInput {}
 
-    /** Whether this controller decides has changed. */
+    /** The leader of the metadata log has changed. */
     record ActivityChanged(MetadataLog.Activity activity, Optional<String> activeController)
             implements ControllerInput {}
 
-    /** What became of a proposal; if it was committed, {@link Committed} came before. */
+    /** The outcome of a proposal. If it was committed, {@link Committed} was delivered first. */
     record ProposalCompleted(long proposal, MetadataLog.ProposalOutcome outcome) implements ControllerInput {}
 
-    /** How the link to a worker's peer port stands. */
+    /** The state of the connection to a worker's peer port has changed. */
     record LinkChanged(String worker, Link link) implements ControllerInput {}
 
     /** A person wants other settings; answered with the ticket. */
@@ -59,10 +58,10 @@ public sealed interface ControllerInput {
     record DrainRequested(long requestId, WorkersDrained wanted) implements ControllerInput {}
 
     /**
-     * This controller was made the only one of its group, so its state may lack decisions. Comes at every start, before
-     * the controller is active; it has no effect once a salvage has followed.
+     * This controller was recovered as a single-member group, so its state may be missing committed changes. Delivered
+     * at every startup, before the controller becomes active. It has no effect after the salvage.
      *
-     * @param atMillis when that was, the same at every start
+     * @param atMillis the time of the recovery; the same at every startup
      */
     record Recovered(long atMillis) implements ControllerInput {}
 
@@ -83,9 +82,7 @@ public sealed interface ControllerInput {
     /** A person wants these rules of access in place of the present ones; answered with the ticket, like a setting. */
     record AccessRequested(long requestId, AccessRules rules) implements ControllerInput {}
 
-    /**
-     * What every controller of the group runs, this one included, by id; {@link Software#UNKNOWN} when one did not answer.
-     */
+    /** The release of every controller, including this one, by ID; {@link Software#UNKNOWN} if it did not respond. */
     record ControllersProbed(SortedMap<String, Software> controllers) implements ControllerInput {}
 
     /** A backup or a restore is to change; answered with the ticket, like a setting. */

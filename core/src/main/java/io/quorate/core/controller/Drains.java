@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Has workers give their replicas away before they leave, or has them stay after all. */
+/** Starts and cancels drains, and removes drained workers once they have stopped. */
 final class Drains {
     private final ClusterState state;
     private final Workers workers;
@@ -45,19 +45,21 @@ final class Drains {
                 .filter(id -> state.worker(id).isEmpty())
                 .findFirst();
         if (unknown.isPresent()) {
-            return unknown.map(id -> "no worker " + id + " is registered");
+            return unknown.map(id -> "Worker " + id + " is not registered.");
         }
         long remaining = state.workers().keySet().stream()
                 .filter(id -> !drain.workers().contains(id) && !state.drained().contains(id))
                 .count();
         int replicas = state.settings().orElseThrow().replicas();
         return drain.draining() && remaining < replicas
-                ? Optional.of("each key is to have " + replicas + " replicas, and " + remaining
-                        + " workers would be left: start others first")
+                ? Optional.of(
+                        "Only " + remaining + " workers would remain for " + replicas + " replicas. Add workers first.")
                 : Optional.empty();
     }
 
-    /** Forgets those that have given everything away and were stopped. Called after the batch has its registrations. */
+    /**
+     * Also removes drained workers that have stopped. Must be called after the registrations were added to the batch.
+     */
     void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         keepRemovedWorkersDrained(batch, effects);
         request.propose(batch);
@@ -69,12 +71,12 @@ final class Drains {
         }
     }
 
-    /** Silence is not enough: a worker that is only cut off or paused would come back as a new one. */
+    /** Missing heartbeats are not enough: a worker that is only partitioned or paused would rejoin as a new worker. */
     private static boolean hasStopped(WorkerTracker watch) {
         return watch.down() && (watch.draining || watch.link == Link.REFUSED);
     }
 
-    /** A forgotten worker that is started on its former disk, as after a reboot, is not meant to get replicas. */
+    /** A removed worker that restarts on its former disk, for example after a reboot, must not receive replicas. */
     private void keepRemovedWorkersDrained(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         for (MetadataRecord record : batch.records()) {
             if (record instanceof WorkerRegistered(RegisteredWorker worker)
@@ -85,9 +87,9 @@ final class Drains {
                     batch.add(drained);
                     effects.accept(new Log(
                             Log.Severity.WARNING,
-                            "worker " + worker.id() + " was removed from the cluster and is back on its former disk, so"
-                                    + " it is drained: stop it, or run \"quorate drain " + worker.id()
-                                    + " --cancel\""));
+                            "Worker " + worker.id()
+                                    + " was removed from the cluster and has rejoined on its former disk, so it is"
+                                    + " drained. Stop it, or run 'quorate drain " + worker.id() + " --cancel'."));
                 }
             }
         }

@@ -25,9 +25,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Describes the partitions to people. */
+/** Builds the partition health report for operators. */
 final class PartitionViews {
-    /** A replica that is at most so many entries behind its leader is healthy. */
+    /** The maximum number of entries by which a healthy replica trails its leader. */
     private static final long HEALTHY_LAG = 1_000;
 
     private static final long UNKNOWN = -1;
@@ -35,7 +35,7 @@ final class PartitionViews {
     private final ClusterState state;
     private final Optional<ActiveController> active;
 
-    /** The members whose workers are held on old copies of their disks. */
+    /** The members whose workers are waiting to register with a stale disk. */
     private final List<Member> staleMembers;
 
     PartitionViews(ClusterState state, Optional<ActiveController> active, Now now) {
@@ -74,7 +74,7 @@ final class PartitionViews {
         return view.replicas().stream().filter(ReplicaView::healthy).count();
     }
 
-    /** Whether it has a leader that is established and alive. */
+    /** Whether the partition has an established, live leader. */
     private boolean hasLeader(PartitionState partition) {
         return partition.established()
                 && partition
@@ -109,7 +109,7 @@ final class PartitionViews {
                 condition.detail);
     }
 
-    /** @param detail the reason, followed by what an operator can do if the partition may not heal by itself */
+    /** @param detail the cause, and what an operator can do if the partition may not recover automatically */
     private record Condition(String name, String detail) {}
 
     private Condition condition(
@@ -140,9 +140,9 @@ final class PartitionViews {
                     "electing",
                     noQuorum(partition)
                             .filter(_ -> partition.learners().isEmpty())
-                            .orElse(leader.worker() + " is elected and has not committed yet"));
+                            .orElse(leader.worker() + " was elected and has not committed its barrier yet"));
         }
-        // Answers to the fence of the present term do not count for the next one.
+        // Replies to the fence of the current term do not count for the next term.
         SortedSet<String> awaited = awaited(partition, Optional.empty());
         String silent = "its leader " + leader.worker() + " is unreachable";
         return new Condition("stuck", awaited.isEmpty() ? silent : silent + ", and " + electionNeeds(awaited));
@@ -150,10 +150,10 @@ final class PartitionViews {
 
     private static String electionNeeds(SortedSet<String> awaited) {
         return "an election needs " + String.join(" or ", awaited) + ". Start " + pronoun(awaited)
-                + " on the same data, or run 'quorate salvage' if that data is lost for good.";
+                + " on the same data, or run 'quorate salvage' if that data is permanently lost.";
     }
 
-    /** The leader is there, so new workers can be filled from it and nothing has to be salvaged. */
+    /** The leader is alive, so new replicas can be copied from it and no salvage is needed. */
     private Optional<String> noQuorum(PartitionState partition) {
         Configuration configuration = partition.configuration();
         List<String> missing = missing(partition);
@@ -169,7 +169,7 @@ final class PartitionViews {
                 .collect(Collectors.joining(", "));
         return damaged.isEmpty()
                 ? Optional.empty()
-                : Optional.of("part of the replica on " + damaged + " does not read back and is replaced");
+                : Optional.of("the replica on " + damaged + " is partly unreadable and is being replaced");
     }
 
     private Optional<String> shortage(PartitionState partition, List<ReplicaView> replicas, int target) {
@@ -201,17 +201,17 @@ final class PartitionViews {
 
     private static String unreachable(List<String> missing) {
         return String.join(", ", missing) + (missing.size() == 1 ? " is" : " are") + " unreachable. Start "
-                + pronoun(missing) + ", or add a worker if there is no spare.";
+                + pronoun(missing) + ", or add a worker if there is no replacement.";
     }
 
     private static String pronoun(Collection<String> workers) {
         return workers.size() == 1 ? "it" : "them";
     }
 
-    /** A worker that runs on another disk is shown as up, so its name alone would mislead. */
+    /** A worker that runs on another disk is shown as up, so its ID alone would be misleading. */
     private String name(Member member) {
         if (staleMembers.contains(member)) {
-            return member.worker() + " with its original disk (it runs on an old copy)";
+            return member.worker() + " with its original disk (it is running on a stale disk)";
         }
         boolean replaced = state.worker(member.worker())
                 .filter(registered -> !registered.member().equals(member))
@@ -221,12 +221,12 @@ final class PartitionViews {
 
     private static String moving(List<Member> learners) {
         return learners.isEmpty()
-                ? "it takes over other settings"
+                ? "applying new settings"
                 : "replicas are being prepared on "
                         + learners.stream().map(Member::worker).collect(Collectors.joining(", "));
     }
 
-    /** Who has to come back before the fence can be complete; empty when those that are there can complete it. */
+    /** Returns the workers that must return before the fence can complete; empty if the reachable ones are enough. */
     private SortedSet<String> awaited(PartitionState partition, Optional<PartitionTracker> watch) {
         SortedSet<Member> reachable = new TreeSet<>(partition.fenceTargets());
         reachable.removeIf(member -> !alive(member)

@@ -7,17 +7,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Something that a person wants decided, one at a time; answered when it is decided or cannot be. */
+/** Holds at most one admin request until its metadata record has been applied or has failed, and then replies. */
 final class RequestSlot {
+    /** The error for a request whose proposal was not confirmed. */
     private record Pending(long requestId, MetadataRecord record, BooleanSupplier holds) {}
 
     private Optional<Pending> pending = Optional.empty();
     private boolean proposed;
 
     /**
-     * Takes it in, or answers what speaks against it.
+     * Accepts a request, or replies at once if it has a problem or is already satisfied.
      *
-     * @param isApplied whether it is as was asked
+     * @param isApplied whether the state satisfies the request
      */
     void add(
             long requestId,
@@ -26,7 +27,7 @@ final class RequestSlot {
             BooleanSupplier isApplied,
             Consumer<ControllerEffect> effects) {
         Optional<String> refusal =
-                pending.isPresent() ? Optional.of("another request is being decided: try again") : problem;
+                pending.isPresent() ? Optional.of("Another request is in progress. Try again.") : problem;
         if (refusal.isPresent() || isApplied.getAsBoolean()) {
             effects.accept(new AdminReply(requestId, refusal));
         } else {
@@ -34,7 +35,7 @@ final class RequestSlot {
         }
     }
 
-    /** What is to be decided. */
+    /** Returns the record of the pending request. */
     Optional<MetadataRecord> record() {
         return pending.map(Pending::record);
     }
@@ -44,14 +45,14 @@ final class RequestSlot {
         proposed = pending.isPresent();
     }
 
-    /** Answers the request if it was proposed. */
+    /** Replies if the request was part of the completed proposal. */
     void proposalCompleted(Consumer<ControllerEffect> effects) {
         if (proposed) {
             reply(effects);
         }
     }
 
-    /** Answers the request by what has become of it. */
+    /** Replies to the pending request, with success if the state now satisfies it. */
     void reply(Consumer<ControllerEffect> effects) {
         pending.ifPresent(request -> effects.accept(new AdminReply(
                 request.requestId(),

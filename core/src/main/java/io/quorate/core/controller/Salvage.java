@@ -31,11 +31,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The way out when too many replicas of a partition, or the majority of the controllers, are gone for good: says what
- * may be lost, and goes on with the rest when a person confirms that.
+ * Unsafe recovery after the permanent loss of too many replicas of a partition, or of a majority of the controllers.
+ * Reports which writes may be lost and, once an operator confirms, restarts from the surviving replicas.
  */
 final class Salvage {
-    /** How far terms and versions leap, to pass any that only lost processes know. */
+    /** Added to terms and versions so that they exceed any that only the lost nodes have seen. */
     private static final long VERSION_GAP = 1_000_000;
 
     private final ClusterState state;
@@ -46,13 +46,13 @@ final class Salvage {
     private final long reportDeadlineNanos;
     private final RequestSlot request = new RequestSlot();
 
-    /** When the state was last found to lack decisions, by a recovery or by {@link #rollbackDetected}. */
+    /** When the state was last found to be missing committed changes, by a recovery or by {@link #rollbackDetected}. */
     private OptionalLong recoveredMillis;
 
-    /** The old copies that the open request continues from. */
+    /** The stale disks that the pending request accepts. */
     private StaleDisksAccepted accepted = new StaleDisksAccepted(0, List.of());
 
-    /** @param recoveredMillis when this controller was made the only one of its group, if it ever was */
+    /** @param recoveredMillis when this controller was recovered as a single-member group, if ever */
     Salvage(
             ClusterState state,
             Workers workers,
@@ -71,7 +71,7 @@ final class Salvage {
         this.reportDeadlineNanos = now.monotonicNanos() + heartbeatTimeoutMillis * Now.NANOS_PER_MILLI;
     }
 
-    /** Whether the state may lack decisions, so that the controller only listens. */
+    /** Whether the state may be missing committed changes, in which case the controller only collects reports. */
     boolean isRequired() {
         return recoveredMillis.isPresent()
                 && state.salvages().stream()
@@ -79,16 +79,15 @@ final class Salvage {
                                 && mark.atMillis() == recoveredMillis.getAsLong());
     }
 
-    /** Stops deciding until a salvage, because a worker knows a decision that the state lacks. */
+    /** Suspends the controller until a salvage, because a worker has seen a change that the state is missing. */
     void rollbackDetected(String worker, Now now, Consumer<ControllerEffect> effects) {
         if (!isRequired() && state.level() >= Salvaged.LEVEL) {
             recoveredMillis = OptionalLong.of(now.wallMillis());
             effects.accept(new ControllerEffect.Log(
                     ControllerEffect.Log.Severity.WARNING,
-                    "worker " + worker
-                            + " knows later decisions than this controller, which stops deciding. Unless another"
-                            + " controller has just become active, this one runs on an old copy of its folder: put the"
-                            + " original back, or run \"quorate salvage\""));
+                    "Worker " + worker + " has newer metadata than this controller, which will make no further changes."
+                            + " Unless another controller has just become active, this data directory is stale:"
+                            + " put the original back, or run 'quorate salvage'."));
         }
     }
 
@@ -119,11 +118,13 @@ final class Salvage {
     }
 
     private static String staleDiskWarning(String worker) {
-        return worker
-                + " runs on an old copy of its disk, and keeps that data. Never put its original disk back afterwards.";
+        return worker + " is running on a stale disk and keeps that data. Never put its original disk back"
+                + " afterwards.";
     }
 
-    /** The workers that are held on old copies of their disks, if every other node can record their acceptance. */
+    /**
+     * Returns the heartbeats of workers with stale disks, if every other node can read the record that accepts them.
+     */
     private List<Heartbeat> staleHeartbeats(Now now) {
         List<String> down = workers.all().stream()
                 .filter(WorkerTracker::down)
@@ -135,7 +136,10 @@ final class Salvage {
                 .toList();
     }
 
-    /** The partitions that restart. An old copy must not vote in an ordinary election, so all of its partitions do. */
+    /**
+     * Returns the partitions to restart. A stale disk must not vote in a normal election, so all its partitions
+     * restart.
+     */
     private List<SurvivingReplicas> affected(Now now) {
         boolean required = isRequired();
         List<Heartbeat> stale = staleHeartbeats(now);
@@ -167,15 +171,16 @@ final class Salvage {
 
     private Optional<String> problem(List<SurvivingReplicas> affected, Now now) {
         if (state.settings().isEmpty()) {
-            return Optional.of("this controller knows of no cluster");
+            return Optional.of("This controller has no cluster metadata.");
         }
         if (affected.isEmpty()) {
-            return Optional.of("there is nothing to salvage: every partition can elect a leader");
+            return Optional.of("There is nothing to salvage: every partition can elect a leader.");
         }
         boolean awaitingReports =
                 workers.all().stream().anyMatch(watch -> !watch.down() && !(watch.up() && watch.fullReport));
         if (awaitingReports || now.monotonicNanos() - reportDeadlineNanos < 0) {
-            return Optional.of("workers may still be heard, so the plan is not final: try again in a few seconds");
+            return Optional.of(
+                    "Still waiting for workers to report, so the plan is not final. Try again in a few seconds.");
         }
         List<String> down = workers.all().stream()
                 .filter(WorkerTracker::down)
@@ -191,42 +196,40 @@ final class Salvage {
         int left = workers.healthyWorkers().size();
         String lower = left == 0 || left >= writeQuorum()
                 ? ""
-                : ", or lower the quorum with \"quorate config set write-quorum " + left + "\"";
+                : ", or lower the quorum with 'quorate config set write-quorum " + left + "'";
         String cancel = liveWorkers()
                 .map(watch -> watch.id)
                 .filter(id -> state.drained().contains(id))
                 .findFirst()
-                .map(id -> ", or cancel a drain with \"quorate drain " + id + " --cancel\"")
+                .map(id -> ", or cancel a drain with 'quorate drain " + id + " --cancel'")
                 .orElse("");
-        return Optional.of("too few workers are left for a write quorum of " + writeQuorum() + ": start "
+        return Optional.of("Too few workers are left for a write quorum of " + writeQuorum() + ". Start "
                 + Math.max(1, writeQuorum() - left) + " more with a new ID" + cancel + lower
-                + "; then run \"quorate salvage\" again");
+                + "; then run 'quorate salvage' again.");
     }
 
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         state.settings()
                 .ifPresent(settings -> warnings.add(
-                        "The latest changes of settings, drains and users may be lost. The cluster goes on with "
+                        "Recent changes to settings, drains and users may be lost. The cluster continues" + " with "
                                 + settings.replicas() + " replicas and a write quorum of " + writeQuorum() + "."));
         if (accessVersion() > state.access().version()) {
-            warnings.add(
-                    "Workers have newer users, roles or tokens than this controller. Its older ones replace them, with"
-                            + " security "
-                            + state.access().security().name().toLowerCase(Locale.ROOT)
-                            + ": revoke again what was revoked.");
+            warnings.add("Workers have newer users, roles or tokens than this controller. Its older rules"
+                    + " replace them, with security "
+                    + state.access().security().name().toLowerCase(Locale.ROOT) + ". Repeat any recent revocations.");
         }
         return warnings;
     }
 
-    /** A person gives these workers up; answered when that is decided or cannot be. */
+    /** Starts the salvage, provided that {@code gone} lists exactly the lost workers of the current plan. */
     void confirm(long requestId, List<String> gone, Now now, Consumer<ControllerEffect> effects) {
         SalvagePlan plan = plan(now);
         Optional<String> problem = plan.problem()
                 .or(() -> gone.stream().distinct().sorted().toList().equals(plan.gone())
                         ? Optional.empty()
-                        : Optional.of("the workers that are gone are " + plan.gone() + ", not " + gone
-                                + ": look again at what would be lost"));
+                        : Optional.of("The lost workers are " + plan.gone() + ", not " + gone
+                                + ". Review the salvage plan again."));
         SalvageRecord mark = new SalvageRecord(
                 plan.kind(),
                 isRequired() ? recoveredMillis.orElseThrow() : now.wallMillis(),
@@ -250,7 +253,7 @@ final class Salvage {
         request.add(requestId, salvaged, problem, () -> state.salvages().contains(mark), effects);
     }
 
-    /** Puts a salvage that was confirmed into the batch. Workers that are given up do not hold the level back. */
+    /** Adds a confirmed salvage to the batch. The abandoned workers do not block the feature level. */
     void propose(MetadataBatch batch) {
         request.record()
                 .filter(record -> record.level() > state.level())

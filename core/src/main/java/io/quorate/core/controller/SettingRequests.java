@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Changes of the cluster's settings that people ask for, one after the other. */
+/** Queues changes to REPLICAS and WRITE_QUORUM, and proposes them one at a time. */
 final class SettingRequests {
-    /** The most heartbeats and settings that wait for a decision. */
+    /** The maximum number of settings changes, and of registrations, that wait for a commit. */
     static final int MAX_WAITING = 1_024;
 
     private record Waiting(long requestId, SettingChange change) {}
@@ -27,8 +27,9 @@ final class SettingRequests {
     }
 
     void add(long requestId, SettingChange change, Consumer<ControllerEffect> effects) {
-        Optional<String> problem =
-                waiting.size() >= MAX_WAITING ? Optional.of("too many changes wait: try again") : problem(change);
+        Optional<String> problem = waiting.size() >= MAX_WAITING
+                ? Optional.of("Too many changes are pending. Try again.")
+                : problem(change);
         if (problem.isPresent()) {
             effects.accept(new ControllerEffect.AdminReply(requestId, problem));
         } else {
@@ -36,7 +37,7 @@ final class SettingRequests {
         }
     }
 
-    /** Puts the next one that changes something into the batch; those that change nothing are answered. */
+    /** Adds the next effective change to the batch. Invalid changes and no-ops get their reply at once. */
     void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         while (!waiting.isEmpty() && proposed.isEmpty()) {
             Waiting next = waiting.removeFirst();
@@ -50,7 +51,7 @@ final class SettingRequests {
         }
     }
 
-    /** Answers the request that was proposed. */
+    /** Replies to the proposed request. */
     void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
         proposed.ifPresent(request -> effects.accept(new ControllerEffect.AdminReply(
                 request.requestId,
@@ -58,26 +59,27 @@ final class SettingRequests {
         proposed = Optional.empty();
     }
 
-    /** Answers everybody who waits, as this controller is not active any more. */
+    /** Replies to all pending requests, because this controller is no longer active. */
     void deactivate(Consumer<ControllerEffect> effects) {
         proposalCompleted(false, effects);
         waiting.forEach(request -> effects.accept(new ControllerEffect.AdminReply(
-                request.requestId, Optional.of("another controller is active now: try again"))));
+                request.requestId, Optional.of("Another controller has become active. Try again."))));
         waiting.clear();
     }
 
     Optional<String> problem(SettingChange change) {
         if (state.settings().isEmpty()) {
-            return Optional.of("there is no cluster yet");
+            return Optional.of("The cluster has not been created yet.");
         }
         int replicas = replicas(change);
         int writeQuorum = writeQuorum(change);
         if (replicas < 1 || replicas > Limits.MAX_REPLICAS) {
-            return Optional.of("REPLICAS must be 1 to " + Limits.MAX_REPLICAS + ", not " + replicas);
+            return Optional.of("REPLICAS must be between 1 and " + Limits.MAX_REPLICAS + ", not " + replicas + ".");
         }
         return ClusterSettings.isValid(replicas, writeQuorum)
                 ? Optional.empty()
-                : Optional.of("WRITE_QUORUM must be 1 to REPLICAS, which is " + replicas + ", not " + writeQuorum);
+                : Optional.of(
+                        "WRITE_QUORUM must be between 1 and REPLICAS (" + replicas + "), not " + writeQuorum + ".");
     }
 
     SettingsChanged record(SettingChange change) {

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Raises the cluster's level when every process has a higher one, and forgets workers that are gone for good, which would
- * hold it back for ever.
+ * Raises the cluster's feature level once every node supports a higher one. Also removes permanently lost workers,
+ * which would otherwise block it forever.
  */
 final class Upgrades {
     private static final String WORKER = "worker ";
@@ -29,9 +29,7 @@ final class Upgrades {
     private final ControllerRules rules;
     private final RequestSlot request = new RequestSlot();
 
-    /**
-     * @param controllers what each controller runs, kept up to date by its owner; empty until they were asked
-     */
+    /** @param controllers a live view of each controller's release; empty before the first probe */
     Upgrades(ClusterState state, Workers workers, SortedMap<String, Software> controllers, ControllerRules rules) {
         this.rules = rules;
         this.state = state;
@@ -39,7 +37,6 @@ final class Upgrades {
         this.controllers = controllers;
     }
 
-    /** A person wants these workers forgotten; answered when that is decided or cannot be. */
     void forget(long requestId, List<String> ids, Consumer<ControllerEffect> effects) {
         request.add(
                 requestId,
@@ -49,7 +46,7 @@ final class Upgrades {
                 effects);
     }
 
-    /** Waits while the batch has anything: a worker that it registers may run an older release. */
+    /** Does nothing unless the batch is empty, because a worker that it registers may run an older release. */
     void propose(MetadataBatch batch, Consumer<ControllerEffect> effects) {
         if (!batch.isEmpty()) {
             return;
@@ -80,23 +77,24 @@ final class Upgrades {
 
     private Optional<String> problem(String id) {
         if (state.worker(id).isEmpty()) {
-            return Optional.of("no worker " + id + " is registered");
+            return Optional.of("Worker " + id + " is not registered.");
         }
         if (!workers.find(id).map(WorkerTracker::down).orElse(false)) {
-            return Optional.of("worker " + id + " is not down: stop it, and wait until it is");
+            return Optional.of(
+                    "Worker " + id + " is not down. Stop it, and wait until 'quorate status' shows it as down.");
         }
         return state.needs(id)
-                ? Optional.of("worker " + id + " has replicas that were not copied yet: start another worker in its"
-                        + " place, or wait")
+                ? Optional.of("Worker " + id
+                        + " has replicas that have not been re-replicated yet. Start a replacement worker, or wait.")
                 : Optional.empty();
     }
 
-    /** A cluster in which the first release takes part cannot write down that a worker is forgotten. */
+    /** Release 0.1.0 cannot read the record that removes a worker. */
     private Optional<String> blockers(List<String> leaving) {
         return blockers(new WorkersForgotten(leaving).level(), leaving);
     }
 
-    /** Why the cluster does not have that feature level, and the way to it; empty if it has. */
+    /** Returns why the cluster is below this feature level and how to raise it; empty if it has the level. */
     Optional<String> levelProblem(int needed) {
         if (state.level() >= needed) {
             return Optional.empty();
@@ -104,24 +102,23 @@ final class Upgrades {
         return blockers(needed, controllers, List.of())
                 .or(() -> Optional.of(
                         state.workers().isEmpty()
-                                ? "the cluster has no workers yet: start one first"
-                                : "the cluster is raising its feature level: try again in a few seconds"));
+                                ? "The cluster has no workers yet. Start one first."
+                                : "The cluster is raising its feature level. Try again in a few seconds."));
     }
 
     /**
-     * The nodes that keep the cluster below that feature level, each with its way out; empty if there is none.
+     * Describes the nodes that keep the cluster below this feature level, each with a remedy; empty if there are none.
      *
-     * @param group what the controllers that stay run
-     * @param leaving the workers that do not count
+     * @param group the releases of the controllers that remain
+     * @param leaving the workers to ignore
      */
     Optional<String> blockers(int needed, Map<String, Software> group, List<String> leaving) {
         if (state.level() >= needed) {
             return Optional.empty();
         }
         if (group.isEmpty()) {
-            return Optional.of(
-                    "the controllers have not reported yet whether one runs an older release: try again in a few"
-                            + " seconds");
+            return Optional.of("The controllers have not reported yet whether one runs an older release. Try again"
+                    + " in a few seconds.");
         }
         List<String> causes = new ArrayList<>();
         List<String> silentWorkers = new ArrayList<>();
@@ -134,32 +131,32 @@ final class Upgrades {
             } else if (node.startsWith(WORKER)) {
                 silentWorkers.add(id);
             } else {
-                causes.add(
-                        node + " does not answer: start it or, if it is gone for good, run \"quorate controller remove "
-                                + id + "\"");
+                causes.add(node + " is not responding: start it or, if it is permanently lost, run 'quorate"
+                        + " controller remove " + id + "'");
             }
         });
         if (!silentWorkers.isEmpty()) {
             causes.add("there is no heartbeat from " + WORKER + String.join(", " + WORKER, silentWorkers)
-                    + ": start each or, if it is gone for good, run \"quorate forget "
-                    + String.join(" ", silentWorkers) + "\"");
+                    + ": start each or, if it is permanently lost, run 'quorate forget "
+                    + String.join(" ", silentWorkers) + "'");
         }
         return causes.isEmpty()
                 ? Optional.empty()
-                : Optional.of("every node must first report that it supports this, but " + String.join("; ", causes));
+                : Optional.of(
+                        "Every node must first report that it supports this, but " + String.join("; ", causes) + ".");
     }
 
-    /** The same among the controllers as they were last heard. */
+    /** Uses the controllers' releases from the last probe. */
     Optional<String> blockers(int needed, List<String> leaving) {
         return blockers(needed, controllers, leaving);
     }
 
-    /** The lowest level of all processes but these workers. */
+    /** Returns the lowest feature level among all nodes except these workers. */
     private int lowest(List<String> leaving) {
         return rules.level(software(controllers, leaving).values());
     }
 
-    /** The processes that have no certificate for others, and the workers that are silent, which may have none. */
+    /** Returns the nodes without a node certificate, and the unreachable workers, which may not have one. */
     List<String> nodesWithoutCertificate() {
         SortedMap<String, Software> all = software(controllers, List.of());
         state.workers().keySet().stream()
@@ -169,7 +166,7 @@ final class Upgrades {
         return List.copyOf(all.keySet());
     }
 
-    /** What every process runs but these workers, as far as it is known. */
+    /** Returns the last known release of every node except these workers. */
     private SortedMap<String, Software> software(Map<String, Software> group, List<String> leaving) {
         SortedMap<String, Software> all = new TreeMap<>();
         group.forEach((id, software) -> all.put("controller " + id, software));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Describes the workers to people. */
+/** Builds the worker status report for operators. */
 final class WorkerViews {
     private static final double MAX_PHI = 1_000;
 

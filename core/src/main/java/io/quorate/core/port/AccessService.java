@@ -6,9 +6,9 @@ import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
 import java.util.function.Consumer;
 
-/** What a process's front ends ask before they do anything for anybody. Calls and answers are made on its event loop. */
+/** Authentication, authorization and audit logging for a node's servers. Calls and callbacks run on its event loop. */
 public interface AccessService {
-    /** Without security. */
+    /** Allows everything. */
     AccessService OPEN = new AccessService() {
         @Override
         public Permissions of(Caller caller) {
@@ -21,59 +21,58 @@ public interface AccessService {
         }
     };
 
-    /** Whether it matters who somebody is. */
+    /** Whether callers have to be identified. */
     default boolean authenticates() {
         return false;
     }
 
-    /** What the caller may do at this moment. */
+    /** Returns the caller's current permissions. */
     Permissions of(Caller caller);
 
     /**
-     * Finds out whose credentials these are.
+     * Verifies credentials.
      *
-     * @param source the address that they come from; where many are wrong, further ones are looked at more and more
-     *     slowly
+     * @param source the client's address; repeated failures from one address are throttled
      */
     void authenticate(Credentials credentials, String source, Consumer<AuthResult> callback);
 
     /**
-     * Notes what a caller did or was refused, for those who look into it later.
+     * Writes an entry to the audit log.
      *
-     * @param event its kind in a word
-     * @param what it was about, such as a path; never a value or a secret
+     * @param event the event type, in one word
+     * @param what the subject, such as a path; never a value or a secret
      */
     default void audit(String event, Caller caller, String what, String outcome) {}
 
-    /** Authenticates a connection as the user of its certificate, and notes that. */
+    /** Authenticates a connection as the user in its client certificate, and audits the login. */
     default Caller authenticateByCertificate(String user, String source) {
         Caller caller = Caller.delegated(user, source);
         audit("sign-in", caller, "certificate", "right");
         return caller;
     }
 
-    /** Notes that a caller may not do what they asked for, and says why. */
+    /** Audits a denied request and returns the error for the caller. */
     default Denial deny(Caller caller, String what) {
         return caller.denial();
     }
 
-    /** Whether each read and write is to be noted. */
+    /** Whether every read and write is audited. */
     default boolean auditsAllRequests() {
         return false;
     }
 
-    /** What came of a sign-in. */
+    /** The result of an authentication. */
     sealed interface AuthResult {
-        /** The credentials are right. While the cluster asks for none, any are, and the caller stays nobody. */
+        /** The credentials are valid. With security off, all credentials are, and the caller remains anonymous. */
         record Authenticated(Caller caller) implements AuthResult {}
 
-        /** They are wrong; nobody is told what is wrong with them. */
+        /** The credentials are invalid. The reason is not disclosed. */
         record InvalidCredentials() implements AuthResult {}
 
-        /** Too many wait to be looked at. */
+        /** Too many password checks are pending. */
         record Busy() implements AuthResult {}
 
-        /** This process does not know the rules of the moment. */
+        /** This node does not have the current access rules. */
         record NotReady() implements AuthResult {}
     }
 }

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a controller's front end asks of backups. An answer is empty when it is decided, and otherwise says why not. */
+/** The backup and restore operations of a controller. A callback receives an error message, or empty on success. */
 public interface BackupService {
     /**
-     * How backup and restore stand.
+     * The status of the backup and the restore.
      *
-     * @param newest the last mark that can be restored
-     * @param lagMillis how long ago the last mark with that state began, or the backup was started if there is none
-     * @param copiesDue how many partitions wait for a full copy
-     * @param spooledBytes what waits on the workers' disks
-     * @param replicasLeft in the present stage of a restore
-     * @param problems what is in the way of either, a line each
+     * @param newest the newest restore point
+     * @param lagMillis the age of the last restore point with the newest state, or of the backup if there is none
+     * @param copiesDue the number of partitions that need a full backup
+     * @param spooledBytes the data on the workers' disks that has not been uploaded
+     * @param replicasLeft the replicas that have not finished the current restore stage
+     * @param problems the errors that block either operation, one line each
      */
     record Status(
             BackupState state,
@@ -31,19 +31,19 @@ public interface BackupService {
 
     Status status();
 
-    /** Writes the marks that an idle cluster has deferred, and calls back then, or after a second at most. */
+    /** Writes the restore points that an idle cluster has deferred. Calls back when done, or after one second. */
     default void flush(Runnable callback) {
         callback.run();
     }
 
-    /** Claims the target, and begins with a full copy. */
+    /** Claims the target and starts with a full backup. */
     void start(String target, long everyMillis, long bytesPerSecond, Consumer<Optional<String>> callback);
 
     void stop(Consumer<Optional<String>> callback);
 
-    /** Begins to restore a mark into this cluster. */
+    /** Starts restoring this cluster to a restore point. */
     void restore(String target, RestorePoint.Location mark, Consumer<Optional<String>> callback);
 
-    /** Adds the backup's roles, and those of its users that this cluster lacks. */
+    /** Adds the backup's roles, and its users that do not exist in this cluster. */
     void restoreUsers(String target, Consumer<Optional<String>> callback);
 }

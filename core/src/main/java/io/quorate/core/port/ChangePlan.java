@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would follow from a change, together with what is under way. Sizes, times and receivers are estimates.
+ * The predicted result of a change, including the moves in progress. Sizes, times and destinations are estimates.
  *
- * @param problem why the change would be refused, in one line; then nothing else is said
- * @param steps the partitions to which something would happen
+ * @param problem why the change would be rejected; if present, there are no steps
+ * @param steps the affected partitions
  */
 public record ChangePlan(Optional<String> problem, List<Step> steps) {
-    /** The pace of copying that is assumed. */
+    /** The assumed copy rate. */
     public static final long BYTES_PER_SECOND = 50_000_000;
 
-    /** About what the further terms of one partition add, as many change at once. */
+    /** The approximate cost of one partition's term changes, given that many partitions change concurrently. */
     private static final long MILLIS_PER_STEP = 100;
 
-    /** A change that a person thinks about. */
+    /** A hypothetical change. */
     public sealed interface Change {
-        /** These workers are drained. Asked during their drain, the plan says what is left of it. */
+        /** Drains these workers. During a drain, the plan shows the remaining work. */
         record Drain(List<String> workers) implements Change {}
 
-        /** The cluster gets other settings. */
+        /** Changes the cluster's settings. */
         record Configure(SettingChange change) implements Change {}
 
         /** All workers of a zone or region are lost at once. */
@@ -30,34 +30,35 @@ public record ChangePlan(Optional<String> problem, List<Step> steps) {
     }
 
     /**
-     * What would happen to one partition.
+     * The effect on one partition.
      *
-     * @param from the workers that would have no replica any more
-     * @param to the workers that would get one
-     * @param bytes still to be copied, as the store keeps them
-     * @param missingReplicas how many replicas would be missing in the end, for want of workers
+     * @param from the workers that would lose their replica
+     * @param to the workers that would receive one
+     * @param bytes the stored size that remains to be copied
+     * @param missingReplicas how many replicas could not be placed because there are too few workers
      */
     public record Step(
             int partition, List<String> from, List<String> to, long bytes, Writes writes, int missingReplicas) {}
 
-    /** What would become of the writes to a partition. */
+    /** The effect on writes to a partition. */
     public enum Writes {
-        /** They wait for an election at most. */
+        /** Writes wait at most for an election. */
         GO_ON,
-        /** They wait until a replica is copied. */
+        /** Writes block until a replica has been copied. */
         WAIT_FOR_COPY,
-        /** They wait until further workers join, or lost ones return. */
+        /** Writes block until more workers join or lost ones return. */
         WAIT_FOR_WORKERS,
-        /** They wait until lost workers return, as nobody else is sure to have every acknowledged write. */
+        /**
+         * Writes block until lost workers return, because no other replica is certain to have every acknowledged write.
+         */
         WAIT_FOR_RETURN
     }
 
-    /** How much would be copied. */
     public long bytes() {
         return steps.stream().mapToLong(Step::bytes).sum();
     }
 
-    /** How long it would take. */
+    /** Returns the estimated duration. */
     public long millis() {
         return bytes() * 1_000 / BYTES_PER_SECOND + steps.size() * MILLIS_PER_STEP;
     }

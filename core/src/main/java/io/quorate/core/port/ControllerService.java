@@ -14,24 +14,21 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** What a controller's front end asks of it. Calls and answers are made on the controller's event loop. */
+/** The operations behind a controller's HTTP API. Calls and callbacks run on the controller's event loop. */
 public interface ControllerService {
-    /** Handles a heartbeat. */
     void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
 
-    /** The map, with everything decided so far. */
+    /** Returns the committed partition map. */
     ClusterMap map();
 
-    /** Every registered worker, by id. */
+    /** Returns the registered workers, sorted by ID. */
     List<WorkerView> workers();
 
-    /** Every partition, and sums over all of them. */
     ClusterView partitions();
 
-    /** What happened lately, the oldest first. For the active controller. */
+    /** Returns the recent events, oldest first. Active controller only. */
     List<ClusterEvent> events();
 
-    /** How far the partitions have adopted the cluster's settings. */
     SettingsProgress settingsProgress();
 
     /**
@@ -53,10 +50,10 @@ public interface ControllerService {
      */
     void drain(List<String> workers, boolean leave, Consumer<Optional<String>> callback);
 
-    /** What would follow from a change. For the active controller. */
+    /** Returns the predicted result of a change. Active controller only. */
     ChangePlan plan(ChangePlan.Change question);
 
-    /** What a salvage would give up now. For the active controller. */
+    /** Returns what a salvage would discard now. Active controller only. */
     SalvagePlan salvagePlan();
 
     /** Gives up the workers that the plan names; answered like a setting. */
@@ -65,13 +62,14 @@ public interface ControllerService {
     Maintenance maintenance();
 
     /**
-     * What people have set going.
+     * Drains, salvages and other conditions that involve an operator.
      *
-     * @param draining workers that are to leave, and are still needed
+     * @param draining workers that are leaving and still hold needed replicas
      * @param drained workers that can be stopped
-     * @param awaitsSalvage whether this controller has outlived its group and only listens
-     * @param rollbacks the salvages that may have lost writes and the last restore; mirrors store and compare the texts
-     * @param warnings what will not change until a person acts, each with its way out
+     * @param awaitsSalvage whether this controller makes no changes until a salvage is confirmed
+     * @param rollbacks the salvages that may have lost writes, and the last restore; mirrors store and compare these
+     *     strings
+     * @param warnings conditions that persist until an operator acts, each with a remedy
      */
     record Maintenance(
             List<String> draining,
@@ -80,33 +78,31 @@ public interface ControllerService {
             List<SalvageRecord> salvages,
             List<String> rollbacks,
             List<String> warnings) {
-        /** Nothing was. */
         public static final Maintenance NONE =
                 new Maintenance(List.of(), List.of(), false, List.of(), List.of(), List.of());
     }
 
-    /** Who may do what. */
     AccessRules access();
 
     /**
-     * Changes the rules. The answer is empty once that is decided, otherwise it is the reason against it.
+     * Updates the access rules, after all earlier updates. Calls back like {@link #submit}.
      *
-     * @param change makes the next rules of those of the moment
+     * @param change computes the next rules from the current ones
      */
     void access(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback);
 
-    /** Makes the hash under which a password is kept, which takes a moment. */
+    /** Hashes a password off the event loop. */
     void hash(String password, Consumer<String> callback);
 
-    /** Makes a token that there has not been. */
+    /** Generates a random token. */
     NewToken newToken();
 
     /**
-     * A token for somebody.
+     * A newly generated token.
      *
-     * @param id by which people speak of it
-     * @param secret what is shown in place of a password; nobody keeps it but who gets it
-     * @param hash under which it is kept
+     * @param id its public identifier
+     * @param secret the credential, which is returned to the client and never stored
+     * @param hash the stored digest of the secret
      */
     record NewToken(String id, String secret, String hash) {
         /** Keeps the secret out of logs. */
@@ -118,18 +114,18 @@ public interface ControllerService {
 
     ControllerStatus status();
 
-    /** A change of the cluster's settings; an empty member leaves its setting as it is. */
+    /** A change to the cluster's settings. An empty component leaves its setting unchanged. */
     record SettingChange(Optional<Integer> replicas, Optional<Integer> writeQuorum) {}
 
     /**
-     * How far the partitions have adopted the cluster's settings.
+     * The rollout of the cluster's settings to the partitions.
      *
-     * @param inForce the settings that partitions have
-     * @param behind how many partitions have not adopted the latest settings yet
-     * @param waitsFor what has to happen before any of those can, as a text for people; empty if one can already
+     * @param inForce the settings that the partitions currently use
+     * @param behind the number of partitions that have not adopted the latest settings
+     * @param waitsFor a description of what blocks all of them; empty if at least one can proceed
      */
     record SettingsProgress(List<InForce> inForce, int behind, String waitsFor) {
-        /** Settings, and how many partitions have them. */
+        /** The number of partitions that use these settings. */
         public record InForce(int replicas, int writeQuorum, int partitions) {}
     }
 
@@ -148,20 +144,20 @@ public interface ControllerService {
             int holds,
             Software software,
             boolean diskLow) {
-        /** What the controller thinks of a worker. */
+        /** The liveness of a worker. */
         public enum Status {
-            /** Its heartbeats arrive. */
+            /** Heartbeats are arriving. */
             UP,
-            /** It is probably gone, so its leaderships are moved away. */
+            /** It has probably failed, so other replicas take over as leaders. */
             SUSPECTED,
-            /** It has been silent for HEARTBEAT_TIMEOUT, so its replicas are replaced. */
+            /** No heartbeat has arrived for HEARTBEAT_TIMEOUT, so its replicas are replaced. */
             DOWN,
-            /** It said that it is about to stop. */
+            /** It is shutting down or being drained. */
             DRAINING
         }
     }
 
-    /** All partitions, and how many of them are not as they should be. */
+    /** All partitions, with the counts of unhealthy ones. */
     record ClusterView(
             List<PartitionView> partitions,
             int replicas,
@@ -174,9 +170,9 @@ public interface ControllerService {
     /**
      * One partition.
      *
-     * @param leader the elected leader's worker; empty while there is none
+     * @param leader the elected leader's worker, if any
      * @param state {@code healthy}, {@code electing}, {@code under-replicated}, {@code moving} or {@code stuck}
-     * @param detail a sentence if the partition is not healthy, otherwise empty
+     * @param detail the cause if the partition is unhealthy, otherwise empty
      */
     record PartitionView(
             int partition,
@@ -191,22 +187,20 @@ public interface ControllerService {
     /**
      * One replica of a partition.
      *
-     * @param lag how many entries it is behind the leader; -1 if that is not known
+     * @param lag the number of entries by which it trails the leader; -1 if unknown
      * @param healthy whether its worker is up and it follows or leads in the current term
-     * @param snapshotPercent progress of a snapshot transfer; -1 if there is none
+     * @param snapshotPercent the progress of a snapshot transfer; -1 if there is none
      */
     record ReplicaView(String worker, long commitIndex, long lag, boolean healthy, int snapshotPercent) {}
 
     /**
      * The status of a controller.
      *
-     * @param active whether this controller is the one that decides
-     * @param activeController the HTTP address of the one that does, if it is known
-     * @param checks by name, whether each holds
-     * @param software what the controller runs
-     * @param clusterLevel the {@link io.quorate.core.cluster.FeatureLevel} of the cluster
-     * @param controllers what each controller runs, by id, as far as this one has asked
-     * @param open whether nobody has to sign in, though other machines reach a process of the cluster
+     * @param activeController the HTTP address of the active controller, if known
+     * @param checks the result of each readiness check, by name
+     * @param clusterLevel the cluster's feature level
+     * @param controllers the release of each controller as of the last probe, by ID
+     * @param open whether a node is reachable from other machines while authentication is not required
      */
     record ControllerStatus(
             String controller,
@@ -220,7 +214,6 @@ public interface ControllerService {
             int clusterLevel,
             SortedMap<String, Software> controllers,
             boolean open) {
-        /** Whether every check holds. */
         public boolean ready() {
             return checks.values().stream().allMatch(holds -> holds);
         }

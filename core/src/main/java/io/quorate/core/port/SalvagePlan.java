@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What going on after a loss would give up. A person confirms it by naming {@code gone}.
+ * What a salvage would discard. An operator confirms the plan by repeating {@code gone}.
  *
- * @param problem why it cannot be done now, in one line
- * @param gone the workers that are silent, or whose earlier disk is missed; such a disk is set aside if it returns
+ * @param problem why the salvage cannot run now
+ * @param gone the workers that are unreachable or have lost their former disk; such a disk is quarantined if it returns
  * @param losses the partitions that may lose acknowledged writes
- * @param warnings what else may be lost, a sentence each
+ * @param warnings other possible losses, one sentence each
  */
 public record SalvagePlan(
         SalvageRecord.Kind kind,
@@ -20,12 +20,12 @@ public record SalvagePlan(
         List<Loss> losses,
         List<String> warnings) {
     /**
-     * A partition that loses whatever was written beyond the log of its first survivor, or all keys if there is none.
+     * A partition that loses all writes beyond the log of its first survivor, or all keys if there is no survivor.
      *
-     * @param committedIndex the greatest index that any replica, lost or not, was heard to have committed
+     * @param committedIndex the highest commit index that any replica, lost or not, has reported
      */
     public record Loss(int partition, long committedIndex, List<Survivor> survivors) {}
 
-    /** A replica that is left, the end of its log, and whether part of its state does not read back. */
+    /** A surviving replica, its last log position, and whether part of its state is unreadable. */
     public record Survivor(String worker, LogPosition last, boolean damaged) {}
 }

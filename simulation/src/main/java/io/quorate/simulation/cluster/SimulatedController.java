@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A controller's production core between the simulated metadata log and the simulated network. */
+/** Runs the production controller core against the simulated metadata log and network. */
 public final class SimulatedController implements SimulatedNetwork.Receiver {
     public final String id;
     private final SimulatedCluster cluster;
@@ -93,7 +93,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         time.after(Now.NANOS_PER_MILLI, () -> tick(now));
     }
 
-    /** From its next start on it knows that it has outlived its group. */
+    /** Makes this controller start as a recovered single-member group from now on. */
     void markRecovered() {
         recoveredMillis = OptionalLong.of(time.now().wallMillis());
     }
@@ -104,7 +104,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         cluster.network.disconnect(id);
     }
 
-    /** Does nothing for a while; what arrives waits. A pause is not prolonged, so that what waits stays in order. */
+    /** Pauses the process and queues its inputs. A pause is never extended, so that the inputs stay in order. */
     public void pause(long nanos) {
         if (time.nanos() >= pausedUntilNanos) {
             pausedUntilNanos = time.nanos() + nanos;
@@ -127,7 +127,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         time.after(ControllerCore.TICK_MILLIS * Now.NANOS_PER_MILLI, () -> tick(scheduledIn));
     }
 
-    /** Takes committed commands in, in order, after a while. */
+    /** Applies the committed commands in order, after a delay. */
     void catchUp(long micros) {
         long now = incarnation;
         time.after(micros * 1_000, () -> {
@@ -138,7 +138,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         });
     }
 
-    /** An input from the metadata log, which speaks in order. */
+    /** Delivers an input from the metadata log, preserving the order. */
     void deliverLater(long micros, ControllerInput input) {
         long now = incarnation;
         lastInboxNanos = Math.max(lastInboxNanos + 1, time.nanos() + micros * 1_000);
@@ -150,18 +150,17 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         });
     }
 
-    /** Takes a command for committed that no other controller knows of. */
+    /** Treats a command as committed although no other controller has it (an injected bug). */
     void commitLocally(SimulatedControllers.Command command, long proposal) {
         handle(new ControllerInput.Committed(command.index(), command.epoch(), command.bytes()));
         handle(new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(command.index())));
     }
 
-    /** Asks for other settings of the cluster. */
     public void configure(SettingChange change) {
         handle(new ControllerInput.SettingRequested(++lastRequestId, change));
     }
 
-    /** Asks that a worker leaves, or stays after all. */
+    /** Starts or cancels a drain. */
     public void drain(String worker, boolean leave) {
         handle(new ControllerInput.DrainRequested(++lastRequestId, new WorkersDrained(List.of(worker), leave)));
     }
@@ -227,7 +226,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             case ControllerEffect.Connect connect -> connect(connect);
             case ControllerEffect.SettingsConflict contradiction ->
                 throw new IllegalStateException(
-                        "controller %s was started rightly: %s".formatted(id, contradiction.line()));
+                        "controller %s rejected valid settings: %s".formatted(id, contradiction.line()));
             case ControllerEffect.Log note -> time.publish(new Event.ControllerLogged(id, note));
             case ControllerEffect.RequestHeartbeats _, ControllerEffect.AdminReply _ -> {}
         }

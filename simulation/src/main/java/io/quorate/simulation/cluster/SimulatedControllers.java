@@ -27,15 +27,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The controllers and their metadata log, which keeps what it committed on a bare majority of them.
+ * Simulates the controller group and its metadata log, which stores committed commands on a bare majority.
  *
- * <p>One controller is active. When another becomes active, what the first had proposed is either committed before or
- * refused, as in a log that is replicated by consensus.
+ * <p>One controller is active. On a failover, its pending proposal is either committed first or rejected, as in a
+ * consensus log.
  */
 public final class SimulatedControllers {
     private static final long ELECTION_NANOS = 700 * Now.NANOS_PER_MILLI;
 
-    /** One committed command. */
     record Command(long index, long epoch, Bytes bytes) {}
 
     private final SimulatedCluster cluster;
@@ -44,11 +43,11 @@ public final class SimulatedControllers {
     private final List<SimulatedController> controllers = new ArrayList<>();
     private final List<Command> committed = new ArrayList<>();
     private CommittedMetadata decisions;
-    /** The controllers that are sure to have every committed command. */
+    /** The controllers that are certain to have every committed command. */
     private List<SimulatedController> holders = List.of();
 
     private int lastNumber;
-    /** How many commands there were after the last salvage, or once the cluster was created. */
+    /** The length of the log after the last salvage, or after the cluster was created. */
     private int oldestSurvivor = 1;
 
     private boolean stale;
@@ -65,7 +64,7 @@ public final class SimulatedControllers {
         }
     }
 
-    /** Starts all of them; the first becomes active. */
+    /** Starts all controllers and activates the first. */
     void start() {
         controllers.forEach(SimulatedController::start);
         activate(controllers.getFirst());
@@ -75,12 +74,11 @@ public final class SimulatedControllers {
         return controllers;
     }
 
-    /** The one that decides, while there is one. */
     public Optional<SimulatedController> active() {
         return active;
     }
 
-    /** The one that a heartbeat goes to. One that wrongly goes on deciding does not send workers away. */
+    /** Returns the controller that receives a heartbeat. With the injected bug, this may be a deposed one. */
     Optional<SimulatedController> heartbeatTarget() {
         if (!cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) || time.chance(0.5)) {
             return active;
@@ -90,7 +88,7 @@ public final class SimulatedControllers {
                 .findFirst();
     }
 
-    /** The state that committed decisions make. */
+    /** Returns the state that results from the committed commands. */
     public ClusterState decided() {
         return decisions.state();
     }
@@ -168,7 +166,7 @@ public final class SimulatedControllers {
         return releasesOf(controllers, _ -> Software.UNKNOWN).keySet();
     }
 
-    /** What each member answers when it is asked what it runs. */
+    /** Returns the release that each member reports when probed. */
     public SortedMap<String, Software> releases() {
         return releasesOf(controllers, this::release);
     }
@@ -185,10 +183,10 @@ public final class SimulatedControllers {
     }
 
     /**
-     * Changes the group if the rule of the product allows it.
+     * Changes the membership if the production rule allows it.
      *
-     * @param joining how many new controllers are to join
-     * @param started whether somebody has remembered to start them
+     * @param joining the number of new controllers
+     * @param started whether the operator has started them
      */
     public void change(int joining, boolean started, List<SimulatedController> leaving) {
         if (active.isEmpty() || !hasMajority() || stale) {
@@ -222,7 +220,7 @@ public final class SimulatedControllers {
                 || next.stream().filter(each -> !holders.contains(each)).count() >= majority()) {
             throw new Violation(
                     Invariant.GROUP_KEEPS_DECISIONS,
-                    "the group is %s, and only %s have all decisions"
+                    "the group is %s, but only %s have all committed commands"
                             .formatted(
                                     releases(),
                                     releasesOf(holders, this::release).keySet()));
@@ -239,7 +237,7 @@ public final class SimulatedControllers {
         }
     }
 
-    /** All controllers are lost but one, which goes on alone with a part of the log. */
+    /** Loses all controllers but one, which is recovered with a prefix of the log. */
     public void loseMajority(RandomGenerator random) {
         if (stale || committed.size() < oldestSurvivor) {
             return;
@@ -258,12 +256,12 @@ public final class SimulatedControllers {
         survivor.start();
     }
 
-    /** Whether decisions were lost, and no salvage has followed yet. */
+    /** Whether committed commands were lost and no salvage has followed. */
     public boolean isStale() {
         return stale;
     }
 
-    /** The active controller is gone, or thought to be: another one is elected if there is one. */
+    /** Deposes the active controller, and elects another once a majority is up. */
     public void failOver() {
         epoch++;
         Optional<SimulatedController> before = active;

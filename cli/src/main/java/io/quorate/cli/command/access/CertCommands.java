@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate cert}: certificates for TLS. */
+/** {@code quorate cert}: creates TLS certificates. */
 @Command(
         name = "cert",
-        description = "Makes certificates for TLS: an authority first, then one for each process, and for users.",
+        description = "Creates a certificate authority (CA) and TLS certificates for nodes and users.",
         subcommands = {
             CertCommands.Authority.class,
             CertCommands.Worker.class,
@@ -39,12 +39,11 @@ public final class CertCommands implements Runnable {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
-    /** Makes an authority. */
     @Command(
             name = "authority",
             description = {
-                "Makes an authority: DIR/ca.crt, which clients trust, and DIR/ca.key, which signs.",
-                "Keep the key where no process of the cluster runs."
+                "Creates a CA: DIR/ca.crt, which clients trust, and the signing key DIR/ca.key.",
+                "Store the key on a machine that runs no node of the cluster."
             })
     static final class Authority implements Callable<Integer> {
         private static final int YEARS = 10;
@@ -53,7 +52,7 @@ public final class CertCommands implements Runnable {
         @Mixin
         private Output output = new Output();
 
-        @Parameters(paramLabel = "DIR", description = "The folder for both files.")
+        @Parameters(paramLabel = "DIR", description = "The output directory.")
         private Path directory = Path.of(".");
 
         @Override
@@ -63,18 +62,17 @@ public final class CertCommands implements Runnable {
             CertificateAuthority issuer = CertificateAuthority.create("Quorate", LIFETIME);
             files.write(issuer);
             output.print(
-                    "Made an authority in " + directory + "; it ends in " + YEARS + " years.",
+                    "Created a CA in " + directory + ". It expires in " + YEARS + " years.",
                     Map.of("authority", directory.resolve("ca.crt").toString()));
             return ExitCode.OK;
         }
     }
 
-    /** Makes a certificate for a worker. */
     @Command(
             name = "worker",
             description = {
-                "Makes a certificate for the worker with the id NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.",
-                "A process that is started with TLS_DIR=DIR takes up new files by itself."
+                "Issues a certificate for the worker with ID NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.",
+                "A node started with TLS_DIR=DIR reloads the files when they change."
             })
     static final class Worker extends IssueCommand {
         Worker() {
@@ -82,12 +80,11 @@ public final class CertCommands implements Runnable {
         }
     }
 
-    /** Makes a certificate for a controller. */
     @Command(
             name = "controller",
             description = {
-                "Makes a certificate for the controller with the id NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.",
-                "A process that is started with TLS_DIR=DIR takes up new files by itself."
+                "Issues a certificate for the controller with ID NAME: DIR/tls.crt, DIR/tls.key and" + " DIR/ca.crt.",
+                "A node started with TLS_DIR=DIR reloads the files when they change."
             })
     static final class Controller extends IssueCommand {
         Controller() {
@@ -95,34 +92,33 @@ public final class CertCommands implements Runnable {
         }
     }
 
-    /** Makes a certificate for a user. */
     @Command(
             name = "user",
-            description = "Makes a certificate for the user NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.")
+            description = "Issues a client certificate for the user NAME: DIR/tls.crt, DIR/tls.key and DIR/ca.crt.")
     static final class User extends IssueCommand {
         User() {
             super(Subject.Kind.USER);
         }
     }
 
-    /** What the certificates of processes and users have in common. */
+    /** Issues a certificate for a node or a user. */
     abstract static class IssueCommand implements Callable<Integer> {
         private static final int MAX_DAYS = 3_650;
 
         @Mixin
         private Output output = new Output();
 
-        @Parameters(index = "0", paramLabel = "NAME", description = "Whom it is for.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "The node ID or user name.")
         private String name = "";
 
-        @Parameters(index = "1", paramLabel = "DIR", description = "The folder for the files.")
+        @Parameters(index = "1", paramLabel = "DIR", description = "The output directory.")
         private Path directory = Path.of(".");
 
         @Option(
                 names = "--authority",
                 paramLabel = "DIR",
                 required = true,
-                description = "The folder of the authority that signs it.")
+                description = "The directory of the signing CA.")
         private Path authority = Path.of(".");
 
         @Option(
@@ -130,17 +126,17 @@ public final class CertCommands implements Runnable {
                 paramLabel = "NAME[,NAME]",
                 split = ",",
                 defaultValue = "localhost,127.0.0.1",
-                description = "Names and IP addresses under which a process is reached. Default: localhost,127.0.0.1.")
+                description = "The host names and IP addresses of the node. Default: localhost,127.0.0.1.")
         private List<String> names = List.of();
 
         @Option(
                 names = "--days",
                 paramLabel = "N",
                 defaultValue = "730",
-                description = "How long it lasts, 1 to 3650 days. Default: 730.")
+                description = "The validity period, 1 to 3650 days. Default: 730.")
         private int days;
 
-        @Option(names = "--replace", description = "Replaces the files that are there, as when the old ones end.")
+        @Option(names = "--replace", description = "Overwrites existing files, for example to renew a certificate.")
         private boolean replace;
 
         private final Subject.Kind kind;
@@ -152,11 +148,11 @@ public final class CertCommands implements Runnable {
         @Override
         public Integer call() throws CommandFailedException, InvalidCertificateException, GeneralSecurityException {
             if (days < 1 || days > MAX_DAYS) {
-                throw CommandFailedException.usage("--days is from 1 to " + MAX_DAYS + ", not " + days + ".");
+                throw CommandFailedException.usage("--days must be between 1 and " + MAX_DAYS + ", not " + days + ".");
             }
             PemDirectory files = new PemDirectory(directory);
             if (!replace) {
-                files.requireNoCertificate("name another folder, or say --replace.");
+                files.requireNoCertificate("choose another directory, or add --replace.");
             }
             Subject subject = new Subject(kind, name);
             CertificateAuthority issuer = new PemDirectory(authority).authority();
@@ -164,8 +160,8 @@ public final class CertCommands implements Runnable {
             files.write(issuer, issued);
             String expiry = issued.certificate().getNotAfter().toInstant().toString();
             output.print(
-                    "Made a certificate for " + subject + " (" + String.join(", ", names) + ") in " + directory
-                            + "; it ends on " + expiry.substring(0, 10) + ".",
+                    "Issued a certificate for " + subject + " (" + String.join(", ", names) + ") in " + directory
+                            + ". It expires on " + expiry.substring(0, 10) + ".",
                     Map.of("kind", kind.unit(), "name", name, "names", names, "folder", directory.toString()));
             return ExitCode.OK;
         }

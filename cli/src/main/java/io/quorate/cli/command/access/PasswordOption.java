@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The password that somebody is given, which is never on the command line. */
+/** Reads a new password from a file or the terminal, never from the command line. */
 final class PasswordOption {
     private static final String STDIN = "-";
     private static final int MAX_BYTES = 1 << 10;
@@ -25,15 +25,13 @@ final class PasswordOption {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "Takes the password from this file; - for the standard input. Default: asks on the terminal.")
+            description = "Reads the password from this file, or from standard input for -. Default: prompts for it.")
     private @Nullable String file;
 
-    /** Whether somebody has to be asked for it. */
     boolean isInteractive() {
         return file == null;
     }
 
-    /** From the file, or else from the person at the terminal. */
     String get(String user) throws CommandFailedException {
         String password = file == null ? prompt(user) : read(file);
         Optional<String> problem = Passwords.problem(password);
@@ -50,26 +48,26 @@ final class PasswordOption {
                 return text.lines().findFirst().orElseThrow();
             }
         } catch (CharacterCodingException malformed) {
-            throw CommandFailedException.usage("The password in " + (file.equals(STDIN) ? "the standard input" : file)
+            throw CommandFailedException.usage("The password in " + (file.equals(STDIN) ? "standard input" : file)
                     + " is not valid UTF-8 or UTF-16. Convert it to UTF-8.");
         } catch (IOException e) {
-            throw CommandFailedException.usage("The password cannot be read from " + file + " ("
-                    + e.getClass().getSimpleName() + "): name a file that is yours.");
+            throw CommandFailedException.usage("Cannot read the password from " + file + " ("
+                    + e.getClass().getSimpleName() + "). Check the path and its permissions.");
         }
-        throw CommandFailedException.usage("A password is one line, and " + file + " has not one.");
+        throw CommandFailedException.usage("The password file " + file + " must contain exactly one line.");
     }
 
     private static String prompt(String user) throws CommandFailedException {
         if (!Terminal.isStdout()) {
             throw CommandFailedException.usage(
-                    "There is no terminal to ask for the password: name a file with --password-file, or - for the"
-                            + " standard input.");
+                    "Cannot prompt for a password without a terminal. Use --password-file FILE, or"
+                            + " --password-file - for standard input.");
         }
         Console console = Objects.requireNonNull(System.console());
         Optional<char[]> first = Optional.ofNullable(console.readPassword("New password for %s: ", user));
-        Optional<char[]> second = Optional.ofNullable(console.readPassword("The same again: "));
+        Optional<char[]> second = Optional.ofNullable(console.readPassword("Repeat the password: "));
         if (first.isEmpty() || second.isEmpty() || !Arrays.equals(first.get(), second.get())) {
-            throw CommandFailedException.usage("The two are not the same. Nothing was changed.");
+            throw CommandFailedException.usage("The passwords do not match. Nothing was changed.");
         }
         return new String(first.get());
     }

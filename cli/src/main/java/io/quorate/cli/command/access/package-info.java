@@ -1,4 +1,4 @@
-/** Verbs about who may come and what they may do: certificates, users, roles and tokens. */
+/** Commands for TLS certificates and role-based access control: users, roles and tokens. */
 @NullMarked
 package io.quorate.cli.command.access;
 

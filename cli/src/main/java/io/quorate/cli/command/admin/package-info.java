@@ -1,4 +1,4 @@
-/** The verbs that show how a cluster is, and that change what concerns the cluster as a whole. */
+/** Commands that show the state of a cluster or change the cluster as a whole. */
 @NullMarked
 package io.quorate.cli.command.admin;
 

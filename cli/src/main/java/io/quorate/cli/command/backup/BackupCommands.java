@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code quorate backup}, with the verbs that ask the cluster. */
+/** {@code quorate backup} and its subcommands that need a running cluster. */
 @Command(
         name = "backup",
-        description = "Backs a running cluster up, so that it can be restored as it was at any moment.",
+        description = "Manages continuous backup for point-in-time recovery.",
         subcommands = {
             BackupCommands.Start.class,
             BackupCommands.Status.class,
@@ -42,31 +42,30 @@ public final class BackupCommands extends CommandGroup {
 
     private static String checked(String flag, String text, SettingType form) throws CommandFailedException {
         if (!form.accepts(text)) {
-            throw CommandFailedException.usage(flag + " is '" + text + "': it must be " + form.expected() + ".");
+            throw CommandFailedException.usage(flag + " is '" + text + "', but must be " + form.description() + ".");
         }
         return text;
     }
 
-    /** Starts one. */
     @Command(
             name = "start",
             description = {
-                "Has the cluster back itself up from now on, and waits for the first full copy.",
-                "Run again, it makes a new full copy. Ctrl-C ends the waiting, not the backup."
+                "Starts continuous backup and waits for the first full backup.",
+                "Running it again takes a new full backup. Ctrl-C stops waiting; the backup continues."
             })
     static final class Start extends ClientCommand {
         @Parameters(
                 paramLabel = "TARGET",
-                description = "A folder that every process sees under this path, or s3://bucket/path.")
+                description = "A directory that has this path on every node, or s3://bucket/path.")
         private String target = "";
 
-        @Option(names = "--every", paramLabel = "TIME", description = "How often a full copy is made. Default: 6h.")
+        @Option(names = "--every", paramLabel = "TIME", description = "The interval between full backups. Default: 6h.")
         private @Nullable String every;
 
         @Option(
                 names = "--rate",
                 paramLabel = "SIZE",
-                description = "How much each worker reads in a second for full copies. Default: 32MiB.")
+                description = "The read rate limit of each worker for full backups, per second. Default: 32MiB.")
         private @Nullable String rate;
 
         @Override
@@ -83,28 +82,27 @@ public final class BackupCommands extends CommandGroup {
         }
     }
 
-    /** Shows it. */
-    @Command(name = "status", description = "Shows how far the backup is, and what is in its way.")
+    @Command(name = "status", description = "Shows the progress of the backup and any errors.")
     static final class Status extends ClientCommand {
         private static final String DEFAULT_MAX_LAG = "60s";
 
         @Option(
                 names = "--check",
-                description = "For monitoring: exits with 1 unless a backup runs, has a recent restore point,"
-                        + " and is not held up.")
+                description = "For monitoring: exits with 1 unless a backup is running without errors and has a recent"
+                        + " restore point.")
         private boolean check;
 
         @Option(
                 names = "--max-lag",
                 paramLabel = "TIME",
                 description =
-                        "With --check: how old the newest restore point may be. Default: " + DEFAULT_MAX_LAG + ".")
+                        "With --check: the maximum age of the newest restore point. Default: " + DEFAULT_MAX_LAG + ".")
         private @Nullable String maxLag;
 
         @Override
         protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
             if (maxLag != null && !check) {
-                throw CommandFailedException.usage("--max-lag needs --check.");
+                throw CommandFailedException.usage("--max-lag requires --check.");
             }
             long maxLagMillis = millis("--max-lag", maxLag == null ? DEFAULT_MAX_LAG : maxLag);
             JsonNode status = client.controller(BackupOperations.PATH);
@@ -115,7 +113,7 @@ public final class BackupCommands extends CommandGroup {
             }
         }
 
-        /** Why the backup does not protect recent writes; empty if it does. */
+        /** Returns why the backup does not protect recent writes; empty if it does. */
         static Optional<String> checkFailure(JsonNode status, long maxLagMillis) {
             JsonNode backup = status.path("backup");
             if (backup.isMissingNode()) {
@@ -134,8 +132,7 @@ public final class BackupCommands extends CommandGroup {
         }
     }
 
-    /** Ends it. */
-    @Command(name = "stop", description = "Ends the backup once it has caught up. What the target has stays there.")
+    @Command(name = "stop", description = "Stops the backup once it has caught up. Existing backup files are kept.")
     static final class Stop extends ClientCommand {
         @Override
         protected void run(ClusterClient client, Output out) throws RequestFailedException {

@@ -8,25 +8,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The files with which a verb opens a backup by itself. */
+/** The secrets that a command needs to read a backup target directly. */
 final class BackupSecretOptions {
-    static final String TARGET = "A folder, or s3://bucket/path.";
+    static final String TARGET = "A directory, or s3://bucket/path.";
 
     @Option(
             names = "--backup-key-file",
             paramLabel = "FILE",
             defaultValue = "${env:BACKUP_KEY_FILE}",
-            description = "Has the key of an encrypted backup. Variable: BACKUP_KEY_FILE.")
+            description = "The file with the encryption key of the backup. Variable: BACKUP_KEY_FILE.")
     private @Nullable String key;
 
     @Option(
             names = "--backup-s3-file",
             paramLabel = "FILE",
             defaultValue = "${env:BACKUP_S3_FILE}",
-            description = "Has the credentials for a bucket. Variable: BACKUP_S3_FILE.")
+            description = "The file with the S3 credentials. Variable: BACKUP_S3_FILE.")
     private @Nullable String s3;
 
-    /** A target as every process understands it, whatever its working directory is. */
+    /** Makes a directory target absolute, because the nodes have other working directories. */
     static String absolute(String target) {
         return target.contains("://") || target.startsWith("s3:") || target.isBlank()
                 ? target

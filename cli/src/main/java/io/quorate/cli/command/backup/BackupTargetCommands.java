@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The verbs of {@code quorate backup} that need a target and no cluster. */
+/** The subcommands of {@code quorate backup} that read a target directly and need no cluster. */
 abstract class BackupTargetCommands implements Callable<Integer> {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
     String target = "";
@@ -34,7 +34,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
     @Mixin
     Output out = new Output();
 
-    /** Prints what can be restored, and what is lost. */
+    /** Prints the restorable time spans and the lost files. */
     RestorePoints show(Catalog catalog) {
         RestorePoints points = new RestorePoints(catalog);
         Table table = new Table("SPAN", "FROM", "TO", "MARKS");
@@ -45,7 +45,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
             before.ifPresent(end -> table.row(
                     "",
                     from.isBefore(end)
-                            ? "the clock went back"
+                            ? "clock moved backwards"
                             : "gap of " + Duration.between(end, from).toSeconds() + " s",
                     "",
                     ""));
@@ -54,7 +54,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
             before = Optional.of(span.last().time());
         }
         List<String> lines = new ArrayList<>(List.of(
-                spans.isEmpty() ? "There is no moment to restore." : table.toString(),
+                spans.isEmpty() ? "The backup has no restore points." : table.toString(),
                 size(catalog.fileCount(), catalog.bytes())));
         lines.addAll(catalog.lost());
         out.print(
@@ -77,8 +77,7 @@ abstract class BackupTargetCommands implements Callable<Integer> {
         return String.format(Locale.ROOT, "%d files, %.1f MB", files, bytes / 1e6);
     }
 
-    /** Lists the moments. */
-    @Command(name = "list", description = "Shows the spans of time that can be restored, and the gaps between them.")
+    @Command(name = "list", description = "Lists the time spans that can be restored, and the gaps between them.")
     static final class ListSpans extends BackupTargetCommands {
         @Override
         public Integer call() {
@@ -87,14 +86,15 @@ abstract class BackupTargetCommands implements Callable<Integer> {
         }
     }
 
-    /** Reads everything. */
     @Command(
             name = "verify",
-            description = "Reads every file back, and shows what can be restored. Fails if one is damaged or missing.")
+            description = "Verifies every backup file and shows what can be restored. Fails if a file is corrupt or"
+                    + " missing.")
     static final class Verify extends BackupTargetCommands {
         @Option(
                 names = "--drill",
-                description = "Also restores the newest moment into a temporary cluster, and compares.")
+                description = "Also runs a restore test: restores the newest restore point into a temporary cluster"
+                        + " and compares the keys.")
         private boolean drill;
 
         @Override
@@ -113,31 +113,33 @@ abstract class BackupTargetCommands implements Callable<Integer> {
             }
             if (!catalog.lost().isEmpty()) {
                 throw new CommandFailedException(
-                        "Files are lost; the spans above do without them. 'quorate backup start' makes a new full copy.");
+                        "Some files are corrupt or missing; the spans above do not depend on them. Take"
+                                + " a new full backup with 'quorate backup start'.");
             }
-            out.note("Every file reads back.");
+            out.note("All files are intact.");
             return ExitCode.OK;
         }
     }
 
-    /** Deletes what is old. */
-    @Command(name = "prune", description = "Deletes what only old moments need. The backup may run meanwhile.")
+    @Command(
+            name = "prune",
+            description = "Deletes the files that only expired restore points need. Safe while the backup is running.")
     static final class Prune extends BackupTargetCommands {
         @Option(
                 names = "--keep",
                 required = true,
                 paramLabel = "TIME",
-                description = "How far back from its newest moment the backup stays restorable, such as 7d.")
+                description = "The retention period, counted back from the newest restore point, such as 7d.")
         private String keep = "";
 
-        @Option(names = "--dry-run", description = "Deletes nothing.")
+        @Option(names = "--dry-run", description = "Only shows what would be deleted.")
         private boolean dryRun;
 
         @Override
         public Integer call() throws CommandFailedException {
             if (keep.strip().matches("[\\d.]+")) {
                 // Elsewhere a bare number means seconds, but here that mistake could not be undone.
-                throw CommandFailedException.usage("--keep is '" + keep + "': it needs a unit, as in 7d or 12h.");
+                throw CommandFailedException.usage("--keep is '" + keep + "', but needs a unit, as in 7d or 12h.");
             }
             Duration kept = Duration.ofMillis(BackupCommands.millis("--keep", keep));
             Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);

@@ -26,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate history}: the versions of a key that a backup has. */
-@Command(name = "history", description = "Shows from a backup what a key was, and when it changed.")
+/** {@code quorate history}: the versions of a key in a backup. */
+@Command(name = "history", description = "Shows the past versions of a key from a backup.")
 public final class HistoryCommand extends ClientCommand {
     private static final int MAX_LIMIT = 100_000;
 
@@ -37,14 +37,14 @@ public final class HistoryCommand extends ClientCommand {
     @Option(
             names = "--from",
             paramLabel = "TARGET",
-            description = BackupSecretOptions.TARGET + " Default: that of the cluster's running backup.")
+            description = BackupSecretOptions.TARGET + " Default: the target of the running backup.")
     private @Nullable String target;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many of its last values. Default: 100.")
+            description = "The maximum number of versions, counting from the newest. Default: 100.")
     private int limit;
 
     @Mixin
@@ -53,13 +53,13 @@ public final class HistoryCommand extends ClientCommand {
     @Override
     protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
         if (limit < 1 || limit > MAX_LIMIT) {
-            throw CommandFailedException.usage("--limit is " + limit + ": it must be from 1 to " + MAX_LIMIT + ".");
+            throw CommandFailedException.usage("--limit must be between 1 and " + MAX_LIMIT + ", not " + limit + ".");
         }
         String from = target == null
                 ? client.controller(BackupOperations.PATH).at("/backup/target").asString("")
                 : target;
         if (from.isEmpty()) {
-            throw CommandFailedException.usage("No backup is running: name one with --from.");
+            throw CommandFailedException.usage("No backup is running. Specify a backup target with --from.");
         }
         Catalog catalog = secrets.open(from, Catalog.Check.EXISTS);
         RestorePoints points = new RestorePoints(catalog);
@@ -73,7 +73,7 @@ public final class HistoryCommand extends ClientCommand {
         if (versions.isEmpty()) {
             throw new CommandFailedException(
                     Problem.KEY_NOT_FOUND.exitCode(),
-                    "The backup, which ends at " + newest.time() + ", has no version of that key.");
+                    "The backup, which ends at " + newest.time() + ", contains no version of this key.");
         }
     }
 

@@ -31,12 +31,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate restore}: a backup into a new cluster, or some of its keys into one that is in use. */
+/** {@code quorate restore}: restores a whole backup into an empty cluster, or a key prefix into any cluster. */
 @Command(
         name = "restore",
         description = {
-            "Restores a backup into a new cluster, with its revisions. The cluster has to run, and to have no keys.",
-            "With --prefix it writes those keys into any cluster, as new versions."
+            "Restores a backup, including revisions, into a running cluster that has no keys.",
+            "With --prefix, writes the matching keys into any cluster as new versions."
         })
 public final class RestoreCommand extends ClientCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
@@ -48,36 +48,39 @@ public final class RestoreCommand extends ClientCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "The last restore point before this time, such as 2026-12-20T10:15:00Z or the output of date."
-                    + " Default: the newest.")
+            description = "Uses the last restore point before this time, such as 2026-12-20T10:15:00Z or the output of"
+                    + " date. Default: the newest.")
     private @Nullable String at;
 
-    @Option(names = "--span", paramLabel = "N", description = "Looks only in this span of 'quorate backup list'.")
+    @Option(
+            names = "--span",
+            paramLabel = "N",
+            description = "Uses only this span, as numbered by 'quorate backup list'.")
     private @Nullable Integer span;
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "Only the keys that begin with this, and only those that the cluster lacks.")
+            description = "Restores only the keys with this prefix, skipping keys that exist.")
     private @Nullable String prefix;
 
-    @Option(names = "--overwrite", description = "With --prefix: also replaces keys that exist. It deletes none.")
+    @Option(names = "--overwrite", description = "With --prefix: also replaces existing keys. No key is deleted.")
     private boolean overwrite;
 
     @Option(
             names = "--prefix-with",
             paramLabel = "TEXT",
-            description = "With --prefix: adds this in front of every key.")
+            description = "With --prefix: prepends this text to every key.")
     private String keyPrefix = "";
 
-    @Option(names = "--users", description = "Also restores the users and roles that the cluster lacks; never tokens.")
+    @Option(names = "--users", description = "Also restores missing users and roles. Tokens are never restored.")
     private boolean users;
 
     @Override
     protected void run(ClusterClient client, Output out) throws RequestFailedException, CommandFailedException {
         if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
-                    "--overwrite and --prefix-with need --prefix; --prefix '' takes all keys.");
+                    "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
         }
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
@@ -86,7 +89,9 @@ public final class RestoreCommand extends ClientCommand {
         Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
         RestorePoints.Restorable point =
                 new RestorePoints(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
-        catalog.lost().stream().findFirst().ifPresent(lost -> out.note("Some moments may be lost: " + lost + "."));
+        catalog.lost().stream()
+                .findFirst()
+                .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
         if (prefix == null) {
             calls.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
@@ -101,7 +106,7 @@ public final class RestoreCommand extends ClientCommand {
 
     private void write(Catalog catalog, RestorePoints.Restorable point, Bytes wanted, ClusterClient client, Output out)
             throws CommandFailedException {
-        ProgressMeter pace = new ProgressMeter(out, " It can be run again.");
+        ProgressMeter pace = new ProgressMeter(out, " It is safe to run the restore again.");
         Importer run = new Importer(
                 new ImportOptions(keyPrefix, !overwrite, false, false, false),
                 new LeadersDoor(client),
@@ -115,7 +120,7 @@ public final class RestoreCommand extends ClientCommand {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), wanted)) {
                     return run.run(new ImportInput.Records(replay.records()));
                 } catch (IOException | InvalidTransferException e) {
-                    throw new IllegalStateException("an import of records touches no file", e);
+                    throw new IllegalStateException("importing records does not access files", e);
                 }
             });
         } finally {
@@ -130,17 +135,18 @@ public final class RestoreCommand extends ClientCommand {
             throw new CommandFailedException(
                     ending.exitCode(),
                     ending.stopped()
-                            .map(why -> "The restore stopped at " + Sentence.terminated(why) + " It can be run again.")
-                            .orElse("The cluster refused the keys that are named above."));
+                            .map(why ->
+                                    "The restore stopped at " + Sentence.ended(why) + " It is safe to run it again.")
+                            .orElse("The cluster rejected the keys listed above."));
         }
     }
 
-    /** Why nothing was restored, where the counts alone look like success. */
+    /** Explains why nothing was restored, in the cases where the counts alone would suggest success. */
     private Optional<String> hint(ImportCounts counts, RestorePoints.Restorable point) {
         if (counts.total() == 0) {
-            return Optional.of("Nothing was restored: no key began with '" + prefix + "' at " + point.time()
-                    + ". If the keys were deleted before then, choose an earlier time with --at;"
-                    + " 'quorate history KEY' shows when a key was deleted.");
+            return Optional.of("Nothing was restored: no key had the prefix '" + prefix + "' at " + point.time()
+                    + ". If the keys were deleted before then, choose an earlier time with --at; 'quorate history"
+                    + " KEY' shows when a key was deleted.");
         }
         if (counts.written() + counts.writtenOrExisting() == 0 && counts.existing() > 0) {
             return Optional.of("Nothing was restored: the keys exist in the cluster. To replace their values, add"

@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A controller and a worker in this process, restored to a moment. They hold the decrypted backup, so they require TLS
- * and a token that exists only in their private folder. That folder is deleted when they are closed.
+ * A temporary in-process cluster of one controller and one worker, restored from a backup. It holds the decrypted data,
+ * so it requires TLS and a token that exists only in its private directory. Closing it deletes the directory.
  */
 public final class RestoreDrill implements AutoCloseable, RunningCluster.Events {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -60,10 +60,10 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
     private static final int MAX_PORT = 18_000;
     private static final int PORT_ATTEMPTS = 20;
 
-    /** Keys that expire sooner than this may do so while they are compared, and are left out on both sides. */
+    /** Keys that expire within this time could expire during the comparison, so both sides skip them. */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    /** Of some keys, in any order. */
+    /** An order-independent checksum of a set of keys. */
     private record Checksum(long keys, long hashes) {
         Checksum plus(ListedKey key, long cutoffMillis) {
             Value value = key.value().orElseThrow();
@@ -86,7 +86,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         try {
             this.directory = Files.createTempDirectory("quorate-drill");
         } catch (IOException e) {
-            throw new CommandFailedException("There is no temporary folder for the drill: " + e.getMessage());
+            throw new CommandFailedException(
+                    "Cannot create a temporary directory for the restore test: " + e.getMessage());
         }
         this.shutdownHook = ShutdownHook.beforeExit(this::remove);
         boolean restored = false;
@@ -119,14 +120,14 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         started.start();
         List<String> missing = started.awaitReady(TIMEOUT);
         if (!missing.isEmpty()) {
-            throw new CommandFailedException(
-                    "The drill's cluster did not start: " + started.failure().orElse(String.join("; ", missing)) + ".");
+            throw new CommandFailedException("The temporary cluster did not start: "
+                    + started.failure().orElse(String.join("; ", missing)) + ".");
         }
         try (ClusterClient client = administrator()) {
             requireExclusive(client);
             new BackupOperations(client, _ -> {}).restore(target, restorePoint.location());
         } catch (RequestFailedException refused) {
-            throw new CommandFailedException("The drill failed: " + refused.getMessage());
+            throw new CommandFailedException("The restore test failed: " + refused.getMessage());
         }
     }
 
@@ -138,7 +139,10 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         return new ClusterClient(plan().controllerAddresses(), TIMEOUT, trust);
     }
 
-    /** A new cluster is open until it has an administrator. Makes sure that nobody kept a way in from that time. */
+    /**
+     * A new cluster is unauthenticated until it has an administrator. Verifies that no other client gained access in
+     * that time.
+     */
     static void requireExclusive(ClusterClient client) throws RequestFailedException, CommandFailedException {
         JsonNode access = client.change(
                 "PUT", "/admin/users/" + SecurityFiles.ADMINISTRATOR, Map.of("password", Secrets.newToken()));
@@ -147,7 +151,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
                 || !access.path("security").asString("").equals("required")
                 || client.controller(BackupOperations.PATH).has("backup")) {
             throw new CommandFailedException(
-                    "Another process changed the drill's cluster while it started. Nothing was restored.");
+                    "Another process changed the temporary cluster during startup. Nothing was restored.");
         }
     }
 
@@ -168,17 +172,16 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
     }
 
-    /** The nodes of the restored cluster and their ports. */
     ClusterPlan plan() {
         return Objects.requireNonNull(cluster).plan();
     }
 
-    /** The cluster's CA certificate and its administrator's token. */
+    /** Returns the cluster's CA certificate and administrator token. */
     SecurityFiles secrets() {
         return new SecurityFiles(directory);
     }
 
-    /** Hands over every key as the restored cluster serves it. */
+    /** Passes every key of the restored cluster to the consumer. */
     public void list(Consumer<ListedKey> each) throws CommandFailedException {
         QuorateClientBuilder builder = QuorateClient.builder()
                 .address(plan().controllerAddresses().getFirst())
@@ -191,7 +194,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
     }
 
-    /** Compares keys, values, revisions and expiries with the backup's; returns how many keys there are. */
+    /** Compares keys, values, revisions and expiry times with the backup, and returns the number of keys. */
     long compare(Catalog catalog) throws CommandFailedException {
         long cutoffMillis = Instant.now().plus(EXPIRY_MARGIN).toEpochMilli();
         AtomicReference<Checksum> served = new AtomicReference<>(new Checksum(0, 0));
@@ -203,8 +206,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
             }
         }
         if (!stored.equals(served.get())) {
-            throw new CommandFailedException(
-                    "The drill failed: the restored cluster differs from the backup's " + stored.keys() + " keys.");
+            throw new CommandFailedException("The restore test failed: the restored cluster differs from the backup's "
+                    + stored.keys() + " keys.");
         }
         return stored.keys();
     }

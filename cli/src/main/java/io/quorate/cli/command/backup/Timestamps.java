@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a point in time in the forms that {@code date}, databases and logs print. */
+/** Parses a timestamp in the formats that {@code date}, databases and logs print. */
 final class Timestamps {
     private static final String TIME =
             "(?<time>\\d\\d?:\\d\\d(?::\\d\\d)?)(?:(?<=:\\d\\d:\\d\\d)[.,](?<fraction>\\d{0,9}))?(?:"
@@ -54,8 +54,9 @@ final class Timestamps {
     private Timestamps() {}
 
     /**
-     * @param flag names the text in a refusal
-     * @param local this machine's zone. Abbreviations such as CST stand for several zones, so only its own are accepted
+     * @param flag the option name, for error messages
+     * @param local this machine's time zone. Abbreviations such as CST are ambiguous, so only those of this zone are
+     *     accepted
      */
     static Instant parse(String flag, String text, ZoneId local) throws CommandFailedException {
         String spaced = text.strip().replaceAll("\\h+", " ");
@@ -69,7 +70,7 @@ final class Timestamps {
                     .map(form -> form.matcher(spaced))
                     .filter(Matcher::matches)
                     .findFirst()
-                    .orElseThrow(() -> new DateTimeException("it is not a date and time in a known form"));
+                    .orElseThrow(() -> new DateTimeException("it is not a date and time in a known format"));
             LocalDateTime time = dateTime(groups);
             return time.toInstant(offset(groups, time, local));
         } catch (DateTimeException invalid) {

@@ -1,4 +1,7 @@
-/** The verbs of backups. Those that change a cluster ask its controller; the others read the target themselves. */
+/**
+ * The backup and restore commands. Commands that change a cluster call its controller; the others read the backup
+ * target directly.
+ */
 @NullMarked
 package io.quorate.cli.command.backup;
 

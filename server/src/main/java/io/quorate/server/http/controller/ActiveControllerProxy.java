@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Passes requests on that only the active controller can answer, each at most once. */
+/** Forwards requests from a standby to the active controller. A request is forwarded at most once. */
 final class ActiveControllerProxy {
     private static final List<String> REQUEST_HEADERS =
             List.of("Content-Type", "Accept", "If-None-Match", "Last-Event-ID");
     private static final int MAX_CONTROLLER_BODY_BYTES = 1 << 20;
-    /** The active controller may have to ask a worker, which has the whole time-out. */
+    /** The active controller may in turn call a worker, which gets the full timeout. */
     private static final int HOPS = 2;
 
     private final ControllerService service;
@@ -36,12 +36,12 @@ final class ActiveControllerProxy {
         this.settings = settings;
     }
 
-    /** Answers here when this controller is active; otherwise passes the request on. */
+    /** Handles the request locally if this controller is active, and forwards it otherwise. */
     void activeOnly(Exchange exchange, Consumer<Exchange> local) {
         activeOr(exchange, local, failure -> reject(exchange, failure));
     }
 
-    /** Does the same for an answer that goes on, which is passed on as it comes. */
+    /** Like {@link #activeOnly}, for a streaming response. */
     void activeStream(Exchange exchange, StreamProxy relay, Consumer<Exchange> local) {
         Consumer<Failure> rejecting = failure -> reject(exchange, failure);
         activeOr(
@@ -69,10 +69,10 @@ final class ActiveControllerProxy {
                 json -> ResponseJson.orNull(json, "activeController", failure.active()));
     }
 
-    /** Why a request could not be passed on, and what that means for a change. */
+    /** Why a request could not be forwarded, and whether it may have been applied. */
     record Failure(Problem problem, String detail, String outcome, Optional<String> active) {}
 
-    /** Answers here when this controller is active; otherwise passes the request on, or tells why that failed. */
+    /** Like {@link #activeOnly}, but lets the caller handle a failure to forward. */
     void activeOr(Exchange exchange, Consumer<Exchange> local, Consumer<Failure> onFailure) {
         activeOr(exchange, local, address -> forward(exchange, address, onFailure), onFailure);
     }
@@ -101,10 +101,10 @@ final class ActiveControllerProxy {
         }
     }
 
-    /** A sentence for the person who asked the wrong controller. */
+    /** Returns the error message for a request that a standby cannot handle. */
     static String notActive(Optional<String> active) {
-        return active.map(address -> "This controller is not the active one: ask " + address + ".")
-                .orElse("No controller is active at the moment: try again.");
+        return active.map(address -> "This controller is not active. Send the request to " + address + ".")
+                .orElse("No controller is active. Try again.");
     }
 
     private void forward(Exchange exchange, String active, Bytes body, Consumer<Failure> onFailure) {
@@ -137,6 +137,6 @@ final class ActiveControllerProxy {
     }
 
     private static String unreachable(String active, String detail) {
-        return "The active controller " + active + " did not answer (" + detail + "): try again.";
+        return "The active controller " + active + " did not respond (" + detail + "). Try again.";
     }
 }

@@ -5,33 +5,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a controller's front end asks about the group of controllers. Calls and answers are made on its event loop. */
+/** The membership of the controller group. Calls and callbacks run on the controller's event loop. */
 public interface GroupService {
-    /** This controller, whether it is a member or waits to be added. */
+    /** Returns this controller, whether it is a member or is waiting to be added. */
     Controller self();
 
-    /** The members, by id. */
+    /** Returns the members, sorted by ID. */
     List<Controller> members();
 
-    /** Whether this controller has caught up with the metadata log since its start. Once true, it stays true. */
+    /** Whether this controller has caught up with the metadata log since startup. Once true, it stays true. */
     default boolean hasCaughtUp() {
         return false;
     }
 
-    /** Adds the controller that waits at an HTTP address, unless it is a member. The answer is empty once it is one. */
+    /** Adds the controller at this HTTP address. Idempotent. The callback receives empty on success. */
     void add(String address, Consumer<Optional<Failure>> callback);
 
-    /** Removes a controller if it is a member. The answer is empty once it is none. */
+    /** Removes a controller. Idempotent. The callback receives empty on success. */
     void remove(String id, Consumer<Optional<Failure>> callback);
 
     /**
-     * Where a controller is.
+     * The addresses of a controller.
      *
-     * @param address for HTTP
-     * @param peer host and port for the other controllers
+     * @param address its HTTP address
+     * @param peer its host and port for Raft traffic
      */
     record Controller(String id, String address, String peer) {}
 
-    /** Why a change was not made; with {@link Problem#DEADLINE} it may still take effect. */
+    /** Why a change failed. With {@link Problem#DEADLINE} it may still take effect. */
     record Failure(Problem problem, String message) {}
 }

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
-/** {@code POST /heartbeat}: a worker's sign of life. */
+/** Handles {@code POST /heartbeat}. */
 final class HeartbeatHandler {
-    /** The longest heartbeat: a report of every partition that a cluster can have. */
+    /** Large enough for a report on every partition of the largest cluster. */
     static final int MAX_HEARTBEAT_BYTES = Limits.MAX_PARTITIONS * 1_024;
 
     private static final Pattern WORKER_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -29,7 +29,7 @@ final class HeartbeatHandler {
     private final ControllerService service;
     private final BiPredicate<ChannelPipeline, String> mayReport;
 
-    /** @param mayReport whether who is at the other end of a connection may report for a worker */
+    /** @param mayReport whether the peer of a connection is authorized to send heartbeats for a worker */
     HeartbeatHandler(ControllerService service, BiPredicate<ChannelPipeline, String> mayReport) {
         this.service = service;
         this.mayReport = mayReport;
@@ -40,7 +40,7 @@ final class HeartbeatHandler {
         exchange.readBody(
                 MAX_HEARTBEAT_BYTES,
                 () -> ProblemException.of(
-                        Problem.VALUE_TOO_LARGE, "The longest heartbeat has " + MAX_HEARTBEAT_BYTES + " bytes."),
+                        Problem.VALUE_TOO_LARGE, "A heartbeat may have at most " + MAX_HEARTBEAT_BYTES + " bytes."),
                 body -> accept(exchange, read(body)));
     }
 
@@ -51,7 +51,7 @@ final class HeartbeatHandler {
             throw ProblemException.of(
                     Problem.FORBIDDEN,
                     "Only worker " + heartbeat.worker()
-                            + " itself may send its heartbeats, by TLS and with its certificate.");
+                            + " may send its heartbeats, over TLS with its own certificate.");
         }
         service.heartbeat(heartbeat, exchange.guarded(answer -> respond(exchange, answer)));
     }
@@ -59,8 +59,8 @@ final class HeartbeatHandler {
     private static Heartbeat read(Bytes body) {
         return HeartbeatJson.readHeartbeat(body)
                 .filter(HeartbeatHandler::isValid)
-                .orElseThrow(() -> ProblemException.badRequest("This is not a heartbeat of version "
-                        + HeartbeatJson.VERSION + ". Nothing was taken from it."));
+                .orElseThrow(() -> ProblemException.badRequest(
+                        "The body is not a valid heartbeat of version " + HeartbeatJson.VERSION + " and was ignored."));
     }
 
     private static boolean isValid(Heartbeat heartbeat) {
@@ -108,7 +108,7 @@ final class HeartbeatHandler {
         };
     }
 
-    /** Refuses a heartbeat with a body that is a problem for people and an answer for the worker. */
+    /** Rejects a heartbeat with a problem document that also has the members that a worker parses. */
     private static void reject(Exchange exchange, Problem problem, String text, HeartbeatResponse answer) {
         exchange.reject(
                 ProblemException.of(problem, text),

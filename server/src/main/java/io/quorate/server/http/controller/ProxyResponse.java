@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Passes the answer of another process on to the client. */
+/** Copies another node's response to the client. */
 final class ProxyResponse {
     private static final List<String> FORWARDED_HEADERS =
             List.of("etag", "cache-control", "vary", "retry-after", "allow", "set-cookie", "www-authenticate");
 
     private ProxyResponse() {}
 
-    /** Passes on the headers that are for clients. */
+    /** Copies the headers that are meant for clients. */
     static void copyHeaders(Exchange exchange, MultiMap headers) {
         for (Map.Entry<String, String> header : headers) {
             String name = header.getKey().toLowerCase(Locale.ROOT);

@@ -13,15 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * Explains why no controller is active, by asking the other members of the group whether they run. Used on the event
- * loop.
- */
+/** Explains why no controller is active by probing the other members of the group. Confined to the event loop. */
 final class QuorumDiagnosis {
-    /** Clients wait one second for a map, and the explanation has to arrive within that time. */
+    /** Clients wait one second for the partition map, and the explanation must arrive within that time. */
     private static final long PROBE_MILLIS = 500;
 
-    /** Refusals within this time share one round of probes, however many clients ask. */
+    /** All requests within this time share one round of probes. */
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final GroupService group;
@@ -34,7 +31,7 @@ final class QuorumDiagnosis {
         this.upstream = upstream;
     }
 
-    /** Answers with sentences for an operator; empty if there is no other member to ask. */
+    /** Calls back with a message for the operator; empty if the group has no other member. */
     void explain(Consumer<Optional<String>> callback) {
         if (System.nanoTime() - probedNanos >= CACHE_NANOS) {
             probedNanos = System.nanoTime();
@@ -59,7 +56,7 @@ final class QuorumDiagnosis {
                                 .toList())));
     }
 
-    /** The member with the reason for which it is missing; empty if it answers. */
+    /** Returns a description of the member and its failure; empty if it responds. */
     private Future<Optional<String>> probe(Controller member) {
         Promise<NodeHttpClient.Result> answer = Promise.promise();
         upstream.send(
@@ -84,20 +81,20 @@ final class QuorumDiagnosis {
                                 .filter(health -> health.id().equals(member.id()) && health.member())
                                 .isPresent()
                         ? Optional.empty()
-                        : Optional.of("the process there is not a member of the group");
+                        : Optional.of("that process is not a member of the group");
         };
     }
 
     private static String text(List<Controller> members, List<String> missing) {
         int majority = members.size() / 2 + 1;
-        String named = missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".";
+        String named = missing.isEmpty() ? "" : " Unreachable: " + String.join(", ", missing) + ".";
         if (members.size() - missing.size() >= majority) {
-            return "No controller is active at the moment: try again." + named
-                    + " If this persists, check that the controllers reach each other at "
+            return "No controller is active. Try again." + named
+                    + " If this persists, check that the controllers can reach each other at "
                     + members.stream().map(Controller::peer).collect(Collectors.joining(", ")) + ".";
         }
-        return "No controller is active: that takes " + majority + " of the " + members.size() + " controllers."
-                + named + " Start them. If they are lost for good, stop every remaining controller and run"
-                + " 'quorate controller recover DATA_DIR' on its machine.";
+        return "No controller is active: a quorum requires " + majority + " of the " + members.size() + " controllers."
+                + named + " Start them. If they are permanently lost, stop every remaining controller and run 'quorate"
+                + " controller recover DATA_DIR' on its machine.";
     }
 }

@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the web UI, read once from the class path; nothing else can be asked for. */
+/** The files of the web UI, loaded once from the class path. No other resource is served. */
 final class StaticFiles {
-    /** The page may load its own scripts and styles and talk to its own server, nothing else. */
+    /** The UI may load only its own scripts and styles, and connect only to its own origin. */
     static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -30,7 +30,7 @@ final class StaticFiles {
 
     private final Map<String, StaticFile> files = new TreeMap<>();
 
-    /** Reads the files that the list {@code /ui/files.txt} names. */
+    /** Loads the files listed in {@code /ui/files.txt}. */
     StaticFiles() {
         String list = new String(read("files.txt").toArray(), java.nio.charset.StandardCharsets.UTF_8);
         list.lines().filter(name -> !name.isBlank()).forEach(name -> files.put(DIRECTORY + name, file(name)));
@@ -48,7 +48,7 @@ final class StaticFiles {
     private static Bytes read(String name) {
         try (@Nullable InputStream stream = StaticFiles.class.getResourceAsStream(DIRECTORY + name)) {
             if (stream == null) {
-                throw new IllegalStateException("the build has no file " + DIRECTORY + name);
+                throw new IllegalStateException("missing resource " + DIRECTORY + name);
             }
             return Bytes.wrap(stream.readAllBytes());
         } catch (IOException broken) {
@@ -60,7 +60,6 @@ final class StaticFiles {
         return files.containsKey(path);
     }
 
-    /** Answers the file under a path that has one. */
     void serve(Exchange exchange, String path) {
         StaticFile file = Objects.requireNonNull(files.get(path), path);
         exchange.with(HttpHeaders.ETAG, file.tag())

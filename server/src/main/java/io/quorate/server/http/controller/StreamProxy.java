@@ -28,14 +28,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives clients answers of other processes that go on, such as watches: as they come, no faster than the client takes
- * them, and for as long as both are there. Used on one event loop.
+ * Proxies streaming responses, such as watches, from other nodes to clients. It applies backpressure, and closes the
+ * stream when either side disconnects. Confined to one event loop.
  */
 public final class StreamProxy {
-    /** The most answers under way at once. Each has a connection of its own, and one buffer when its client is behind. */
+    /** The maximum number of concurrent streams. Each has its own connection, and one buffer if its client is slow. */
     public static final int MAX_STREAMS = 64;
 
-    /** The longest answer that does not go on, which is a problem. */
+    /** The size limit for a non-streaming (error) response. */
     private static final int MAX_PROBLEM_BYTES = 64 << 10;
 
     private final Vertx vertx;
@@ -45,7 +45,6 @@ public final class StreamProxy {
     private final Set<Stream> streams = new LinkedHashSet<>();
     private boolean closed;
 
-    /** @param connectTimeoutMillis after which a process counts as not reached */
     StreamProxy(Vertx vertx, Context context, Dialer dialling, long connectTimeoutMillis) {
         this.vertx = vertx;
         this.dialling = dialling;
@@ -60,24 +59,23 @@ public final class StreamProxy {
                 .build();
     }
 
-    /** Refuses a request when no further answer can be passed on. */
+    /** Rejects the request if no more streams can be opened. */
     void admit() {
         if (closed) {
-            throw ProblemException.of(Problem.NOT_READY, "This controller is stopping.");
+            throw ProblemException.of(Problem.NOT_READY, "This controller is shutting down.");
         }
         if (streams.size() >= MAX_STREAMS) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
-                    "This controller passes on " + MAX_STREAMS
-                            + " watches, which is as many as it can: ask a worker for /watch.");
+                    "This controller is at its limit of " + MAX_STREAMS + " proxied watches. Use /watch on a worker.");
         }
     }
 
     /**
-     * Asks another process, and passes on what it answers.
+     * Sends a request to another node and streams its response to the client.
      *
-     * @param request whose time-out is for the head of the answer
-     * @param fallback told, at most once, what there is instead of an answer that goes on
+     * @param request its timeout applies to the response headers only
+     * @param fallback called at most once, with the result if it is not a stream
      */
     void forward(Exchange exchange, NodeHttpClient.Request request, Consumer<NodeHttpClient.Result> fallback) {
         Optional<HttpAddress> address = HttpAddress.parse(request.address());
@@ -88,7 +86,7 @@ public final class StreamProxy {
         }
     }
 
-    /** Ends all answers under way, and takes no further ones. */
+    /** Aborts all streams and rejects new ones. */
     Future<Void> close() {
         Promise<Void> done = Promise.promise();
         context.runOnContext(_ -> {
@@ -99,7 +97,6 @@ public final class StreamProxy {
         return done.future();
     }
 
-    /** One answer that is passed on. */
     private final class Stream {
         private final Exchange exchange;
         private final NodeHttpClient.Request request;
@@ -193,19 +190,19 @@ public final class StreamProxy {
             }
         }
 
-        /** Stops asking, as the client is gone. */
+        /** Cancels the upstream request, because the client has disconnected. */
         private void stop() {
             if (finish() && upstreamRequest != null) {
                 upstreamRequest.reset();
             }
         }
 
-        /** Breaks the answer off, so that the client does not take this for its end. */
+        /** Aborts the response, so that the client does not mistake it for complete. */
         void abort() {
             ResponseStream started = downstream;
             if (started == null) {
                 HttpClientRequest sent = upstreamRequest;
-                fallBack(new NodeHttpClient.Result.Lost("it was broken off"));
+                fallBack(new NodeHttpClient.Result.Lost("the request was aborted"));
                 if (sent != null) {
                     sent.reset();
                 }
@@ -215,7 +212,7 @@ public final class StreamProxy {
             }
         }
 
-        /** Ends this answer; false when it had already ended. */
+        /** Unregisters the stream. Returns false if it had already finished. */
         private boolean finish() {
             vertx.cancelTimer(headTimer);
             return streams.remove(this);

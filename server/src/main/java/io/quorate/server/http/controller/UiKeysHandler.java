@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code GET /ui/api/keys}: the keys that one worker holds, or those of all workers that are up, merged. */
+/** Handles {@code GET /ui/api/keys}: the keys stored on one worker, or merged from all workers that are up. */
 final class UiKeysHandler {
     static final List<String> PARAMETERS = List.of("worker", "prefix", "limit", "cursor");
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -51,7 +51,7 @@ final class UiKeysHandler {
         new Merge(exchange, keys, workers.size()).start(workers);
     }
 
-    /** Merges the answers of several workers into one. */
+    /** Merges the pages of several workers into one. */
     private final class Merge {
         private final Exchange exchange;
         private final KeyQuery query;
@@ -59,7 +59,7 @@ final class UiKeysHandler {
         private final List<String> unreachable = new ArrayList<>();
         private int outstanding;
         private boolean more;
-        /** The last key up to which the merged list is known to be complete; empty when all of it is. */
+        /** The last key up to which the merged list is known to be complete; empty if all of it is. */
         private Optional<Bytes> completeTo = Optional.empty();
 
         Merge(Exchange exchange, KeyQuery query, int outstanding) {
@@ -113,11 +113,12 @@ final class UiKeysHandler {
         private void finish() {
             if (keys.isEmpty() && !unreachable.isEmpty()) {
                 exchange.reject(ProblemException.of(
-                        Problem.NOT_READY, "No list of keys from " + String.join(", ", unreachable) + ": try again."));
+                        Problem.NOT_READY,
+                        "Could not list the keys of " + String.join(", ", unreachable) + ". Try again."));
                 return;
             }
             if (exchange.query(PARAMETERS).text("worker").isEmpty()) {
-                // Workers that are not up were not asked, so their keys may be missing too.
+                // Workers that are not up were not queried, so their keys may be missing too.
                 service.workers().stream()
                         .filter(worker ->
                                 worker.status() != WorkerView.Status.UP && !unreachable.contains(worker.worker()))

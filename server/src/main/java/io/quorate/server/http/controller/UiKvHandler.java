@@ -23,10 +23,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * {@code /ui/api/kv} and {@code /ui/api/kv/{key}}: what the page lists, reads and writes, forwarded to the worker that
- * it names or to any that is up.
- *
- * <p>Only registered workers are ever asked.
+ * Handles {@code /ui/api/kv} and {@code /ui/api/kv/{key}} by forwarding the web UI's key requests to the selected
+ * worker, or to any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
     static final String KV_PREFIX = "/ui/api/kv/";
@@ -43,7 +41,7 @@ final class UiKvHandler {
         this.settings = settings;
     }
 
-    /** The keys of the whole cluster, as a worker lists them. */
+    /** Lists the keys of the whole cluster through a worker. */
     void list(Exchange exchange) {
         RequestKeys.prefix(exchange.query(KvCollection.LIST_PARAMETERS));
         List<WorkerView> up = candidates(service, Optional.empty());
@@ -83,7 +81,6 @@ final class UiKvHandler {
         new WorkerProxy(exchange, workers, worker -> request(exchange, worker, target, body), upstream::send).forward();
     }
 
-    /** The parameters that the worker gets as well. */
     private static String forwardedQuery(Query query) {
         String given = FORWARDED_PARAMETERS.stream()
                 .flatMap(name -> query.text(name).stream().map(value -> name + "=" + UriCoding.encode(value)))
@@ -91,16 +88,16 @@ final class UiKvHandler {
         return given.isEmpty() ? "" : "?" + given;
     }
 
-    /** The worker that is named, or all that are up. */
+    /** Returns the named worker, or all workers that are up. */
     static List<WorkerView> candidates(ControllerService service, Optional<String> named) {
         List<WorkerView> chosen = service.workers().stream()
                 .filter(worker -> named.map(worker.worker()::equals).orElse(worker.status() == WorkerView.Status.UP))
                 .toList();
         if (chosen.isEmpty()) {
             throw named.map(name -> ProblemException.badRequest(
-                            "There is no worker '" + ProblemException.abbreviate(name) + "' registered."))
-                    .orElseGet(() ->
-                            ProblemException.of(Problem.NOT_READY, "No worker is up. Nothing was done: start one."));
+                            "Worker '" + ProblemException.shown(name) + "' is not registered."))
+                    .orElseGet(() -> ProblemException.of(
+                            Problem.NOT_READY, "No worker is up, so the request was not executed. Start a worker."));
         }
         return chosen;
     }
@@ -113,7 +110,7 @@ final class UiKvHandler {
                 method, worker.address().http(), target, headers, body, timeoutMillis(settings));
     }
 
-    /** Longer than a worker's own time-out, so that its answer still arrives when that one has passed. */
+    /** Longer than a worker's own timeout, so that the worker's timeout response still arrives. */
     static long timeoutMillis(HttpSettings settings) {
         return settings.requestTimeoutMillis() + settings.requestTimeoutMillis() / 2;
     }

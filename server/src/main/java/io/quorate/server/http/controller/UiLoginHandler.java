@@ -12,10 +12,7 @@ import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
 import java.time.Duration;
 
-/**
- * {@code /ui/api/sign-in} and {@code /ui/api/sign-out}: gives the page a token, in a cookie that neither scripts nor other
- * sites can use.
- */
+/** Handles login and logout for the web UI. The session token is stored in an HttpOnly, SameSite cookie. */
 final class UiLoginHandler {
     private static final int MAX_BYTES = 1 << 12;
     private static final Duration LIFETIME = Duration.ofHours(12);
@@ -47,7 +44,7 @@ final class UiLoginHandler {
         });
     }
 
-    /** A token does not do: the page's own, which it would get, would outlive it. */
+    /** A token cannot be used to log in, because the session could outlive it. */
     private boolean hasPassword(Caller caller) {
         User user = service.access().users().get(caller.user());
         return user != null && user.password().equals(caller.credentialHash());

@@ -16,10 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code GET /ui/api/watch}: the changes of keys for the page, as a worker's {@code /watch} shows them.
- *
- * <p>Each request begins with another worker that is up, so that a page that goes on after a loss does not meet the same
- * one again.
+ * Handles {@code GET /ui/api/watch} by proxying a worker's {@code /watch}. Workers are chosen round-robin, so that a
+ * client that reconnects after a failure does not get the same worker again.
  */
 final class UiWatchHandler {
     private static final List<String> HEADERS = List.of("Accept", "Last-Event-ID");

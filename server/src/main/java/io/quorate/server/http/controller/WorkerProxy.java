@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Asks workers in turn until one is reached. A request that was sent to one is not sent to another. */
+/** Forwards a request to the first reachable worker. Once sent, a request is never retried on another worker. */
 final class WorkerProxy {
-    /** The header that names the worker that was asked. */
+    /** The response header that identifies the chosen worker. */
     static final CharSequence WORKER_HEADER = HttpHeaders.createOptimized("Quorate-Asked");
 
     private final Exchange exchange;
@@ -22,10 +22,7 @@ final class WorkerProxy {
     private final Function<WorkerView, NodeHttpClient.Request> request;
     private final BiConsumer<NodeHttpClient.Request, Consumer<NodeHttpClient.Result>> sender;
 
-    /**
-     * @param workers at least one
-     * @param sender sends a request and tells what came of it
-     */
+    /** @param workers the candidates in order of preference; not empty */
     WorkerProxy(
             Exchange exchange,
             List<WorkerView> workers,
@@ -51,7 +48,7 @@ final class WorkerProxy {
                     exchange.reject(
                             ProblemException.of(
                                     Problem.DEADLINE,
-                                    "Worker " + worker.worker() + " did not answer in time (" + detail + ")."),
+                                    "Worker " + worker.worker() + " did not respond in time (" + detail + ")."),
                             exchange.method().equals("GET") ? Problems.NOT_APPLIED : Problems.UNKNOWN,
                             json -> {});
                 case NodeHttpClient.Result.NotSent(String detail) -> {
@@ -66,7 +63,7 @@ final class WorkerProxy {
     }
 
     private static String unreachable(WorkerView worker, String detail) {
-        return "Worker " + worker.worker() + " at " + worker.address().http() + " cannot be reached (" + detail
-                + "). Nothing was done: choose another worker.";
+        return "Worker " + worker.worker() + " at " + worker.address().http() + " is unreachable (" + detail
+                + "), so the request was not executed. Choose another worker.";
     }
 }

@@ -1,10 +1,9 @@
 /**
- * The front end of a controller: the state and the settings of the cluster, heartbeats, and the web page.
+ * The controller's HTTP server: the admin API, heartbeats and the web UI.
  *
- * <p>{@code ControllerHttp.route} shows which path is answered by what. Through {@code ActiveControllerProxy.activeOnly} goes
- * what only the active controller knows; {@code WorkerProxy.ask} passes what the page asks of keys on to a worker.
- *
- * <p>Uses {@code exchange}, {@code outgoing}, {@code kv} and {@code watch}.
+ * <p>{@code ControllerHttp} has the route table, and {@code AdminApi} has the request and response records that the CLI
+ * shares. {@code ActiveControllerProxy} forwards requests from a standby to the active controller, and {@code
+ * WorkerProxy} forwards the UI's key requests to a worker.
  */
 @NullMarked
 package io.quorate.server.http.controller;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Changes of the rules of access, one after the other, so that each builds on the one before. */
+/** Serializes updates to the access rules, so that each is computed from the result of the previous one. */
 final class AccessChangeQueue {
     private static final int MAX_WAITING = 256;
 
@@ -20,7 +20,7 @@ final class AccessChangeQueue {
     private final Deque<Change> waiting = new ArrayDeque<>();
     private boolean inFlight;
 
-    /** @param proposer has rules decided that follow those of the moment */
+    /** @param proposer submits the next version of the rules */
     AccessChangeQueue(Supplier<AccessRules> current, BiConsumer<AccessRules, Consumer<Optional<String>>> proposer) {
         this.current = current;
         this.proposer = proposer;
@@ -28,7 +28,7 @@ final class AccessChangeQueue {
 
     void add(UnaryOperator<AccessRules> change, Consumer<Optional<String>> callback) {
         if (waiting.size() >= MAX_WAITING) {
-            callback.accept(Optional.of("too many changes wait: try again"));
+            callback.accept(Optional.of("Too many changes are pending. Try again."));
             return;
         }
         waiting.addLast(new Change(change, callback));

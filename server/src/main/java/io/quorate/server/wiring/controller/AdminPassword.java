@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a cluster without an administrator one: the user admin, with the password that the controller was started with.
- * One that was changed since then stays.
+ * Creates the user {@code admin} with the password in ADMIN_PASSWORD_FILE if the cluster has no administrator. An
+ * existing administrator's password is never overwritten.
  */
 final class AdminPassword {
     private static final Logger LOG = LoggerFactory.getLogger(AdminPassword.class);
@@ -40,7 +40,8 @@ final class AdminPassword {
                     "ADMIN_PASSWORD_FILE, " + file + ", is not valid UTF-8 or UTF-16. Save it as UTF-8.", malformed);
         } catch (IOException unreadable) {
             throw new StartupException(
-                    "ADMIN_PASSWORD_FILE cannot be read (" + unreadable + "): put a password there.", unreadable);
+                    "Cannot read ADMIN_PASSWORD_FILE (" + unreadable + "). Check the path and its permissions.",
+                    unreadable);
         }
         Optional<String> problem = Passwords.problem(password);
         if (problem.isPresent()) {
@@ -49,7 +50,7 @@ final class AdminPassword {
         return new AdminPassword(password);
     }
 
-    /** Called now and then while this controller is active: does it once, as soon as it can be decided. */
+    /** Called periodically on the active controller. Retries until the change is committed. */
     void createAdministrator(ControllerService service) {
         if (isDone || service.access().hasAdministrator()) {
             isDone = true;
@@ -70,7 +71,7 @@ final class AdminPassword {
     private void completed(Optional<String> problem) {
         isDone = problem.isEmpty();
         if (isDone) {
-            LOG.info("The user {} has the password in ADMIN_PASSWORD_FILE", AccessRules.ADMIN);
+            LOG.info("Created user {} with the password in ADMIN_PASSWORD_FILE", AccessRules.ADMIN);
         }
     }
 }

@@ -26,9 +26,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Starts and stops backups and restores, and runs their rounds while this controller is active. Used on its event loop. */
+/**
+ * Starts and stops backups and restores, and drives their rounds on the active controller. Confined to its event loop.
+ */
 final class BackupCoordinator implements BackupService {
-    /** The catalog is written so long after a round was asked, when most workers have answered. */
+    /** The delay between starting a round and writing the catalog, in which most workers reply. */
     private static final long REPLY_WAIT_MILLIS = 200;
 
     private final Vertx vertx;
@@ -38,7 +40,7 @@ final class BackupCoordinator implements BackupService {
     private final ClusterState state;
     private final long timer;
 
-    /** The workers that know that there is no backup. */
+    /** The workers that have acknowledged that the backup has stopped. */
     private final Set<String> stopped = new HashSet<>();
 
     private Optional<RunningBackup> backup = Optional.empty();
@@ -81,7 +83,7 @@ final class BackupCoordinator implements BackupService {
         advanceRestore();
     }
 
-    /** Empty until the token is decided. */
+    /** Returns empty until the writer's token is committed. */
     private Optional<RunningBackup> startRunning(BackupPlan plan) {
         if (state.backup().tokens().contains(nextToken)) {
             return Optional.of(new RunningBackup(plan, nextToken++, loop, secrets));
@@ -116,7 +118,6 @@ final class BackupCoordinator implements BackupService {
     }
 
     private void propose(BackupState next, Consumer<Optional<String>> callback) {
-        // The answer comes in the middle of the core's turn, which has to end before it takes another input.
         long requestId = loop.setting(problem -> loop.run(() -> {
             if (problem.isEmpty()) {
                 round();
@@ -126,11 +127,11 @@ final class BackupCoordinator implements BackupService {
         loop.input(new ControllerInput.BackupRequested(requestId, next));
     }
 
-    /** Does work at a target, if the cluster is far enough for backups. */
+    /** Runs blocking work on a target, provided that the cluster has partitions and the required feature level. */
     private <T> void atTarget(
             String target, Function<Archive, T> work, Consumer<T> then, Consumer<Optional<String>> onRejected) {
         if (state.partitions().isEmpty()) {
-            onRejected.accept(Optional.of("the cluster has no partitions yet: start its workers"));
+            onRejected.accept(Optional.of("The cluster has no partitions yet. Start its workers."));
         } else if (state.level() < BackupState.LEVEL) {
             onRejected.accept(loop.core().levelProblem(BackupState.LEVEL));
         } else {
@@ -177,11 +178,11 @@ final class BackupCoordinator implements BackupService {
         Optional<Restore> before = state.backup().restore();
         int partitions = mark.ends().size();
         if (partitions != state.partitions().size()) {
-            callback.accept(Optional.of("the backup has " + partitions + " partitions, and this cluster "
-                    + state.partitions().size() + ": create the new cluster with PARTITIONS=" + partitions));
+            callback.accept(Optional.of("The backup has " + partitions + " partitions, but this cluster has "
+                    + state.partitions().size() + ". Create the new cluster with PARTITIONS=" + partitions + "."));
         } else if (before.filter(last -> !last.isFinished() && last.stage() != Restore.Stage.INSTALLING)
                 .isPresent()) {
-            callback.accept(Optional.of("another restore is just beginning: try again in some seconds"));
+            callback.accept(Optional.of("Another restore is starting. Try again in a few seconds."));
         } else {
             long term = state.partitions().values().stream()
                     .mapToLong(PartitionState::term)

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a controller's core on one event loop: gives it inputs and carries its effects out. */
+/** Runs the controller core on one event loop: delivers its inputs and executes its effects. */
 final class ControllerLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
 
@@ -48,13 +48,13 @@ final class ControllerLoop {
     private long lastRequestId;
     private long timer = -1;
 
-    /** The interval that the timer was set for; 0 while it is not set. */
+    /** The interval of the scheduled tick; 0 if none is scheduled. */
     private long tickMillis;
 
     private boolean caughtUp;
     private boolean closed;
 
-    /** @param access told the rules of access again and again */
+    /** @param access receives the current access rules after every input */
     ControllerLoop(
             Vertx vertx,
             Context context,
@@ -71,9 +71,9 @@ final class ControllerLoop {
     }
 
     /**
-     * Completes the loop with what it needs to carry effects out; inputs that came before are taken now.
+     * Attaches the metadata log and the peer connections, and delivers the inputs buffered so far.
      *
-     * @param addresses where the controllers are, which has a worker send a heartbeat
+     * @param addresses supplies the controllers' addresses; this message prompts a worker to send a heartbeat
      */
     void start(RatisMetadataLog log, PeerLinks peerLinks, Supplier<Message.Controllers> addresses) {
         metadata = log;
@@ -95,7 +95,7 @@ final class ControllerLoop {
         tickMillis = 0;
         if (!caughtUp && log.caughtUp()) {
             caughtUp = true;
-            // What the log said before is on its way to this loop and is to come first.
+            // Posted, so that it follows the log's earlier inputs, which are still queued on this loop.
             post(new ControllerInput.CaughtUp());
         }
         input(new ControllerInput.Tick());
@@ -112,17 +112,17 @@ final class ControllerLoop {
         return clock.now();
     }
 
-    /** Does something on the event loop. */
+    /** Schedules a task on the event loop. */
     void run(Runnable step) {
         context.runOnContext(_ -> step.run());
     }
 
-    /** Takes an input from any thread. */
+    /** Delivers an input from any thread. */
     void post(ControllerInput input) {
         context.runOnContext(_ -> input(input));
     }
 
-    /** Takes an input on the event loop. */
+    /** Delivers an input. Must be called on the event loop. */
     void input(ControllerInput input) {
         if (closed) {
             return;
@@ -134,15 +134,15 @@ final class ControllerLoop {
         try {
             core.handle(input, now(), this::execute);
             if (core.caughtUp()) {
-                // Older rules, which the log has as well, may let in whom those of the moment keep out.
+                // Only after catching up: older rules in the log may allow access that has since been revoked.
                 access.accept(core.state().access());
             }
             if (core.tickMillis() < tickMillis && vertx.cancelTimer(timer)) {
                 scheduleTick(metadata);
             }
         } catch (RuntimeException | Error e) {
-            LOG.error("The controller cannot go on; its decisions are kept: start it again", e);
-            onFatalError.accept("The controller cannot go on: " + e.getMessage());
+            LOG.error("The controller has failed. Committed metadata is intact; restart the controller.", e);
+            onFatalError.accept("The controller has failed: " + e.getMessage());
         }
     }
 
@@ -193,12 +193,11 @@ final class ControllerLoop {
         }
     }
 
-    /** Sends a message to a worker, if there is a link to it. */
     void send(String worker, Message message) {
         send(worker, MessageCodecV1.encode(message));
     }
 
-    /** Sends what is said again every second, and should not pile up for a worker that is away. */
+    /** Drops the message if the worker is unreachable. For periodic messages, which must not accumulate. */
     void sendIfConnected(String worker, Message message) {
         if (links != null && links.writable(worker)) {
             send(worker, message);

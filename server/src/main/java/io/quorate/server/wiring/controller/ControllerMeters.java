@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A controller's figures as meters, all named {@code quorate_…}. Those of the cluster are there only while the
- * controller is active, so that a sum over all controllers is right.
+ * Registers the controller's {@code quorate_…} gauges. Cluster-wide gauges exist only on the active controller, so that
+ * a sum over all controllers is correct.
  */
 public final class ControllerMeters {
     private final MeterRegistry registry;
@@ -18,10 +18,10 @@ public final class ControllerMeters {
 
     public ControllerMeters(MeterRegistry registry) {
         this.registry = registry;
-        gauge("quorate.controller.active", "1 while this controller decides.", now -> now.active() ? 1 : 0);
+        gauge("quorate.controller.active", "1 if this controller is the active one.", now -> now.active() ? 1 : 0);
     }
 
-    /** Takes the figures for the next scrape. */
+    /** Sets the values for the next scrape. */
     public synchronized void update(ControllerMetrics metrics) {
         latest = metrics;
         if (!metrics.active()) {
@@ -33,52 +33,58 @@ public final class ControllerMeters {
     }
 
     private void addClusterMeters() {
-        add("quorate.workers.registered", "Registered workers, up or not.", ControllerMetrics::workersRegistered);
-        add("quorate.workers.up", "Workers that are heard.", ControllerMetrics::workersUp);
-        add("quorate.partitions", "Partitions of the cluster.", ControllerMetrics::partitions);
+        add(
+                "quorate.workers.registered",
+                "Registered workers, whether up or down.",
+                ControllerMetrics::workersRegistered);
+        add("quorate.workers.up", "Workers that are sending heartbeats.", ControllerMetrics::workersUp);
+        add("quorate.partitions", "Partitions in the cluster.", ControllerMetrics::partitions);
         add(
                 "quorate.partitions.under.replicated",
-                "Partitions that lack replicas.",
+                "Partitions with too few healthy replicas.",
                 ControllerMetrics::underReplicated);
-        add("quorate.partitions.leaderless", "Partitions without a leader that serves.", ControllerMetrics::leaderless);
-        add("quorate.partitions.moving", "Partitions of which replicas are being replaced.", ControllerMetrics::moving);
+        add("quorate.partitions.leaderless", "Partitions without a serving leader.", ControllerMetrics::leaderless);
+        add("quorate.partitions.moving", "Partitions whose replicas are being moved.", ControllerMetrics::moving);
         add(
                 "quorate.backup.running",
-                "1 while the cluster backs itself up.",
+                "1 while continuous backup is running.",
                 now -> now.backup().state().plan().isPresent() ? 1 : 0);
         add(
                 "quorate.backup.lag.seconds",
-                "Age of the newest moment that can be restored; 0 without a backup.",
+                "Age of the newest restore point; 0 without a backup.",
                 now -> now.backup().lagMillis() / 1e3);
         add(
                 "quorate.backup.copies.due",
-                "Partitions that wait for a full copy.",
+                "Partitions that need a full backup.",
                 now -> now.backup().copiesDue());
         add(
                 "quorate.backup.spooled.bytes",
-                "What waits for the target on the workers' disks.",
+                "Backup data on the workers' disks that has not been uploaded.",
                 now -> now.backup().spooledBytes());
         add(
                 "quorate.clock.skew.seconds",
-                "Largest difference between the clock of a worker and this controller's.",
+                "Largest clock difference between a worker and this controller.",
                 now -> now.clockSkewMillis() / 1e3);
         add(
                 "quorate.warnings",
-                "Conditions that last until an operator acts; 'quorate status' lists them.",
+                "Conditions that persist until an operator acts; 'quorate status' lists them.",
                 now -> now.maintenance().warnings().size());
-        add("quorate.controllers", "Members of the group of controllers.", ControllerMetrics::controllers);
-        add("quorate.controllers.up", "Controllers that answer.", ControllerMetrics::controllersUp);
+        add("quorate.controllers", "Members of the controller group.", ControllerMetrics::controllers);
+        add(
+                "quorate.controllers.up",
+                "Controllers that responded to the last probe.",
+                ControllerMetrics::controllersUp);
         add(
                 "quorate.workers.draining",
-                "Workers that are to leave and still hold replicas.",
+                "Workers that are being drained and still hold replicas.",
                 now -> now.maintenance().draining().size());
         add(
                 "quorate.salvages",
-                "Losses that the cluster was told to go on after.",
+                "Salvages (unsafe recoveries) performed on this cluster.",
                 now -> now.maintenance().salvages().size());
         add(
                 "quorate.salvage.awaited",
-                "1 while a recovered controller decides nothing.",
+                "1 while a recovered controller is waiting for 'quorate salvage'.",
                 now -> now.maintenance().awaitsSalvage() ? 1 : 0);
     }
 

@@ -8,19 +8,11 @@ import io.quorate.core.port.ControllerService.ControllerStatus;
 import java.util.Collections;
 
 /**
- * The state of the cluster in numbers. Only an active controller knows those that are not about itself.
+ * A snapshot of the cluster's metrics. On a standby, all values are zero.
  *
- * @param active whether this controller decides
- * @param workersRegistered whether up or not
- * @param workersUp those that are heard
- * @param partitions all of them
- * @param underReplicated partitions that lack replicas
- * @param leaderless partitions without a leader that serves
- * @param moving partitions of which replicas are being replaced
- * @param controllers the members of the group
- * @param controllersUp those that answered when they were asked last
- * @param clockSkewMillis the largest difference between the clock of a worker that is up and this controller's
- * @param maintenance drains and salvages
+ * @param leaderless the number of partitions without a serving leader
+ * @param controllersUp the number of controllers that responded to the last probe
+ * @param clockSkewMillis the largest clock difference between a live worker and this controller
  */
 public record ControllerMetrics(
         boolean active,
@@ -35,14 +27,10 @@ public record ControllerMetrics(
         long clockSkewMillis,
         ControllerService.Maintenance maintenance,
         BackupService.Status backup) {
-    /** The figures while the controller does not run or another one is active. */
     public static final ControllerMetrics STANDBY = new ControllerMetrics(
             false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ControllerService.Maintenance.NONE, BackupService.Status.NONE);
 
-    /**
-     * The figures that the controller also answers at {@code /health} and {@code /partitions}. Called on its event
-     * loop.
-     */
+    /** Must be called on the controller's event loop. */
     static ControllerMetrics of(ControllerService controller, BackupService backups) {
         ControllerStatus status = controller.status();
         if (!status.active()) {

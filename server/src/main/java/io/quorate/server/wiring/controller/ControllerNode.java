@@ -52,7 +52,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A controller: its part of the metadata log, its core on one event loop, its links and its HTTP front end. */
+/**
+ * Assembles a controller: its replica of the metadata log, its core on one event loop, its connections to the workers
+ * and its HTTP server.
+ */
 public final class ControllerNode {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerNode.class);
     private static final String GROUP_NAME = "quorate";
@@ -145,17 +148,17 @@ public final class ControllerNode {
         try {
             directory.close();
         } catch (IOException e) {
-            LOG.warn("The data folder's lock ends with the process", e);
+            LOG.warn("Could not close the data directory; its lock is released when the process exits", e);
         }
     }
 
     /**
-     * Opens the metadata log, binds the ports and takes part in the group. Blocks until the controller answers on its
-     * port; call it off the event loop.
+     * Opens the metadata log, binds the ports and joins the group. Blocks until the controller is listening, so it must
+     * not be called on an event loop.
      *
-     * @param metrics in the text format of Prometheus, with these figures
-     * @param onFatalError told, with one line, when the controller cannot go on
-     * @throws StartupException when a setting, the folder or a port does not allow it
+     * @param metrics renders the metrics in the Prometheus text format
+     * @param onFatalError receives a message if the controller cannot continue
+     * @throws StartupException if a setting, the data directory or a port is unusable
      */
     public static ControllerNode start(
             Vertx vertx,
@@ -260,7 +263,7 @@ public final class ControllerNode {
                     secure.group(),
                     new MetadataRelay(loop::post, this::httpOf),
                     failure -> onFatalError.accept(
-                            (failure instanceof MetadataLogException ? "" : "The metadata log cannot go on: ")
+                            (failure instanceof MetadataLogException ? "" : "The metadata log has failed: ")
                                     + failure.getMessage()));
             metadata = log;
             context.runOnContext(_ -> {
@@ -268,12 +271,12 @@ public final class ControllerNode {
                 probeTimer = vertx.setPeriodic(FIRST_PROBE_MILLIS, PROBE_INTERVAL_MILLIS, _ -> {
                     probeControllers();
                     if (log.caughtUp()) {
-                        // What the log said before is on its way to this loop.
+                        // Scheduled, so that it follows the log's earlier inputs, which are still queued on this loop.
                         loop.run(authenticator::warnIfOpen);
                     }
                 });
             });
-            LOG.info("Controller {} answers at {}", options.id(), httpAddress);
+            LOG.info("Controller {} is listening at {}", options.id(), httpAddress);
             logGroup(log.members().stream().map(ControllerPeer::id).toList());
         } catch (MetadataLogException | IllegalArgumentException e) {
             abort();
@@ -287,15 +290,19 @@ public final class ControllerNode {
                 .sorted()
                 .toList();
         if (!members.contains(options.id())) {
-            LOG.info("Controller {} waits to be added: quorate controller add {}", options.id(), httpAddress);
+            LOG.info(
+                    "Controller {} is waiting to be added. Run 'quorate controller add {}'.",
+                    options.id(),
+                    httpAddress);
         } else if (!options.joins() && !members.equals(named)) {
             LOG.warn(
-                    "The group has changed to {}, and that counts: set ADDRESS and JOIN=yes in place of CONTROLLERS",
+                    "The controller group is now {}, which overrides CONTROLLERS. Set ADDRESS and"
+                            + " JOIN=yes instead.",
                     String.join(", ", members));
         }
     }
 
-    /** Asks the other controllers for their releases, which the active one has to know. */
+    /** Probes the other controllers for their releases, which determine the feature level. */
     private void probeControllers() {
         if (loop.core().active()) {
             adminPassword.ifPresent(
@@ -309,7 +316,7 @@ public final class ControllerNode {
         return new PeerIdentity(loop.core().map().cluster(), options.id(), PeerRole.CONTROLLER, disk, 1);
     }
 
-    /** Takes what arrives on the links. */
+    /** Handles messages and connection events from workers. */
     private final class Events implements PeerEvents {
         @Override
         public void received(PeerIdentity from, boolean isReply, Bytes payload) {
@@ -323,7 +330,7 @@ public final class ControllerNode {
                     backups.received(from.id(), backup.content());
                 }
             } catch (MalformedException e) {
-                LOG.warn("A message of {} cannot be read and is passed over: {}", from.id(), e.getMessage());
+                LOG.warn("Ignoring a malformed message from {}: {}", from.id(), e.getMessage());
             }
         }
 
@@ -341,19 +348,19 @@ public final class ControllerNode {
         }
     }
 
-    /** Whether whoever reaches it may do everything, from other machines too. Called on its event loop. */
+    /** Whether other machines have full access without authentication. Must be called on the event loop. */
     public boolean isOpen() {
         return authenticator.isOpen();
     }
 
-    /** The address that workers and clients are told. */
+    /** Returns the address that is advertised to workers and clients. */
     public String httpAddress() {
         return httpAddress;
     }
 
-    /** Stops in order: leadership of the group handed over, ports closed. Blocks for a bounded time. */
+    /** Shuts down gracefully: transfers leadership of the group and closes the ports. Blocks for a limited time. */
     public void stop() {
-        LOG.info("Controller {} stops", options.id());
+        LOG.info("Controller {} is shutting down", options.id());
         if (metadata != null) {
             metadata.stepDown();
         }
@@ -361,7 +368,7 @@ public final class ControllerNode {
         LOG.info("Controller {} has stopped", options.id());
     }
 
-    /** Ends without handing leadership over. */
+    /** Shuts down without transferring leadership. */
     public void abort() {
         Promise<Void> closed = Promise.promise();
         context.runOnContext(_ -> {

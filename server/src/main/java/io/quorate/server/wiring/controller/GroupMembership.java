@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows the group of controllers, tells the core and the workers of it, and changes it. Used on the event loop. */
+/**
+ * Tracks and changes the membership of the controller group, and announces it to the core and the workers. Confined to
+ * the event loop.
+ */
 final class GroupMembership implements GroupService {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
 
@@ -41,7 +44,7 @@ final class GroupMembership implements GroupService {
     private Map<String, String> announced = Map.of();
     private boolean changing;
 
-    /** @param log empty until it is open */
+    /** @param log supplies the metadata log; empty until it is open */
     GroupMembership(
             ControllerLoop loop,
             ControllerHealth health,
@@ -78,20 +81,20 @@ final class GroupMembership implements GroupService {
         return log.get().map(RatisMetadataLog::members).orElse(List.of());
     }
 
-    /** The HTTP addresses of the other members by id. */
+    /** Returns the HTTP addresses of the other members, by ID. */
     private Map<String, String> others() {
         return peers().stream()
                 .filter(peer -> !peer.id().equals(self().id()))
                 .collect(Collectors.toMap(ControllerPeer::id, ControllerPeer::http));
     }
 
-    /** What a worker is told of the group, this controller first. */
+    /** Returns the addresses to announce to workers, with this controller's first. */
     Message.Controllers addresses() {
         return new Message.Controllers(Stream.concat(Stream.of(self().address()), others().values().stream())
                 .toList());
     }
 
-    /** Lets the core know what the members run, and the workers where they are. For the active controller. */
+    /** Reports the members' releases to the core, and changed addresses to the workers. Active controller only. */
     void refresh() {
         probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
         if (loop.core().state().level() >= GroupChange.LEVEL && !announced.equals(others())) {
@@ -111,8 +114,8 @@ final class GroupMembership implements GroupService {
     public void add(String address, Consumer<Optional<Failure>> callback) {
         probe(releases -> health.query(address, candidate -> {
             if (candidate.isEmpty()) {
-                callback.accept(rejected("no controller answers at " + address
-                        + ": start one there with JOIN=yes, and with its certificate if the others have one"));
+                callback.accept(rejected("No controller is responding at " + address
+                        + ". Start one there with JOIN=yes, and with a certificate if the others use TLS."));
             } else if (isMember(candidate.get())) {
                 confirm(callback);
             } else {
@@ -131,7 +134,8 @@ final class GroupMembership implements GroupService {
     private Optional<String> problem(String address, Identity candidate, Map<String, Software> releases) {
         Set<String> after = ids(peers());
         if (!after.add(candidate.id())) {
-            return Optional.of("the group has a controller " + candidate.id() + ": give the new one another ID");
+            return Optional.of(
+                    "The group already has a controller " + candidate.id() + ". Give the new one another ID.");
         }
         return problem(after, releases).or(() -> ineligible(address, candidate));
     }
@@ -144,20 +148,20 @@ final class GroupMembership implements GroupService {
         String cluster = loop.core().map().cluster().map(UUID::toString).orElse("");
         if (candidate.member()
                 || !(candidate.cluster().isEmpty() || candidate.cluster().equals(cluster))) {
-            return Optional.of("controller " + candidate.id()
-                    + " has a group of its own: start it on an empty folder with JOIN=yes");
+            return Optional.of("Controller " + candidate.id()
+                    + " belongs to another group. Start it on an empty data directory with JOIN=yes.");
         }
         if (!HttpAddress.parse(address).equals(HttpAddress.parse(candidate.address()))) {
-            return Optional.of("controller " + candidate.id() + " says that it is at " + candidate.address()
-                    + ": name it so, or start it with ADDRESS=" + address);
+            return Optional.of("Controller " + candidate.id() + " advertises the address " + candidate.address()
+                    + ". Use that address, or start it with ADDRESS=" + address + ".");
         }
         boolean remote =
                 Authenticator.isExposed(HttpAddress.parse(address).orElseThrow().host());
         return peers().stream()
                 .filter(peer -> remote && !Authenticator.isExposed(peer.host()))
                 .findFirst()
-                .map(peer -> "controller " + peer.id() + " is at " + peer.address()
-                        + ", which other machines do not reach: start it with HOST and ADDRESS first");
+                .map(peer -> "Controller " + peer.id() + " is at " + peer.address()
+                        + ", which other machines cannot reach. Restart it with HOST and ADDRESS first.");
     }
 
     private void add(Identity candidate, Consumer<Optional<Failure>> callback) {
@@ -165,7 +169,7 @@ final class GroupMembership implements GroupService {
         try {
             after.add(ControllerPeer.at(candidate.id(), candidate.address(), candidate.peer()));
         } catch (IllegalArgumentException malformed) {
-            callback.accept(rejected("what answers at " + candidate.address() + " is no controller"));
+            callback.accept(rejected("The process at " + candidate.address() + " is not a controller."));
             return;
         }
         change(after, callback);
@@ -185,7 +189,8 @@ final class GroupMembership implements GroupService {
                 offLoop(
                         open -> {
                             open.stepDown();
-                            return retryLater("controller " + id + " was active, and hands over before it leaves");
+                            return retryLater("Controller " + id
+                                    + " was active and is transferring leadership before it leaves.");
                         },
                         callback);
             } else {
@@ -194,7 +199,7 @@ final class GroupMembership implements GroupService {
         });
     }
 
-    /** A change to the same members writes nothing, and succeeds only if they are committed. */
+    /** A change to the same membership writes nothing, and succeeds only if that membership is committed. */
     private void confirm(Consumer<Optional<Failure>> callback) {
         change(peers(), callback);
     }
@@ -206,27 +211,29 @@ final class GroupMembership implements GroupService {
                     if (!open.change(before, after)) {
                         return Optional.of(new Failure(
                                 Problem.DEADLINE,
-                                "the change was not seen through: check that the controllers reach each other at "
+                                "The membership change did not complete. Check that the controllers can"
+                                        + " reach each other at "
                                         + after.stream()
                                                 .map(ControllerPeer::address)
-                                                .collect(Collectors.joining(", ")) + ", and repeat it"));
+                                                .collect(Collectors.joining(", ")) + ", and repeat it."));
                     }
-                    LOG.info("The controllers are {}", String.join(", ", ids(after)));
+                    LOG.info("The controller group is now {}", String.join(", ", ids(after)));
                     loop.run(this::refresh);
                     return Optional.empty();
                 },
                 callback);
     }
 
-    /** Does one step at a time, on a thread that may wait. */
+    /** Runs one blocking operation at a time, on its own thread. */
     private void offLoop(Function<RatisMetadataLog, Optional<Failure>> step, Consumer<Optional<Failure>> callback) {
         if (changing) {
-            callback.accept(retryLater("a change of the group is under way"));
+            callback.accept(retryLater("A membership change is in progress."));
             return;
         }
         changing = true;
         var _ = CompletableFuture.supplyAsync(() -> step.apply(log.get().orElseThrow()), Thread::startVirtualThread)
-                .exceptionally(failed -> Optional.of(new Failure(Problem.DEADLINE, "the change broke off: " + failed)))
+                .exceptionally(
+                        failed -> Optional.of(new Failure(Problem.DEADLINE, "The membership change failed: " + failed)))
                 .thenAccept(failure -> loop.run(() -> {
                     changing = false;
                     callback.accept(failure);
@@ -242,6 +249,6 @@ final class GroupMembership implements GroupService {
     }
 
     private static Optional<Failure> retryLater(String message) {
-        return Optional.of(new Failure(Problem.NOT_READY, message + ": try again"));
+        return Optional.of(new Failure(Problem.NOT_READY, message + " Try again."));
     }
 }

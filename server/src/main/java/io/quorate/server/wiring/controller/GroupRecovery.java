@@ -18,27 +18,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a stopped controller knows whose group has lost its majority, and the step that makes it a group of its own.
+ * Recovers a stopped controller as a single-member group after its group has lost its majority.
  *
- * @param lost the other members, which are given up
- * @param epoch that of the last entry of its log
- * @param index that of the same entry
- * @param workers those that it knows
- * @param aside where its former log is kept; empty if nothing was changed
+ * @param lost the other members, which are abandoned
+ * @param epoch the epoch of its last log entry
+ * @param index the index of that entry
+ * @param workers the workers registered in its state
+ * @param aside where its former log was moved; empty if nothing was changed
  */
 public record GroupRecovery(
         String id, List<String> lost, long epoch, long index, List<String> workers, Optional<String> aside) {
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
-     * Reads a controller's data folder.
+     * Inspects a controller's data directory.
      *
-     * @param confirmed whether to make it a group of its own as well
-     * @throws StartupException when the folder is in use, damaged or of no help, or another member still runs
+     * @param confirmed whether to perform the recovery as well
+     * @throws StartupException if the directory is in use, corrupt or unsuitable, or another member is still running
      */
     public static GroupRecovery of(Path dataDir, boolean confirmed) throws StartupException {
         if (!Files.isDirectory(dataDir.resolve(".quorate").resolve(DataDirectory.METADATA))) {
-            throw new StartupException(dataDir + " is not the data folder of a controller: name its DATA_DIR.");
+            throw new StartupException(dataDir + " is not a controller's data directory. Specify its DATA_DIR.");
         }
         try (DataDirectory directory = DataDirectory.open(dataDir)) {
             MetadataRelay read = new MetadataRelay(_ -> {}, _ -> Optional.empty());
@@ -67,8 +67,8 @@ public record GroupRecovery(
             throw new StartupException(String.valueOf(refused.getMessage()), refused);
         } catch (IOException | MalformedException failed) {
             throw new StartupException(
-                    "The controller in " + dataDir + " cannot be recovered (" + failed
-                            + "); its log is kept: put that right, or take the folder of another.",
+                    "Cannot recover the controller in " + dataDir + " (" + failed
+                            + "). Its log is preserved. Fix the cause, or use another controller's data directory.",
                     failed);
         }
     }
@@ -78,17 +78,17 @@ public record GroupRecovery(
                 .filter(peer -> !peer.id().equals(survivor.id()))
                 .toList();
         if (state.settings().isEmpty() || others.size() == survivor.members().size()) {
-            throw new StartupException(
-                    "Controller " + survivor.id() + " is no member of a cluster: take the folder of another.");
+            throw new StartupException("Controller " + survivor.id()
+                    + " is not a member of a cluster. Use another controller's data directory.");
         }
         if (others.isEmpty()) {
-            throw new StartupException("Controller " + survivor.id() + " is a group of its own already: start it.");
+            throw new StartupException("Controller " + survivor.id() + " is already a single-member group. Start it.");
         }
         for (ControllerPeer other : others) {
             if (listens(other)) {
-                throw new StartupException(
-                        "Controller " + other.id() + " still answers at " + other.address()
-                                + ". If a majority is left, use 'quorate controller replace'; if not, stop all controllers first.");
+                throw new StartupException("Controller " + other.id() + " is still running at " + other.address()
+                        + ". If a majority remains, use 'quorate controller replace'; otherwise stop all"
+                        + " controllers first.");
             }
         }
         return others.stream().map(ControllerPeer::id).sorted().toList();

@@ -11,16 +11,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What registered workers said last, so that one without news need not say it again. Used on the controller's event
- * loop; holds one heartbeat for each worker.
+ * Caches each worker's last full heartbeat, so that a quiesced worker can send compact heartbeats over its peer
+ * connection instead. Confined to the controller's event loop.
  */
 public final class IdleHeartbeats {
-    /** Takes a heartbeat and answers it. */
+    /** Handles a full heartbeat. */
     public interface Listener {
         void heartbeat(Heartbeat heartbeat, Consumer<HeartbeatResponse> callback);
     }
 
-    /** A complete heartbeat, and the feature level in its answer. */
+    /** A full heartbeat and the feature level in its response. */
     private record Exchange(Heartbeat heartbeat, int level) {}
 
     private final Listener listener;
@@ -35,7 +35,9 @@ public final class IdleHeartbeats {
         this.link = link;
     }
 
-    /** Notes a full heartbeat and its answer. If the worker is about to rest, short ones will do from now on. */
+    /**
+     * Records a full heartbeat and its response. If the worker is quiescing, tells it that compact heartbeats suffice.
+     */
     public void record(Heartbeat heartbeat, HeartbeatResponse answer) {
         if (answer instanceof HeartbeatResponse.Accepted heard) {
             last.put(heartbeat.worker(), new Exchange(heartbeat, heard.level()));
@@ -47,7 +49,9 @@ public final class IdleHeartbeats {
         }
     }
 
-    /** Takes a short heartbeat: the worker has no news. */
+    /**
+     * Expands a compact heartbeat from the cache and handles it. The reply tells the worker whether to send a full one.
+     */
     public void received(PeerIdentity worker, Message.IdleHeartbeat idle) {
         Exchange before = last.get(worker.id());
         if (before == null

@@ -32,7 +32,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What a controller's front end calls: requests become inputs of the core, its effects become answers. */
+/**
+ * Implements {@link ControllerService} on the local core: requests become inputs, and effects complete the callbacks.
+ */
 final class LocalControllerService implements ControllerService {
     private final ControllerLoop loop;
     private final ControllerOptions options;
@@ -41,10 +43,7 @@ final class LocalControllerService implements ControllerService {
     private final IdleHeartbeats idleWorkers;
     private final AccessChangeQueue accessChanges;
 
-    /**
-     * @param activeController the HTTP address of the active controller, as far as known
-     * @param software what it runs
-     */
+    /** @param activeController supplies the HTTP address of the active controller, if known */
     LocalControllerService(
             ControllerLoop loop,
             ControllerOptions options,
@@ -72,7 +71,7 @@ final class LocalControllerService implements ControllerService {
         loop.input(new ControllerInput.HeartbeatArrived(loop.heartbeat(callback), heartbeat));
     }
 
-    /** Takes a worker's message that it has no news. */
+    /** Handles the compact heartbeat of a quiesced worker. */
     void idleHeartbeat(PeerIdentity worker, Message.IdleHeartbeat message) {
         idleWorkers.received(worker, message);
     }

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Brings what the metadata log says to the controller's event loop, in order.
+ * Forwards the events of the metadata log to the controller's event loop, in order.
  *
- * <p>The log asks for snapshots on its own thread, so the relay keeps a state of its own there, made of the same
- * commands.
+ * <p>The log requests snapshots on its own thread, so the relay applies the same commands to a second copy of the state
+ * on that thread.
  */
 final class MetadataRelay implements MetadataLog.Listener {
     private final Consumer<ControllerInput> inputs;
@@ -21,8 +21,8 @@ final class MetadataRelay implements MetadataLog.Listener {
     private ClusterState state = new ClusterState();
 
     /**
-     * @param inputs takes inputs from any thread and hands them to the event loop in order
-     * @param httpAddressOf a controller's HTTP address by its id
+     * @param inputs accepts inputs on any thread and delivers them to the event loop in order
+     * @param httpAddressOf maps a controller's ID to its HTTP address
      */
     MetadataRelay(Consumer<ControllerInput> inputs, Function<String, Optional<String>> httpAddressOf) {
         this.inputs = inputs;
@@ -52,7 +52,7 @@ final class MetadataRelay implements MetadataLog.Listener {
                 activity, activity.activeControllerId().flatMap(httpAddressOf)));
     }
 
-    /** What was decided so far; for the thread of the log. */
+    /** Returns the applied state. Confined to the log's thread. */
     ClusterState state() {
         return state;
     }

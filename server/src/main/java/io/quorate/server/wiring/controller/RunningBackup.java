@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects a backup's rounds, on the event loop, with its catalog, which is written on other threads. */
+/** Connects a backup's rounds, which run on the event loop, to its catalog, which is written on other threads. */
 final class RunningBackup {
     private static final Logger LOG = LoggerFactory.getLogger(RunningBackup.class);
 
-    /** A page of the catalog that takes longer than this is a problem. */
+    /** A catalog write that takes longer than this is reported as a problem. */
     private static final long SLOW_MILLIS = 10_000;
 
-    /** The longest that a request waits for a flush. */
+    /** The maximum time that a request waits for a flush. */
     private static final long FLUSH_MILLIS = 1_000;
 
     final BackupPlan plan;
@@ -35,7 +35,7 @@ final class RunningBackup {
     private final long token;
     private @Nullable CatalogWriter writer;
 
-    /** Completed and replaced whenever a write ends, in success or not. */
+    /** Completed and replaced whenever a write finishes, successfully or not. */
     private CompletableFuture<Boolean> writeEnded = new CompletableFuture<>();
 
     private boolean busy;
@@ -51,11 +51,11 @@ final class RunningBackup {
         write();
     }
 
-    /** Brings the catalog up to what was heard, unless that is under way. */
+    /** Appends the workers' latest reports to the catalog, unless a write is in flight. */
     void write() {
         if (busy) {
             if (writer != null && problem.isEmpty() && loop.now().hasElapsed(busySinceNanos, SLOW_MILLIS)) {
-                reportProblem(Optional.of(plan.target() + " takes more than " + SLOW_MILLIS / 1_000 + " s to answer"));
+                reportProblem(Optional.of(plan.target() + " has not responded for " + SLOW_MILLIS / 1_000 + " s"));
             }
             return;
         }
@@ -84,7 +84,7 @@ final class RunningBackup {
                 this::writeFinished);
     }
 
-    /** Writes deferred marks, and calls back on the event loop. */
+    /** Writes deferred restore points, and calls back on the event loop. */
     void flush(Runnable callback) {
         if (rounds.flush()) {
             var _ = writeEnded
@@ -97,7 +97,7 @@ final class RunningBackup {
         }
     }
 
-    /** Does blocking work on a thread of its own, and hands its result or its problem to the event loop. */
+    /** Runs blocking work on its own thread, and delivers the result or the error on the event loop. */
     static <T> void atTarget(
             ControllerLoop loop, Supplier<T> work, Consumer<T> callback, Consumer<Optional<String>> onFailure) {
         Thread.ofVirtual().name("backup").start(() -> {
@@ -134,12 +134,12 @@ final class RunningBackup {
     private void reportProblem(Optional<String> failure) {
         if (!failure.equals(problem)) {
             failure.ifPresentOrElse(
-                    line -> LOG.warn("The backup waits: {}", line), () -> LOG.info("The backup goes on"));
+                    line -> LOG.warn("Backup is blocked: {}", line), () -> LOG.info("Backup has resumed"));
         }
         problem = failure;
     }
 
-    /** While the controller cannot write, what the workers say follows from that. */
+    /** If the controller cannot write, the workers' problems are a consequence and are omitted. */
     List<String> problems() {
         return problem.map(line -> List.of("the controller: " + line)).orElseGet(rounds::problems);
     }

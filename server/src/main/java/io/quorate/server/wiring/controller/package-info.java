@@ -1,8 +1,6 @@
 /**
- * A controller: its event loop, its metadata log and its HTTP front end.
- *
- * <p>{@link io.quorate.server.wiring.controller.ControllerNode} brings it up and down;
- * {@link io.quorate.server.wiring.controller.ControllerLoop} runs the core's decisions one after the other.
+ * The wiring of a controller. {@link io.quorate.server.wiring.controller.ControllerNode} starts and stops its event
+ * loop, metadata log and HTTP server; {@link io.quorate.server.wiring.controller.ControllerLoop} runs the core.
  */
 @NullMarked
 package io.quorate.server.wiring.controller;
