@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the verbs about users, roles and tokens send and print. */
+/** Tests the requests and output of the user, role and token commands. */
 class AccessCommandsTest {
     private static final String ACCESS = """
         {"security":"required","roles":{"app":["write:app/","monitor"],"none":[]},

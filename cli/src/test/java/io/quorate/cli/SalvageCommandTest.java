@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** {@code quorate salvage} against a controller that answers with a fixed plan. */
+/** Tests {@code quorate salvage} against a controller that returns a fixed plan. */
 class SalvageCommandTest {
     private static final byte[] PLAN = """
         {"lost": "replicas", "problem": "too few workers are left", "gone": ["w2", "w3"], "warnings": [],

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Rules of access on their way from the person who changes them to the workers. */
+/** Tests how changes to the access rules reach the workers. */
 class AccessScenarioTest {
     private static final AccessRules FIRST =
             AccessRules.NONE.withUser("root", new User("h", List.of("admin"))).succeeding(AccessRules.NONE);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A plan says what then happens. */
+/** Tests that a plan predicts what actually happens. */
 class ChangePlannerTest {
     private static ChangePlan plan(TestCluster cluster, Change question) {
         return cluster.controller.plan(question, cluster.now()).orElseThrow();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who leads and keeps what when a disk is nearly full, or does not read back. */
+/** Tests leadership and placement when a disk is nearly full or unreadable. */
 class DiskFaultScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Workers give their replicas away before they leave. */
+/** Tests moving replicas off workers that are leaving. */
 class DrainScenarioTest {
     private static final int PARTITIONS = 8;
 

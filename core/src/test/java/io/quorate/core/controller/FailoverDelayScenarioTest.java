@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nobody waits for a worker without need: neither for one that is gone, nor for one that is about to stop too. */
+/** Tests that a failover does not wait for a worker that is dead or is also shutting down. */
 class FailoverDelayScenarioTest {
     @Test
     void aWorkerThatIsKilledSoonAfterOtherTroubleIsNotWaitedFor() {

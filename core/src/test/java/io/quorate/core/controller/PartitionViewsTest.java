@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An unhealthy partition names the workers that it lacks, and what an operator can do. */
+/** Tests that an unhealthy partition names its missing workers and a remedy. */
 class PartitionViewsTest {
     private final TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
     private final String leader = cluster.leader(0).orElseThrow();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where replicas and leaders go when workers are in regions, and eu is to lead. */
+/** Tests replica and leader placement across regions, with eu as the leader region. */
 class RegionsScenarioTest {
     private static final int PARTITIONS = 16;
 
@@ -39,7 +39,7 @@ class RegionsScenarioTest {
         Stream.of(ids).forEach(id -> cluster.add(id).zone = id.substring(0, 2) + "/" + id);
     }
 
-    /** For each partition, the region of the leader and those of all replicas. */
+    /** Returns, for each partition, the region of its leader and the regions of its replicas. */
     private static Set<String> layouts(TestCluster cluster) {
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> cluster.leader(partition).orElse("--").substring(0, 2) + ": "

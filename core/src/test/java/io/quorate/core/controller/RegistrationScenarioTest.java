@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RegistrationScenarioTest {
-    /** After so long, heartbeats that cannot be right are taken for those of another process. */
+    /** After this time, inconsistent heartbeats are attributed to another process. */
     private static final long DOUBTFUL_MILLIS = 300;
 
     @Test
@@ -266,7 +266,7 @@ class RegistrationScenarioTest {
                 .contains("REPLICAS is 3 here", "keeps REPLICAS 2");
     }
 
-    /** A second controller with the settings of the first, and all that was decided so far. */
+    /** Returns a second controller with the first one's settings and committed state. */
     private static ControllerCore standby(TestCluster cluster) {
         ControllerCore second = new ControllerCore(cluster.settings, new UUID(88, 88));
         handle(second, new ControllerInput.Restored(1, MetadataCodec.encode(cluster.state())), cluster);
@@ -281,7 +281,7 @@ class RegistrationScenarioTest {
         return effects;
     }
 
-    /** Another process with that id on another disk at another address. */
+    /** Returns another process with the same ID, on another disk and address. */
     private static FakeWorker duplicate(TestCluster cluster, String id, UUID disk) {
         FakeWorker second = new FakeWorker(id, 50);
         second.disk = disk;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nobody leads while a restore replaces the states. */
+/** Tests that partitions have no leader while a restore replaces their state. */
 class RestoreScenarioTest {
     private static final RestorePoint MARK =
             new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster goes on after it has lost too many replicas, or the majority of its controllers. */
+/** Tests recovery from the loss of too many replicas, or of a majority of the controllers. */
 class SalvageScenarioTest {
     private final TestCluster cluster = TestCluster.of(1, 5, 3, 2).upgraded();
     private final List<String> first = cluster.members(0);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Changes of REPLICAS and WRITE_QUORUM: each partition takes them over when it can. */
+/** Tests how partitions adopt changes to REPLICAS and WRITE_QUORUM. */
 class SettingsScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 

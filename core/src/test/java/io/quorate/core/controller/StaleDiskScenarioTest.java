@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Workers start on snapshots of their disks. */
+/** Tests workers that start on a data directory restored from a snapshot. */
 class StaleDiskScenarioTest {
     private final TestCluster cluster = TestCluster.of(1, 3, 3, 2).upgraded();
     private final FakeWorker leader = cluster.worker(cluster.leader(0).orElseThrow());
@@ -39,7 +39,7 @@ class StaleDiskScenarioTest {
         worker.stop();
         worker.watermark = new Watermark(1, index);
         replica(worker).last = new LogPosition(1, index);
-        // A worker that is not registered answers no leader.
+        // An unregistered worker does not reply to leaders.
         worker.replicates = false;
         cluster.restart(worker.id);
     }

@@ -37,7 +37,7 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
-/** One controller, its metadata log and fake workers under virtual time: the scenario tests play on it. */
+/** One controller, its metadata log and fake workers, in virtual time. */
 final class TestCluster {
     static final UUID CLUSTER = new UUID(77, 77);
     private static final long STEP_MILLIS = 5;
@@ -53,10 +53,10 @@ final class TestCluster {
     ControllerSettings settings;
     boolean controllerRuns = true;
 
-    /** Whether the log takes commands without committing them. */
+    /** Whether the log accepts commands without committing them. */
     boolean logHangs;
 
-    /** Orders for which it holds are lost. */
+    /** Selects the directives to drop. */
     Predicate<Directive> lost = order -> false;
 
     private final Deque<ControllerEffect> effects = new ArrayDeque<>();
@@ -74,7 +74,7 @@ final class TestCluster {
         }
     }
 
-    /** A cluster of that many workers with one partition for each letter of the alphabet's first four. */
+    /** Creates a cluster with four partitions. */
     static TestCluster of(int workers, int replicas, int writeQuorum) {
         return of(4, workers, replicas, writeQuorum);
     }
@@ -109,14 +109,14 @@ final class TestCluster {
         return new Now(millis * Now.NANOS_PER_MILLI, 1_700_000_000_000L + millis);
     }
 
-    /** This controller becomes active in a new epoch. */
+    /** Activates the controller in a new epoch. */
     void activate() {
         epoch++;
         hanging.clear();
         input(new ControllerInput.ActivityChanged(new Activity(true, epoch, Optional.of("c1")), Optional.empty()));
     }
 
-    /** Another controller takes over with the same log: a new one that has heard nothing. */
+    /** Replaces the controller with a new one that has the same log and no volatile state. */
     void failOver() {
         ControllerCore next = new ControllerCore(settings, new UUID(88, 88));
         Bytes state = MetadataCodec.encode(controller.state());
@@ -132,7 +132,7 @@ final class TestCluster {
         return this;
     }
 
-    /** Runs until it holds, and fails when it does not within that time; answers the time that it took. */
+    /** Runs until the condition holds and returns the elapsed time. Fails on timeout. */
     long until(long withinMillis, Predicate<TestCluster> condition) {
         long start = millis;
         while (!condition.test(this)) {
@@ -160,7 +160,7 @@ final class TestCluster {
         }
     }
 
-    /** The worker sends a heartbeat now; answers its ticket. */
+    /** Sends a heartbeat from the worker and returns its request ID. */
     long heartbeat(FakeWorker worker) {
         long requestId = ++lastRequestId;
         input(new ControllerInput.HeartbeatArrived(requestId, worker.heartbeat(now().wallMillis(), this)));
@@ -202,7 +202,7 @@ final class TestCluster {
         return Optional.ofNullable(adminReplies.get(asked)).orElseThrow();
     }
 
-    /** The controller hears that it runs this release, so that the level rises. */
+    /** Reports the current release for the controller, so that the feature level rises. */
     TestCluster upgraded() {
         input(new ControllerInput.ControllersProbed(
                 new TreeMap<>(Map.of("c1", new Software("2", FeatureLevel.CURRENT)))));
@@ -309,7 +309,7 @@ final class TestCluster {
                 .flatMap(worker -> Optional.ofNullable(worker.replicas.get(partition)));
     }
 
-    /** The partitions that are moved for balance. */
+    /** Returns the partitions with a balancing move. */
     List<Integer> balancing() {
         return state().partitions().values().stream()
                 .filter(each -> each.move()
@@ -336,7 +336,7 @@ final class TestCluster {
         return allWritable() && controller.partitions(now()).underReplicated() == 0;
     }
 
-    /** The process is gone at once; the others' connections to it are refused. */
+    /** Kills the worker. Connections to it are refused. */
     void kill(String id) {
         worker(id).stop();
         link(id, Link.REFUSED);

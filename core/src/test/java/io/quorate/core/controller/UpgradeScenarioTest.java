@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Processes of two releases in one cluster: nothing is decided that one of them cannot read. */
+/** Tests rolling upgrades: nothing is committed that a node of the older release cannot read. */
 class UpgradeScenarioTest {
     private static final Software NEW = new Software("2", FeatureLevel.CURRENT);
 
@@ -108,7 +108,7 @@ class UpgradeScenarioTest {
                 .hasValueSatisfying(reason -> assertThat(reason).contains("no worker w9"));
     }
 
-    /** What was forgotten may have been needed since: its disk counts only as a new one. */
+    /** The cluster may have moved on without the forgotten worker, so its disk counts only as a new one. */
     @Test
     void aForgottenWorkerThatRanOnJoinsWithAnEmptyDisk() {
         TestCluster cluster = TestCluster.of(4, 3, 2);

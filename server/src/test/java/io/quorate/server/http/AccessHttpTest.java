@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Who gets which answer, for every path and method of the documents at {@code /openapi.json}. */
+/** Tests authorization for every path and method in {@code /openapi.json}. */
 class AccessHttpTest {
     private static final AccessRules RULES = AccessRules.NONE
             .withRole("reader", List.of(new Grant(Grant.Kind.READ, "")))
@@ -49,7 +49,7 @@ class AccessHttpTest {
             .withUser("none", new User("secret", List.of()))
             .with(Security.REQUIRED);
 
-    /** What a path needs beyond a sign-in; the others are for everybody, or look at keys. */
+    /** The paths that require more than authentication. The others are public, or check key permissions. */
     private static final Map<String, String> PERMISSIONS = Map.ofEntries(
             Map.entry("/metrics", "monitor"),
             Map.entry("/workers", "monitor"),
@@ -117,7 +117,7 @@ class AccessHttpTest {
     private final int worker = fixture.worker(workerService, settings());
     private final int controller = fixture.controller(controllerService, settings());
 
-    /** Passwords are kept as they are here. */
+    /** Stores passwords in plaintext. */
     private final class Plain implements AccessService {
         @Override
         public boolean authenticates() {
@@ -170,7 +170,7 @@ class AccessHttpTest {
                 + Base64.getEncoder().encodeToString((user + ':' + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The documents' answer to the question whether a path needs a sign-in. */
+    /** Returns, for each documented operation, whether it requires authentication. */
     private static Map<String, Boolean> operations(int port) throws IOException {
         Map<String, Boolean> operations = new TreeMap<>();
         JsonNode paths = HttpFixture.send(port, "GET", "/openapi.json").json().path("paths");

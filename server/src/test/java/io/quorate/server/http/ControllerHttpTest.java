@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a controller serves beside the web UI. */
+/** Tests the controller's HTTP API, except the web UI. */
 class ControllerHttpTest {
     private static final String JSON = "Content-Type: application/json";
 

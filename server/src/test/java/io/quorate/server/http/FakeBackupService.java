@@ -5,7 +5,7 @@ import io.quorate.core.port.BackupService;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Agrees to everything, and does nothing. */
+/** Accepts every request and does nothing. */
 final class FakeBackupService implements BackupService {
     @Override
     public Status status() {

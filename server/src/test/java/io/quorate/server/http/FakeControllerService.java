@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A controller that answers what it was told to. */
+/** A controller with configurable responses. */
 final class FakeControllerService implements ControllerService {
     final List<Heartbeat> heartbeats = new ArrayList<>();
     final List<SettingChange> changes = new ArrayList<>();

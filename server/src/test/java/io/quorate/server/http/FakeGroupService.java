@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A group that takes no change. */
+/** A controller group in which every change fails. */
 final class FakeGroupService implements GroupService {
     final List<Controller> others = new CopyOnWriteArrayList<>();
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Heartbeats as JSON, over HTTP, and from the worker's side. */
+/** Tests the JSON format of heartbeats, their HTTP handler and the worker's client. */
 class HeartbeatHttpTest {
     private static final String JSON = "Content-Type: application/json";
     private static final HeartbeatResponse HEARD = new HeartbeatResponse.Accepted(
@@ -58,7 +58,7 @@ class HeartbeatHttpTest {
         assertThat(controller.heartbeats).isEmpty();
     }
 
-    /** This text stays: workers of this version send it and controllers of the next one read it. */
+    /** Golden text: workers of this release send it, and controllers of the next release must read it. */
     @Test
     void theFormatOfAHeartbeatStays() {
         assertThat(json(ClusterSamples.heartbeat("w1")))
@@ -88,7 +88,7 @@ class HeartbeatHttpTest {
                 .noneMatch(PartitionReport::damaged);
     }
 
-    /** This text stays: controllers of this version send it and workers of the next one read it. */
+    /** Golden text: controllers of this release send it, and workers of the next release must read it. */
     @Test
     void theFormatOfAnAnswerStays() {
         String answer = new String(HeartbeatJson.write(HEARD).toArray(), StandardCharsets.UTF_8);

@@ -20,9 +20,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Front ends over fakes, each on an event loop of its own, on loopback. */
+/** Starts HTTP servers over fake services on loopback, each on its own event loop. */
 final class HttpFixture implements AutoCloseable {
-    /** A worker whose heartbeats controllers take from nobody. */
+    /** A worker for which no sender is authorized to send heartbeats. */
     static final String STRANGER = "stranger";
 
     private static final int BOUND_SECONDS = 20;
@@ -97,12 +97,12 @@ final class HttpFixture implements AutoCloseable {
         Objects.requireNonNull(workerLoops.get(port)).runOnContext(_ -> step.run());
     }
 
-    /** Watches that are open at all workers. */
+    /** Returns the number of open watches on all workers. */
     int openWatches() {
         return workers.stream().mapToInt(http -> http.watches().open()).sum();
     }
 
-    /** Closes the controllers, with so much grace for requests that are under way. */
+    /** Closes the controllers with this grace period for requests in flight. */
     void closeControllers(Duration grace) {
         controllers.forEach(http -> await(http.close(grace)));
         controllers.clear();
@@ -113,7 +113,7 @@ final class HttpFixture implements AutoCloseable {
         workers.clear();
     }
 
-    /** What a future brings, or its failure; bounded. */
+    /** Waits for a future, with a timeout. */
     static <T> T await(Future<T> future) {
         try {
             CompletableFuture<T> stage = future.toCompletionStage().toCompletableFuture();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the paths for plans, salvages and changes of the group take. */
+/** Tests the requests for plans, salvages and membership changes. */
 class MaintenanceHttpTest {
     private static final String JSON = "Content-Type: application/json";
 

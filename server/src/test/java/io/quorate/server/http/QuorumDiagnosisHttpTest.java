@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a controller says while none is active. */
+/** Tests the error message while no controller is active. */
 class QuorumDiagnosisHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService survivor = new FakeControllerService();

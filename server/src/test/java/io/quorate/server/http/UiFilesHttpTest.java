@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The files of the page. */
+/** Tests the static files of the web UI. */
 class UiFilesHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final int port = fixture.controller(new FakeControllerService());
@@ -76,7 +76,7 @@ class UiFilesHttpTest {
         }
     }
 
-    /** htm 3.1.1 with preact, as it was published; its licences stand beside it. */
+    /** htm 3.1.1 with preact, unmodified; its licences are in the same directory. */
     @Test
     void whatIsNotOursIsAsItWasPublished() throws Exception {
         byte[] file = resource("vendor/htm-preact-standalone.js").getBytes(StandardCharsets.UTF_8);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the page asks of the controller. */
+/** Tests the API of the web UI. */
 class UiHttpTest {
     private static final String JSON = "Content-Type: application/json";
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The keys of the whole cluster, as the page asks for them. */
+/** Tests the web UI's listing of all keys in the cluster. */
 class UiListingHttpTest {
     private final HttpFixture fixture = new HttpFixture();
     private final FakeControllerService controller = new FakeControllerService();

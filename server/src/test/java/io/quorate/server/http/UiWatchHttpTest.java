@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches that a controller passes on to the page. */
+/** Tests watches that a controller proxies for the web UI. */
 class UiWatchHttpTest {
     private static final int PARTITIONS = 2;
     private static final String WATCH = "/ui/api/watch";
@@ -218,7 +218,7 @@ class UiWatchHttpTest {
         }
     }
 
-    /** Whether the first partition is asked for more within a while. */
+    /** Whether the first partition is polled again within a short time. */
     private boolean isPolledAgain() {
         long end = System.nanoTime() + 1_000_000_000L;
         while (System.nanoTime() < end) {

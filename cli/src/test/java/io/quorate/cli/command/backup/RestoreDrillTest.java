@@ -67,7 +67,7 @@ class RestoreDrillTest implements RunningCluster.Events {
         }
     }
 
-    /** The drill compares expiry times, which must not depend on the clock of the cluster that was backed up. */
+    /** The restore test compares expiry times, which must not depend on the clock of the source cluster. */
     private String backupUnderAFastClock() throws Exception {
         InjectedFaults.advanceClocks(Duration.ofHours(1).toMillis());
         try {

@@ -9,7 +9,7 @@ import io.quorate.server.telemetry.Telemetry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape of a controller shows of the cluster. */
+/** Tests the cluster metrics of a controller. */
 class ControllerMetersTest {
     @Test
     void onlyTheActiveControllerCountsTheCluster() {
