@@ -106,7 +106,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void rolesChangeWithoutAPasswordAndAPasswordIsNotAskedForWithoutATerminal() {
+    void rolesChangeWithoutAPasswordAndPromptingRequiresATerminal() {
         assertThat(run("user", "set", "alice", "--role", "app")).isZero();
         assertThat(requests.getLast()).isEqualTo("PUT /admin/users/alice {\"roles\":[\"app\"]}");
 
@@ -116,7 +116,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void rolesAndTokensAreMadeAndRemoved() {
+    void rolesAndTokensAreCreatedAndDeleted() {
         assertThat(run("role", "set", "app", "read:", "monitor")).isZero();
         assertThat(requests).containsExactly("PUT /admin/roles/app {\"grants\":[\"read:\",\"monitor\"]}");
         assertThat(run("role", "delete", "app") + run("user", "delete", "bot") + run("token", "delete", "k3d9x2"))
@@ -126,7 +126,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void aTokenAloneIsPrintedToTheStandardOutput() {
+    void onlyTheTokenIsPrintedToStandardOutput() {
         response = "{\"id\":\"k3d9x2\",\"token\":\"t0ken\",\"user\":\"bot\"}";
 
         assertThat(run("token", "create", "bot", "--days", "7")).isZero();
@@ -136,7 +136,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void aFileSignsIn() throws IOException {
+    void aCredentialsFileAuthenticates() throws IOException {
         Path file = Files.writeString(directory.resolve("credentials"), "token=t0ken");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         response = "{\"user\":\"alice\",\"roles\":[\"app\"]}";
@@ -151,7 +151,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void whoMayNotSeeTheWorkersFindsThemInTheMap() {
+    void aUserWithoutMonitorPermissionFindsWorkersInTheMap() {
         String self = "http://127.0.0.1:" + controller.getAddress().getPort();
         responsesByPath.put("/workers", problem("forbidden"));
         responsesByPath.put("/map", "{\"workers\":{\"w1\":{\"http\":\"" + self + "\"}}}");
@@ -163,7 +163,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void whoIsNotSignedInIsToldHowTo() {
+    void anUnauthenticatedUserIsToldAboutCredentials() {
         response = problem("unauthenticated");
 
         assertThat(run("status")).isEqualTo(9);
@@ -171,7 +171,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void securityIsASettingOfTheCluster() {
+    void securityIsAClusterSetting() {
         response = "{\"replicas\":3,\"security\":\"required\"}";
 
         assertThat(run("config", "set", "security", "Required")).isZero();
@@ -194,7 +194,7 @@ class AccessCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ISO-8859-1", "UTF-32LE"})
-    void aPasswordFileInAnotherEncodingIsRefused(String encoding) throws IOException {
+    void aPasswordFileInAnotherEncodingIsRejected(String encoding) throws IOException {
         Path file = Files.writeString(directory.resolve("password"), "päss", Charset.forName(encoding));
 
         assertThat(run("user", "set", "alice", "--password-file", file.toString()))

@@ -17,7 +17,7 @@ class SalvageCommandTest {
         """.getBytes(StandardCharsets.UTF_8);
 
     @Test
-    void aPlanThatCannotBeCarriedOutIsShownBeforeTheRefusal() throws IOException {
+    void aPlanThatCannotRunIsShownBeforeTheError() throws IOException {
         HttpServer controller = HttpServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/admin/salvage", exchange -> {
                     try (exchange) {

@@ -20,7 +20,7 @@ class ReadinessCheckTest {
         """.getBytes(StandardCharsets.UTF_8);
 
     @Test
-    void securingContinuesOnceTheControllerRefusesAnonymousRequests() throws IOException {
+    void securingContinuesOnceTheControllerRejectsAnonymousRequests() throws IOException {
         AtomicBoolean required = new AtomicBoolean();
         HttpServer controller = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         controller.createContext("/", exchange -> {

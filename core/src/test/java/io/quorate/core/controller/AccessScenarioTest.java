@@ -27,7 +27,7 @@ class AccessScenarioTest {
     }
 
     @Test
-    void everyWorkerHearsOfAChangeAtOnce() {
+    void everyWorkerReceivesAChangeImmediately() {
         TestCluster cluster = upgraded();
 
         assertThat(cluster.access(FIRST)).isEmpty();
@@ -38,7 +38,7 @@ class AccessScenarioTest {
     }
 
     @Test
-    void aWorkerThatWasAwayHearsOfItWhenItComesBack() {
+    void anUnreachableWorkerReceivesTheChangeWhenItReturns() {
         TestCluster cluster = upgraded();
         cluster.worker("w2").cut = true;
         cluster.access(FIRST);
@@ -50,7 +50,7 @@ class AccessScenarioTest {
     }
 
     @Test
-    void ofTwoChangesOfTheSameRulesOneCounts() {
+    void onlyOneOfTwoConcurrentChangesIsApplied() {
         TestCluster cluster = upgraded();
         cluster.access(FIRST);
 
@@ -65,13 +65,13 @@ class AccessScenarioTest {
     }
 
     @Test
-    void nothingIsDecidedThatAnOlderProcessCannotRead() {
+    void nothingIsCommittedThatAnOlderNodeCannotRead() {
         assertThat(TestCluster.of(3, 3, 2).access(FIRST))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("older release"));
     }
 
     @Test
-    void noWorkerStaysOpenBecauseItIsAway() {
+    void securityIsNotRequiredWhileAWorkerIsUnreachable() {
         TestCluster cluster = upgraded();
         cluster.access(FIRST);
         cluster.worker("w2").cut = true;
@@ -82,7 +82,7 @@ class AccessScenarioTest {
     }
 
     @Test
-    void hashesStayWithTheControllersWhileNobodySignsIn() {
+    void passwordHashesStayOnTheControllersWhileSecurityIsOff() {
         TestCluster cluster = upgraded();
 
         cluster.access(FIRST);
@@ -95,7 +95,7 @@ class AccessScenarioTest {
     }
 
     @Test
-    void nobodyIsShutOutWhoHasNoCertificate() {
+    void securityIsNotRequiredWhileANodeHasNoCertificate() {
         TestCluster cluster = upgraded();
         cluster.access(FIRST);
         cluster.worker("w2").software = new Software("2", FeatureLevel.CURRENT);

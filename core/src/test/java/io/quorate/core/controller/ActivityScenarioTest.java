@@ -17,7 +17,7 @@ class ActivityScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 
     @Test
-    void aControllerThatWasStoppedForTenSecondsChangesNoTermWhenItGoesOn() {
+    void aControllerPausedForTenSecondsChangesNoTermWhenItResumes() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.log.clear();
         List<Long> terms = ALL.stream().map(p -> cluster.partition(p).term()).toList();
@@ -33,7 +33,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void workersThatAreGoneWhenAStoppedControllerGoesOnAreFoundDownAfterATimeout() {
+    void workersLostDuringAControllerPauseAreDownAfterOneTimeout() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.controllerRuns = false;
         cluster.run(5_000);
@@ -48,7 +48,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aPauseThatAWorkerAnnouncedIsNotTakenForItsLoss() {
+    void anAnnouncedHeartbeatPauseIsNotAFailure() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.worker("w1").quietMillis = 800;
         cluster.run(300);
@@ -62,7 +62,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aControllerIsAskedSeldomWhileEveryWorkerRests() {
+    void theControllerTicksSlowlyWhileAllWorkersAreQuiesced() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         assertThat(cluster.controller.tickMillis()).isEqualTo(ControllerCore.TICK_MILLIS);
 
@@ -78,7 +78,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aWorkerThatIsLostWhileEverybodyRestsIsReplacedAsSoonAsOtherwise() {
+    void aWorkerLostInAnIdleClusterIsReplacedWithoutExtraDelay() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.workers.values().forEach(worker -> worker.quietMillis = 1_800);
         cluster.run(1_000);
@@ -89,7 +89,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aControllerThatBecomesActiveSuspectsNobodyForSilenceForOneTimeout() {
+    void aNewActiveControllerWaitsOneTimeoutBeforeSuspectingSilentWorkers() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(20_000);
         cluster.worker("w1").cut = true;
         cluster.log.clear();
@@ -101,7 +101,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aControllerThatBecameActiveMovesLeadershipAtOnceOnFreshRefusals() {
+    void aNewActiveControllerFailsOverImmediatelyOnRefusedConnections() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         String leader = cluster.leader(0).orElseThrow();
         cluster.failOver();
@@ -113,7 +113,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aControllerThatBecameActiveDoesNotClaimToKnowSinceWhenAWorkerIsSilent() {
+    void aNewActiveControllerDoesNotReportAnUnknownLastHeartbeatTime() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         cluster.kill("w1");
         cluster.run(60_000);
@@ -158,7 +158,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void whatADeposedControllerDecidedDoesNothing() {
+    void commandsOfADeposedControllerHaveNoEffect() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         Configuration alone = new Configuration(
                 List.of(cluster.partition(0).configuration().members().getLast()), 1);
@@ -173,7 +173,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aDecisionOvertakenByAnotherTermDoesNothing() {
+    void aRecordSupersededByALaterTermHasNoEffect() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         Bytes late = MetadataCodec.encode(new MetadataCommand(
                 1,
@@ -186,7 +186,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void whileACommandIsOnItsWayNothingIsDecidedTwice() {
+    void nothingIsProposedTwiceWhileACommandIsInFlight() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(10_000);
         cluster.logHangs = true;
         cluster.log.clear();
@@ -206,7 +206,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aControllerThatIsNotActiveSaysWhoIs() {
+    void aStandbyRedirectsToTheActiveController() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         cluster.input(new ControllerInput.ActivityChanged(
                 new MetadataLog.Activity(false, 9, Optional.of("c2")), Optional.of("http://127.0.0.1:8100")));
@@ -218,7 +218,7 @@ class ActivityScenarioTest {
     }
 
     @Test
-    void aWorkerThatLostItsConnectionToTheControllerGetsWhatItMissedWhenItIsBack() {
+    void aReconnectedWorkerReceivesWhatItMissed() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(10_000);
         long version = cluster.state().mapVersion();
         cluster.kill(cluster.leader(0).orElseThrow());

@@ -18,7 +18,7 @@ class ChangePlannerTest {
     }
 
     @Test
-    void aDrainMovesWhatItsPlanSays() {
+    void aDrainMovesWhatItsPlanPredicts() {
         TestCluster cluster = TestCluster.of(8, 4, 3, 2).upgraded();
         Change drain = new Change.Drain(List.of("w2"));
         ChangePlan plan = plan(cluster, drain);
@@ -38,7 +38,7 @@ class ChangePlannerTest {
     }
 
     @Test
-    void moreReplicasAreCopiedAsFarAsThereAreWorkers() {
+    void addedReplicasAreLimitedByTheNumberOfWorkers() {
         ChangePlan plan = plan(
                 TestCluster.of(4, 3, 2), new Change.Configure(new SettingChange(Optional.of(5), Optional.empty())));
         assertThat(plan.steps())
@@ -53,7 +53,7 @@ class ChangePlannerTest {
         "3, 3, WAIT_FOR_WORKERS, false",
         "4, 1, WAIT_FOR_RETURN, false"
     })
-    void theLossOfALeadersZoneIsForeseen(int workers, int writeQuorum, ChangePlan.Writes writes, boolean heals) {
+    void theLossOfALeadersZoneIsPredicted(int workers, int writeQuorum, ChangePlan.Writes writes, boolean heals) {
         TestCluster cluster = new TestCluster(TestCluster.of(1, workers, 3, writeQuorum).settings, workers);
         cluster.workers.values().forEach(worker -> worker.zone = worker.id);
         String leader = cluster.run(2_000).leader(0).orElseThrow();
@@ -65,7 +65,7 @@ class ChangePlannerTest {
     }
 
     @Test
-    void whatWouldBeRefusedHasNoPlan() {
+    void aRejectedChangeHasNoPlan() {
         TestCluster cluster = TestCluster.of(3, 3, 2).upgraded();
         assertThat(plan(cluster, new Change.Drain(List.of("w1"))).problem().orElseThrow())
                 .contains("2 workers would be left");

@@ -15,7 +15,7 @@ class DiskFaultScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 
     @Test
-    void aWorkerWithoutRoomLeadsNothingUntilItHasSome() {
+    void aWorkerWithAFullDiskLeadsNothingUntilItHasSpace() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         String leader = cluster.leader(0).orElseThrow();
 
@@ -34,7 +34,7 @@ class DiskFaultScenarioTest {
     }
 
     @Test
-    void aWorkerWithoutRoomIsGivenNoReplica() {
+    void aWorkerWithAFullDiskReceivesNoReplica() {
         TestCluster cluster = TestCluster.of(5, 3, 2).run(10_000);
         FakeWorker full = cluster.worker("w1");
         full.diskLow = true;
@@ -49,7 +49,7 @@ class DiskFaultScenarioTest {
     }
 
     @Test
-    void withoutRoomAnywhereLeadersStay() {
+    void leadersStayWhenAllDisksAreFull() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         List.of("w1", "w2", "w3").forEach(id -> cluster.worker(id).diskLow = true);
         cluster.run(5_000);
@@ -62,7 +62,7 @@ class DiskFaultScenarioTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void aLeaderThatCannotReadAllOfItsStateGivesItsPlaceUpUntilItCan(int writeQuorum) {
+    void aLeaderWithUnreadableStateIsReplacedUntilItIsRepaired(int writeQuorum) {
         TestCluster cluster = TestCluster.of(3, 3, writeQuorum).run(10_000);
         String leader = cluster.leader(0).orElseThrow();
         FakeWorker.Replica replica =
@@ -81,7 +81,7 @@ class DiskFaultScenarioTest {
     }
 
     @Test
-    void aLeaderThatCannotReadAllOfItsStateLeadsOnWhileNobodyElseCan() {
+    void aLeaderWithUnreadableStateStaysWhileNoOtherReplicaCanLead() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         cluster.workers.values().forEach(worker -> worker.replicas.values().forEach(replica -> replica.damaged = true));
         cluster.run(3_000);
@@ -94,7 +94,7 @@ class DiskFaultScenarioTest {
     }
 
     @Test
-    void aClusterBeginsAlsoWithoutRoom() {
+    void aClusterStartsEvenWithFullDisks() {
         TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
         cluster.add("w1").diskLow = true;
         cluster.add("w2").diskLow = true;

@@ -36,7 +36,7 @@ class DrainScenarioTest {
     }
 
     @Test
-    void aDrainedWorkerGivesEverythingAwayWhileEveryPartitionKeepsItsReplicas() {
+    void aDrainMovesAllReplicasWithoutUnderReplication() {
         TestCluster cluster = cluster(4);
         assertThat(replicas(cluster, "w2")).isPositive();
 
@@ -57,7 +57,7 @@ class DrainScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 3"})
-    void itGivesAwayWhatOnlyAllTogetherCanKeep(int replicas, int writeQuorum) {
+    void aDrainCompletesWhenTheQuorumNeedsEveryReplica(int replicas, int writeQuorum) {
         TestCluster cluster = cluster(4, replicas, writeQuorum);
 
         cluster.drain(true, "w2");
@@ -67,7 +67,7 @@ class DrainScenarioTest {
     }
 
     @Test
-    void aWorkerMayStayAfterAll() {
+    void aDrainCanBeCancelled() {
         TestCluster cluster = cluster(4);
         cluster.drain(true, "w2");
         cluster.until(60_000, all -> replicas(all, "w2") == 0);
@@ -78,7 +78,7 @@ class DrainScenarioTest {
     }
 
     @Test
-    void aNewControllerGoesOnWithIt() {
+    void aDrainContinuesAfterAControllerFailover() {
         TestCluster cluster = cluster(4);
         cluster.drain(true, "w2");
 
@@ -88,7 +88,7 @@ class DrainScenarioTest {
     }
 
     @Test
-    void nobodyLeavesWhoCannotBeSpared() {
+    void aDrainThatLeavesTooFewWorkersIsRejected() {
         TestCluster cluster = cluster(3);
 
         assertThat(cluster.drain(true, "w2"))
@@ -130,7 +130,7 @@ class DrainScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aForgottenWorkerIsDrainedOnItsFormerDiskAndNewOnAnEmptyOne(boolean formerDisk) {
+    void aForgottenWorkerRejoinsDrainedOnItsFormerDiskAndAsNewOnAnEmptyOne(boolean formerDisk) {
         TestCluster cluster = withDrainedWorker();
         cluster.kill("w2");
         cluster.until(60_000, all -> all.state().worker("w2").isEmpty());
@@ -166,7 +166,7 @@ class DrainScenarioTest {
     }
 
     @Test
-    void aClusterWithoutWorkersChangesItsControllersAndSaysWhatElseItLacks() {
+    void aClusterWithoutWorkersAllowsMembershipChangesAndExplainsOtherRejections() {
         TestCluster cluster = TestCluster.of(0, 3, 2).upgraded();
         Software current = new Software("test", FeatureLevel.CURRENT);
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a failover does not wait for a worker that is dead or is also shutting down. */
 class FailoverDelayScenarioTest {
     @Test
-    void aWorkerThatIsKilledSoonAfterOtherTroubleIsNotWaitedFor() {
+    void aWorkerKilledSoonAfterAnotherFailureIsNotWaitedFor() {
         TestCluster cluster = TestCluster.of(16, 4, 3, 2).run(20_000);
         String leader = cluster.leader(0).orElseThrow();
         cluster.worker(leader).stalled.add(0);
@@ -24,7 +24,7 @@ class FailoverDelayScenarioTest {
     }
 
     @Test
-    void whenAllWorkersAreAboutToStopNoneKeepsALeadershipForAnother() {
+    void whenAllWorkersShutDownNoneWaitsToTransferLeadership() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         cluster.workers.values().forEach(worker -> worker.draining = true);
 

@@ -39,7 +39,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void theLossOfAWorkerIsOneEntryWithAllItsPartitions() {
+    void theLossOfAWorkerIsOneCommandForAllItsPartitions() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         String leader = cluster.leader(0).orElseThrow();
         long led = ALL.stream()
@@ -77,7 +77,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void withTwoOfThreeLostNobodyLeadsUntilOneIsBack() {
+    void withTwoOfThreeLostThereIsNoLeaderUntilOneReturns() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         String leader = cluster.leader(0).orElseThrow();
         String other = cluster.members(0).get(1);
@@ -93,7 +93,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void aRestartedLeaderNeverLeadsOnInItsTerm() {
+    void aRestartedLeaderNeverResumesItsTerm() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         String leader = cluster.leader(0).orElseThrow();
         cluster.worker(leader).stop();
@@ -105,7 +105,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void everythingComesBackAfterATotalPowerLoss() {
+    void theClusterRecoversFromATotalPowerLoss() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         cluster.workers.values().forEach(FakeWorker::stop);
         cluster.failOver();
@@ -162,7 +162,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void nobodyIsReplacedOnSuspicionWhenTheOthersCouldNotWorkWithoutIt() {
+    void aSuspectedLeaderStaysIfTheOthersHaveNoQuorumWithoutIt() {
         TestCluster cluster = TestCluster.of(3, 3, 3);
         String leader = cluster.leader(0).orElseThrow();
 
@@ -212,7 +212,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void lostOrdersAreGivenAgain() {
+    void lostDirectivesAreResent() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         int[] left = {8};
         cluster.lost = order -> left[0]-- > 0;
@@ -223,7 +223,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void anOrderThatIsObeyedIsNotRepeated() {
+    void anExecutedDirectiveIsNotRepeated() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.sent.clear();
 
@@ -233,7 +233,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void anIdleClusterDecidesNothing() {
+    void anIdleClusterCommitsNothing() {
         TestCluster cluster = TestCluster.of(4, 3, 2).run(20_000);
         cluster.log.clear();
 
@@ -243,7 +243,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void aWorkerThatIsAboutToStopGivesItsLeadershipsAway() {
+    void aWorkerThatIsShuttingDownTransfersLeadership() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         String leader = cluster.leader(0).orElseThrow();
 
@@ -258,7 +258,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void leadershipReturnsToThePreferredPrimaryOnceAllIsWell() {
+    void leadershipReturnsToThePreferredLeaderOnceHealthy() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         String preferred = cluster.leader(0).orElseThrow();
         cluster.kill(preferred);
@@ -274,7 +274,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void oneRefusalIsNotEnoughWhereThereAreMoreWitnesses() {
+    void oneRefusedConnectionIsNotEnoughWhenThereAreMoreWitnesses() {
         TestCluster cluster = TestCluster.of(5, 3, 2).run(10_000);
         String leader = cluster.leader(0).orElseThrow();
         String witness = cluster.workers.keySet().stream()
@@ -291,7 +291,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void aLeaderThatAcceptedItsOrderAndDoesNotLeadIsReplacedByAFurtherTerm() {
+    void aLeaderThatAcceptedItsDirectiveButDoesNotLeadIsReplacedInANewTerm() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         FakeWorker leader = cluster.worker(cluster.leader(0).orElseThrow());
 
@@ -304,7 +304,7 @@ class FailoverScenarioTest {
     }
 
     @Test
-    void aWorkerWithAWrongClockLeadsOnlyWhenNobodyElseCan() {
+    void aWorkerWithClockSkewLeadsOnlyAsALastResort() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(10_000);
         String leader = cluster.leader(0).orElseThrow();
         String second = cluster.members(0).get(1);

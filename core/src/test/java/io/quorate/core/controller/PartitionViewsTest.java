@@ -34,7 +34,7 @@ class PartitionViewsTest {
     }
 
     @Test
-    void aLeaderThatCannotBeReplacedLeadsToSalvage() {
+    void aLeaderThatCannotBeReplacedSuggestsSalvage() {
         cluster.worker(leader).stop();
         cluster.worker(followers.getFirst()).stop();
         cluster.run(20_000);
@@ -54,7 +54,7 @@ class PartitionViewsTest {
     }
 
     @Test
-    void aLeaderThatIsAboutToBeReplacedDoesNot() {
+    void aLeaderThatIsAboutToBeReplacedDoesNotSuggestSalvage() {
         cluster.worker(leader).stop();
 
         cluster.until(20_000, all -> {

@@ -64,7 +64,7 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void aRegionThatComesLaterGetsItsReplicasAndTheLeaders() {
+    void aRegionAddedLaterReceivesReplicasAndLeaders() {
         TestCluster cluster = cluster(3, 2, "us1", "us2", "us3");
         add(cluster, "eu1", "eu2");
         cluster.until(600_000, now -> layouts(now).equals(Set.of("eu: eu eu us")));
@@ -73,7 +73,7 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void aLostLeaderIsFollowedByOneInItsRegion() {
+    void aLostLeaderIsReplacedWithinItsRegion() {
         TestCluster cluster = cluster(3, 2, "eu1", "eu2", "us1", "us2").run(7_000);
         cluster.kill("eu1");
         cluster.until(3_000, TestCluster::allWritable);
@@ -81,7 +81,7 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void theMapHasRegionsOnlyOnceEveryProcessReadsThem() {
+    void theMapHasRegionsOnlyOnceEveryNodeSupportsThem() {
         TestCluster cluster = cluster(3, 2, "eu1", "eu2", "us1");
         assertThat(cluster.controller.map().regions()).isEmpty();
         assertThat(cluster.upgraded().controller.map().regions()).containsEntry("us1", "us");
@@ -107,7 +107,7 @@ class RegionsScenarioTest {
         "4, 3, eu1 eu2 us1 us2 us3 us4, eu",
         "3, 2, eu1 eu2 us1 ap1, ap"
     })
-    void aCutGivesNoRegionAWriteQuorumOfItsOwn(int replicas, int writeQuorum, String ids, String away) {
+    void aNetworkPartitionGivesNoRegionAWriteQuorumOfItsOwn(int replicas, int writeQuorum, String ids, String away) {
         TestCluster cluster = cluster(replicas, writeQuorum, ids.split(" ")).run(30_000);
         List<List<String>> before = members(cluster);
         cut(cluster, away, true);
@@ -128,7 +128,7 @@ class RegionsScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"us, eu", "eu, us"})
-    void aRegionIsGivenUpByDrainingItsWorkers(String lost, String left) {
+    void aRegionIsRemovedByDrainingItsWorkers(String lost, String left) {
         TestCluster cluster = cluster(4, 3, lost + 1, lost + 2, left + 1, left + 2, left + 3, left + 4)
                 .upgraded();
         cut(cluster, lost, true);

@@ -36,7 +36,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aHeartbeatIsAnsweredOnlyWhenItsRegistrationIsCommitted() {
+    void aHeartbeatGetsItsResponseOnlyWhenItsRegistrationIsCommitted() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         cluster.logHangs = true;
 
@@ -49,7 +49,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aDiskOfAnotherClusterIsRefusedAndBothAreNamed() {
+    void aDiskOfAnotherClusterIsRejectedAndBothAreNamed() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker stranger = cluster.add("w9");
         UUID other = new UUID(5, 5);
@@ -63,7 +63,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void anEmptyControllerAdoptsNoClusterAndSaysSo() {
+    void anEmptyControllerDoesNotAdoptAnExistingCluster() {
         TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
         FakeWorker worker = cluster.add("w1");
         worker.cluster = Optional.of(new UUID(5, 5));
@@ -75,7 +75,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aSecondProcessWithTheSameIdIsRefusedWhileTheFirstIsHeardAndBothAddressesAreNamed() {
+    void aDuplicateIdIsRejectedWhileTheFirstProcessIsAliveAndBothAddressesAreNamed() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker second = duplicate(cluster, "w1", new UUID(99, 1));
 
@@ -125,7 +125,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void anOldCopyOfADiskIsToldSoButALateHeartbeatIsNotTakenForOne() {
+    void aStaleDiskIsDetectedButALateHeartbeatIsNotMistakenForOne() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker worker = cluster.worker("w1");
         cluster.kill("w1");
@@ -145,7 +145,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aRepeatedIncarnationFromANewProcessIsAnOldCopy() {
+    void aRepeatedIncarnationFromANewProcessIsAStaleDisk() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(5_000);
         FakeWorker worker = cluster.worker("w1");
         worker.stop();
@@ -161,7 +161,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void repeatedHeartbeatsOfTheSameProcessAreNoOldCopy() {
+    void repeatedHeartbeatsOfTheSameProcessAreNotAStaleDisk() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(5_000);
         FakeWorker worker = cluster.worker("w1");
 
@@ -175,7 +175,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void theFirstWorkersWriteQuorumIsTakenIfTheControllerWasGivenNone() {
+    void theFirstWorkersWriteQuorumIsUsedIfTheControllerHasNone() {
         TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 0);
         FakeWorker worker = cluster.add("w1");
         worker.writeQuorum = Optional.of(1);
@@ -188,7 +188,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void anotherWriteQuorumIsRefusedWithTheStoredOneAndTheCommand() {
+    void aDifferentWriteQuorumIsRejectedWithTheStoredValueAndTheCommand() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker worker = cluster.add("w4");
         worker.writeQuorum = Optional.of(3);
@@ -200,7 +200,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aChangeOfTheWriteQuorumRefusesNobodyThatRuns() {
+    void changingTheWriteQuorumRejectsNoRunningWorker() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         cluster.worker("w1").writeQuorum = Optional.of(2);
 
@@ -210,7 +210,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void settingsThatContradictEachOtherAreNotTaken() {
+    void inconsistentSettingsAreRejected() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
 
         assertThat(cluster.configure(Optional.empty(), Optional.of(4)).orElseThrow())
@@ -223,7 +223,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aControllerStartedWithOtherSettingsSaysWhichAreKept() {
+    void aControllerStartedWithOtherSettingsReportsTheStoredOnes() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         cluster.settings = new ControllerSettings(
                 "c1", Optional.empty(), Optional.of(2), Optional.empty(), 0, 200, 6_000, 2_000, 2, "");
@@ -236,7 +236,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aControllerThatStoodByWhileTheSettingsWereChangedGoesOnWhenItBecomesActive() {
+    void aStandbyKeepsRunningWhenItBecomesActiveAfterASettingsChange() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         ControllerCore standingBy = standby(cluster);
         handle(standingBy, new ControllerInput.CaughtUp(), cluster);
@@ -252,7 +252,7 @@ class RegistrationScenarioTest {
     }
 
     @Test
-    void aControllerStartedAfterTheSettingsWereChangedSaysSoOnceItHasCaughtUp() {
+    void aControllerStartedAfterASettingsChangeReportsTheConflictOnceCaughtUp() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         ControllerCore started = standby(cluster);
         assertThat(cluster.configure(Optional.of(2), Optional.empty())).isEmpty();

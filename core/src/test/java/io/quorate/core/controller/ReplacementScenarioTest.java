@@ -14,7 +14,7 @@ class ReplacementScenarioTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
 
     @Test
-    void aLostWorkersReplicasAreReplacedOnTheSpareOneAfterTheTimeout() {
+    void aLostWorkersReplicasAreReplacedAfterTheTimeout() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         String lost = cluster.leader(0).orElseThrow();
 
@@ -86,7 +86,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void withQuorumOneALostFollowerIsReplacedBecauseTheLeaderAnswersFromItsDisk() {
+    void withQuorumOneALostFollowerIsReplacedBecauseTheLeaderHasAllWrites() {
         TestCluster cluster = TestCluster.of(4, 3, 1);
         String leader = cluster.leader(0).orElseThrow();
         String follower = cluster.members(0).stream()
@@ -138,7 +138,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void aMoveWhoseNewWorkerIsLostIsGivenUpAndBegunAnew() {
+    void aMoveWhoseDestinationIsLostIsAbandonedAndRestarted() {
         TestCluster cluster = TestCluster.of(5, 3, 2);
         String lost = cluster.members(0).get(2);
         cluster.lost = order -> order instanceof Directive.Create;
@@ -154,7 +154,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void newReplicasThatAreLostBeforeTheirTermIsEstablishedAreGivenUpForThoseBefore() {
+    void newReplicasLostBeforeTheirTermIsEstablishedRevertToThePreviousOnes() {
         TestCluster cluster = TestCluster.of(4, 3, 3);
         cluster.lost = order -> order instanceof Directive.Lead lead && lead.term() > 1;
         String follower = cluster.members(0).get(2);
@@ -185,7 +185,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void aWorkerWithAnEmptyDiskBecomesALearnerFirstAndItsOldDiskAMemberThatNeverAnswers() {
+    void aWorkerWithAnEmptyDiskBecomesALearnerAndItsOldDiskAnUnreachableMember() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker worker = cluster.worker(cluster.members(0).get(2));
         cluster.kill(worker.id);
@@ -203,7 +203,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void twoEmptyDisksOfThreeWaitForNoneOfThemToVote() {
+    void twoEmptyDisksOfThreeDoNotVote() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         String leader = cluster.leader(0).orElseThrow();
         String second = cluster.members(0).get(1);
@@ -222,7 +222,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void aClusterBegunWithTwoWorkersGrowsWhenTheThirdComes() {
+    void aClusterStartedWithTwoWorkersGrowsWhenTheThirdJoins() {
         TestCluster cluster = new TestCluster(ControllerSettings.defaults("c1"), 2);
         cluster.run(2_500);
         assertThat(cluster.state().partitions()).isEmpty();
@@ -236,7 +236,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void withoutAnotherWorkerAPartitionStaysUnderReplicatedAndSaysSo() {
+    void withoutAnotherWorkerAPartitionIsReportedAsUnderReplicated() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
 
         cluster.kill("w3");
@@ -276,7 +276,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void aBalancingMoveIsGivenUpWhenAReplicaIsLost() {
+    void aBalancingMoveIsAbandonedWhenAReplicaIsLost() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         cluster.lost = order -> order instanceof Directive.Create;
         cluster.add("w5");
@@ -295,7 +295,7 @@ class ReplacementScenarioTest {
     }
 
     @Test
-    void aMemberThatIsNewAndHoldsNothingIsGivenAnEmptyReplica() {
+    void aNewMemberWithoutDataGetsAnEmptyReplica() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         FakeWorker worker = cluster.worker(cluster.members(0).get(2));
 

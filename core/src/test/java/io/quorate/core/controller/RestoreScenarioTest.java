@@ -69,7 +69,7 @@ class RestoreScenarioTest {
     }
 
     @Test
-    void aProblemOrSilenceEndsItOnlyWhileNothingIsReplaced() {
+    void anErrorOrTimeoutAbortsTheRestoreOnlyBeforeDataIsReplaced() {
         for (Restore restore : List.of(checking.advanced(), checking.advanced().advanced())) {
             RestoreScheduler troubled = new RestoreScheduler(restore, cluster.state(), cluster.now());
             RestoreScheduler silent = new RestoreScheduler(restore, cluster.state(), cluster.now());
@@ -89,7 +89,7 @@ class RestoreScenarioTest {
     }
 
     @Test
-    void eachRestoreHasAGreaterTermThanThoseBeforeWhicheverBackupItTakes() {
+    void eachRestoreHasAHigherTermThanEarlierOnesWhicheverBackupItUses() {
         long now = 1_800_000_000_000L;
         long first = restored(90, now);
         long second = restored(first + 3, now + 60_000);
@@ -100,7 +100,7 @@ class RestoreScenarioTest {
     }
 
     @Test
-    void restoresUnderAClockThatIsBehindStillPassTheBackupAndEachOther() {
+    void restoreTermsIncreaseEvenWhenTheClockIsBehind() {
         long now = 1_800_000_000_000L;
         long backup = restored(90, now);
         assertThat(List.of(backup + 1_000_000, restored(backup, now - 120_000), restored(backup, now - 60_000)))

@@ -82,7 +82,7 @@ class SalvageScenarioTest {
     /** Without the check, the two former members would be given empty replicas and elect a leader. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aControllerOnAnOldCopyOfItsFolderWaitsForASalvage(boolean workersKeepTheirMaps) {
+    void aControllerOnAStaleDataDirectoryWaitsForASalvage(boolean workersKeepTheirMaps) {
         Bytes snapshot = MetadataCodec.encode(cluster.state());
         assertThat(cluster.drain(true, first.get(0), first.get(1))).isEmpty();
         cluster.until(
@@ -112,7 +112,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void theSurvivorLeadsOnceTheLostAreNamed() {
+    void theSurvivorLeadsOnceTheLostWorkersAreConfirmed() {
         writeUpTo(40);
         cluster.worker(first.get(2)).running = false;
         writeUpTo(50);
@@ -152,7 +152,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void aPartitionOfWhichNothingIsLeftBeginsEmpty() {
+    void aPartitionWithoutSurvivorsRestartsEmpty() {
         writeUpTo(40);
         lose(first);
         assertThat(plan().losses()).containsExactly(new SalvagePlan.Loss(0, 40, List.of()));
@@ -162,7 +162,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void theWriteQuorumFallsOnlyIfAPersonLowersIt() {
+    void theWriteQuorumFallsOnlyIfAnOperatorLowersIt() {
         lose(cluster.workers.keySet().stream()
                 .filter(id -> !id.equals(first.get(2)))
                 .toList());
@@ -175,7 +175,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void whatHealsByItselfIsNotSalvaged() {
+    void aLossThatRecoversAutomaticallyIsNotSalvaged() {
         lose(first.subList(1, 3));
         assertThat(cluster.salvage(plan().gone()).orElseThrow()).contains("nothing to salvage");
     }
@@ -201,7 +201,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void aStaleControllerOrdersNothingAndThenGoesOnFromWhatWorkersHold() {
+    void aStaleControllerSendsNoDirectivesAndThenResumesFromTheWorkersState() {
         Bytes stale = MetadataCodec.encode(cluster.state());
         cluster.add("w6");
         cluster.run(1_000).drain(true, first.toArray(String[]::new));
@@ -232,7 +232,7 @@ class SalvageScenarioTest {
     }
 
     @Test
-    void aSilentWorkerThatOnlyALeaderKnowsIsNamedAndLaterSetAside() {
+    void aSilentWorkerKnownOnlyToALeaderIsListedAndLaterQuarantined() {
         Bytes stale = MetadataCodec.encode(cluster.state());
         cluster.add("w6");
         cluster.configure(Optional.of(6), Optional.empty());

@@ -29,7 +29,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void replicasAreLeftOutAndDroppedWhenReplicasIsLowered() {
+    void replicasAreDroppedWhenReplicasIsLowered() {
         TestCluster cluster = TestCluster.of(4, 3, 1);
 
         assertThat(cluster.configure(Optional.of(2), Optional.empty())).isEmpty();
@@ -45,7 +45,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void anotherWriteQuorumIsTakenOverByEveryPartition() {
+    void everyPartitionAdoptsANewWriteQuorum() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
 
         assertThat(cluster.configure(Optional.empty(), Optional.of(3))).isEmpty();
@@ -59,7 +59,7 @@ class SettingsScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"2, 3, 3", "3, 3, 1", "1, 2, 2", "2, 5, 3"})
-    void morePartitionsThanAreChangedAtATimeAllTakeTheSettingsOver(int before, int replicas, int writeQuorum) {
+    void allPartitionsAdoptTheSettingsEvenBeyondTheConcurrencyLimit(int before, int replicas, int writeQuorum) {
         TestCluster cluster = TestCluster.of(2 * ControllerRules.STANDARD.maxConcurrentRepairs(), 5, 3, before);
 
         cluster.configure(Optional.of(replicas), Optional.of(writeQuorum));
@@ -96,7 +96,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void aSuspectedWorkerIsWaitedForBeforeAWriteQuorumThatNeedsItBegins() {
+    void aWriteQuorumThatNeedsASuspectedWorkerWaitsForIt() {
         TestCluster cluster = TestCluster.of(3, 3, 2).run(20_000);
         cluster.worker("w3").cut = true;
         cluster.run(3_500);
@@ -115,7 +115,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void whereTwoAreLostAndOnlyOneCanBeReplacedNothingBeginsBeforeAnotherWorkerComes() {
+    void withTwoLostAndOneReplacementTheChangeWaitsForAnotherWorker() {
         TestCluster cluster = TestCluster.of(4, 3, 3).run(20_000);
         cluster.kill(cluster.members(0).get(1));
         cluster.kill(cluster.members(0).get(2));
@@ -150,7 +150,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void whatIsSetIsToldApartFromWhatIsInForce() {
+    void configuredAndEffectiveSettingsAreReportedSeparately() {
         TestCluster cluster = TestCluster.of(2 * ControllerRules.STANDARD.maxConcurrentRepairs(), 4, 3, 2);
         cluster.lost = order -> order instanceof Directive.Lead;
         cluster.configure(Optional.empty(), Optional.of(3));
@@ -166,7 +166,7 @@ class SettingsScenarioTest {
     }
 
     @Test
-    void whatCannotBeInForceYetIsToldWithWhatItWaitsFor() {
+    void aBlockedRolloutReportsItsCause() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
 
         cluster.configure(Optional.of(5), Optional.empty());

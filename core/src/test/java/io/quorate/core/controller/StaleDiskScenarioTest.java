@@ -63,7 +63,7 @@ class StaleDiskScenarioTest {
     }
 
     @Test
-    void aCopyFromTheCurrentStartIsRecognizedAsSoonAsALaterWriteWasReported() {
+    void aSnapshotFromTheCurrentIncarnationIsDetectedOnceALaterWriteWasReported() {
         writeUpTo(40);
         writeUpTo(41);
         startOnSnapshot(follower, 40);
@@ -90,7 +90,7 @@ class StaleDiskScenarioTest {
     }
 
     @Test
-    void aCrashLoopDoesNotGetACopyFromAnEarlierStartAccepted() {
+    void aCrashLoopDoesNotGetAStaleDiskAccepted() {
         writeUpTo(40);
         cluster.kill(follower.id);
         cluster.restart(follower.id);
@@ -104,7 +104,7 @@ class StaleDiskScenarioTest {
     }
 
     @Test
-    void aReleaseThatReportsNoWatermarkIsNotAccused() {
+    void aReleaseWithoutWatermarksIsNotConsideredStale() {
         TestCluster mixed = TestCluster.of(1, 3, 3, 2);
         FakeWorker worker = mixed.worker("w1");
         worker.watermark = new Watermark(1, 40);
@@ -132,7 +132,7 @@ class StaleDiskScenarioTest {
     }
 
     @Test
-    void aCopyNeitherVotesNorIsDiscardedWhileTheOnlyNewerReplicaIsAway() {
+    void aStaleDiskNeitherVotesNorIsDiscardedWhileTheOnlyNewerReplicaIsDown() {
         writeUpTo(40);
         cluster.kill(followers.getLast().id);
         writeUpTo(41);
@@ -157,7 +157,7 @@ class StaleDiskScenarioTest {
     }
 
     @Test
-    void whenAllDisksAreRestoredASalvageContinuesFromTheNewestCopy() {
+    void whenAllDisksAreRestoredASalvageContinuesFromTheNewest() {
         writeUpTo(50);
         cluster.run(1_000).workers.values().forEach(FakeWorker::stop);
         cluster.run(1_000);

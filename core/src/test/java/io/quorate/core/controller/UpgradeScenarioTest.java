@@ -31,7 +31,7 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void theLevelRisesWhenTheLastProcessIsNew() {
+    void theLevelRisesWhenTheLastNodeIsUpgraded() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         run(cluster, "w3", Software.FIRST_RELEASE);
         controllersRun(cluster, NEW, Software.FIRST_RELEASE);
@@ -45,7 +45,7 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void aControllerThatWasNotHeardHoldsTheLevelBack() {
+    void anUnreachableControllerBlocksTheLevel() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FIRST);
 
@@ -55,7 +55,7 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void anOlderReleaseIsRefusedOnceTheLevelHasRisen() {
+    void anOlderReleaseIsRejectedOnceTheLevelHasRisen() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         controllersRun(cluster, NEW);
         cluster.run(1_000);
@@ -71,7 +71,7 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void aForgottenWorkerHoldsTheLevelBackNoMore() {
+    void aForgottenWorkerNoLongerBlocksTheLevel() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         run(cluster, "w4", Software.FIRST_RELEASE);
         controllersRun(cluster, NEW);
@@ -89,7 +89,7 @@ class UpgradeScenarioTest {
     }
 
     @Test
-    void aWorkerIsNotForgottenWhileItIsNeededOrAnOlderReleaseTakesPart() {
+    void aWorkerIsNotForgottenWhileItIsNeededOrAnOlderReleaseIsRunning() {
         TestCluster cluster = TestCluster.of(3, 3, 2);
         controllersRun(cluster, NEW, Software.FIRST_RELEASE);
         cluster.kill("w3");
@@ -110,7 +110,7 @@ class UpgradeScenarioTest {
 
     /** The cluster may have moved on without the forgotten worker, so its disk counts only as a new one. */
     @Test
-    void aForgottenWorkerThatRanOnJoinsWithAnEmptyDisk() {
+    void aForgottenWorkerThatKeptRunningRejoinsWithAnEmptyDisk() {
         TestCluster cluster = TestCluster.of(4, 3, 2);
         controllersRun(cluster, NEW);
         FakeWorker lost = cluster.worker("w4");

@@ -191,7 +191,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void everyPathAsksForWhatItsDocumentSays() throws IOException {
+    void everyPathRequiresItsDocumentedPermission() throws IOException {
         access.update(RULES);
         for (int port : List.of(worker, controller)) {
             for (Map.Entry<String, Boolean> operation : operations(port).entrySet()) {
@@ -229,7 +229,7 @@ class AccessHttpTest {
 
     /** Browsers send the cookie of one cluster to every other one on the same host. */
     @Test
-    void theCookieOfAnotherClusterIsNobodys() throws IOException {
+    void theCookieOfAnotherClusterIsIgnored() throws IOException {
         String cookie = "Cookie: quorate-session=unknown";
         access.update(RULES);
         assertThat(status(controller, "/ui/api/whoami get", cookie)).isEqualTo(401);
@@ -240,7 +240,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aControllerIsBelievedForWhomItAsks() throws IOException {
+    void aControllerIsTrustedToIdentifyTheCaller() throws IOException {
         String sender = "Quorate-Sender: tls 10.0.0.7 root";
         access.update(RULES);
         assertThat(status(controller, "/admin/access get", sender)).isEqualTo(401);
@@ -252,7 +252,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void itIsNotedWhatSomebodyChangesButNoSecret() throws IOException {
+    void changesAreAuditedWithoutSecrets() throws IOException {
         access.update(RULES);
         controllerService.rules = RULES;
         String json = "Content-Type: application/json";
@@ -273,7 +273,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aListOfKeysThatSomebodyMayNotSeeIsRefusedBeforeAWorkerIsAsked() throws IOException {
+    void aForbiddenKeyListingIsRejectedBeforeAWorkerIsQueried() throws IOException {
         access.update(RULES.withRole("reader", List.of(new Grant(Grant.Kind.READ, "app/"))));
 
         assertThat(status(controller, "/ui/api/keys get", basic("ann", "secret")))
@@ -282,7 +282,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void thePageHearsWhatItsUserMayDo() throws IOException {
+    void theWebUiReceivesItsUsersPermissions() throws IOException {
         access.update(RULES);
         controllerService.rules = RULES;
         assertThat(HttpFixture.send(controller, "GET", "/ui/api/whoami", basic("mo", "secret"))
@@ -292,7 +292,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aCertificateThatEndsIsSaidAndTheProcessStaysReady() throws IOException {
+    void anExpiringCertificateIsReportedAndTheNodeStaysReady() throws IOException {
         ReceivedResponse ready = HttpFixture.send(controller, "GET", "/readyz?verbose");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.text()).contains("certificate lasts until 1970-01-01T00:00:00Z");
@@ -309,7 +309,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aChangeIsNotedWhenItsClientHasDisconnected() throws IOException {
+    void aChangeIsAuditedWhenItsClientHasDisconnected() throws IOException {
         access.update(RULES);
         controllerService.rules = RULES;
         CompletableFuture<Runnable> decision = new CompletableFuture<>();
@@ -330,7 +330,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aHeadRequestIsNoChange() throws IOException {
+    void aHeadRequestIsNotAuditedAsAChange() throws IOException {
         access.update(RULES);
 
         assertThat(status(controller, "/admin/access head", basic("root", "secret")))
@@ -341,7 +341,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void rightsAreCheckedAgainWhenTheBodyHasArrived() throws IOException {
+    void permissionsAreCheckedAgainWhenTheBodyHasArrived() throws IOException {
         access.update(RULES.with(Security.OPTIONAL));
         controllerService.rules = RULES;
         String body = "{\"user\":\"root\"}";
@@ -362,7 +362,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aHeartbeatForAnotherWorkerIsNoted() throws IOException {
+    void aHeartbeatForAnotherWorkerIsAudited() throws IOException {
         isProcess = true;
         String heartbeat = HeartbeatJson.write(ClusterSamples.heartbeat(HttpFixture.STRANGER))
                 .asUtf8()
@@ -374,7 +374,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aSignInByCertificateIsNotedOncePerConnection() throws IOException {
+    void aCertificateLoginIsAuditedOncePerConnection() throws IOException {
         access.update(RULES);
         certifiedUser = Optional.of("ann");
         try (RawConnection connection = new RawConnection(worker)) {
@@ -390,7 +390,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void theConsoleWatchesAsTheUserOfACertificateUntilTheRightEnds() throws IOException {
+    void theWebUiWatchesAsTheCertificateUserUntilThePermissionIsRevoked() throws IOException {
         access.update(RULES);
         certifiedUser = Optional.of("ann");
         workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
@@ -434,7 +434,7 @@ class AccessHttpTest {
     }
 
     @Test
-    void aListOfAWorkersKeysIsNotedLikeOtherReads() throws IOException {
+    void listingAWorkersKeysIsAuditedLikeOtherReads() throws IOException {
         access.update(RULES);
         auditsAllRequests = true;
 

@@ -66,7 +66,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void healthBeginsAsItAlwaysDid() throws IOException {
+    void healthKeepsItsOriginalLeadingMembers() throws IOException {
         controller.workers.add(ClusterSamples.worker("w5", "http://127.0.0.1:8005", WorkerView.Status.DOWN));
         assertThat(send(port, "GET", "/health").text())
                 .startsWith(
@@ -88,7 +88,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void workersAreListedWithTheirStanding() throws IOException {
+    void workersAreListedWithTheirStatus() throws IOException {
         controller.workers.set(1, ClusterSamples.worker("w2", "http://127.0.0.1:8002", WorkerView.Status.SUSPECTED));
         ReceivedResponse workers = send(port, "GET", "/workers");
         assertThat(workers.text())
@@ -99,7 +99,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void aSuspicionBeyondMeasureIsStillJson() throws IOException {
+    void anInfinitePhiIsValidJson() throws IOException {
         WorkerView gone = controller.workers.getFirst();
         controller.workers.set(
                 0,
@@ -127,7 +127,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void partitionsAreListedWithTheSums() throws IOException {
+    void partitionsAreListedWithASummary() throws IOException {
         ReceivedResponse partitions = send(port, "GET", "/partitions");
         assertThat(partitions.json().path("summary").toString())
                 .isEqualTo("{\"partitions\":2,\"replicas\":3,\"writeQuorum\":2,\"underReplicated\":1,\"leaderless\":1,"
@@ -147,7 +147,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void settingsAreReadWithWhatIsInForceAndChanged() throws IOException {
+    void settingsAreReadWithTheirRolloutAndChanged() throws IOException {
         controller.progress = new SettingsProgress(List.of(new InForce(2, 1, 64)), 64, "1 more worker");
         assertThat(send(port, "GET", "/admin/settings").text())
                 .isEqualTo("{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2,\"security\":\"off\",\"mapVersion\":9,"
@@ -179,14 +179,14 @@ class ControllerHttpTest {
                 "{\"replicas\":3}x",
                 "{\"writeQuorum\":99999999999}",
             })
-    void aSettingThatCannotBeMeantIsRefused(String body) throws IOException {
+    void anInvalidSettingIsRejected(String body) throws IOException {
         assertThat(sendBody(port, "POST", "/admin/settings", body, JSON).status())
                 .isEqualTo(400);
         assertThat(controller.changes).isEmpty();
     }
 
     @Test
-    void settingsNeedJsonAndAnOwnOrigin() throws IOException {
+    void settingsRequireJsonAndTheSameOrigin() throws IOException {
         String body = "{\"replicas\":3}";
         assertThat(sendBody(port, "POST", "/admin/settings", body).status()).isEqualTo(400);
         assertThat(sendBody(port, "POST", "/admin/settings", body, "Content-Type: text/plain")
@@ -210,7 +210,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void aKeyIsNotServedHereAndThePathSaysWhere() throws IOException {
+    void aKeyRequestIsPointedToTheWorkers() throws IOException {
         ReceivedResponse missing = send(port, "GET", "/kv/k");
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.json().path("detail").stringValue()).contains("served by the workers under /kv/{key}");
@@ -218,7 +218,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void aControllerThatIsNotActivePassesOnWhatOnlyTheActiveOneKnows() throws IOException {
+    void aStandbyForwardsRequestsToTheActiveController() throws IOException {
         FakeControllerService standby = new FakeControllerService();
         standby.active = false;
         standby.activeController = Optional.of("http://127.0.0.1:" + port);
@@ -252,7 +252,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void controllersThatTakeEachOtherForTheActiveOneDoNotPassOnInCircles() throws IOException {
+    void twoStandbysDoNotForwardInALoop() throws IOException {
         FakeControllerService standby = new FakeControllerService();
         standby.active = false;
         controller.active = false;
@@ -267,7 +267,7 @@ class ControllerHttpTest {
     }
 
     @Test
-    void withoutAnActiveControllerOnlyItsOwnHealthIsAnswered() throws IOException {
+    void withoutAnActiveControllerOnlyHealthIsServed() throws IOException {
         controller.active = false;
         assertThat(send(port, "GET", "/workers").status()).isEqualTo(503);
         assertThat(send(port, "GET", "/health").text()).startsWith("{\"status\":\"controller up\",");

@@ -49,7 +49,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void whoMayNotReportForAWorkerIsRefused() throws IOException {
+    void anUnauthorizedSenderIsRejected() throws IOException {
         controller.answer = HEARD;
         ReceivedResponse refused =
                 sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat(HttpFixture.STRANGER)), JSON);
@@ -60,7 +60,7 @@ class HeartbeatHttpTest {
 
     /** Golden text: workers of this release send it, and controllers of the next release must read it. */
     @Test
-    void theFormatOfAHeartbeatStays() {
+    void theHeartbeatFormatIsStable() {
         assertThat(json(ClusterSamples.heartbeat("w1")))
                 .isEqualTo("{\"version\":1,\"worker\":\"w1\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
                         + "\"disk\":\"00000000-0000-0007-0000-000000000001\",\"incarnation\":2,"
@@ -76,7 +76,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void theFirstReleaseIsUnderstoodAlthoughItDoesNotSayWhatItIs() {
+    void theFirstReleaseIsAcceptedWithoutAVersion() {
         String later =
                 ",\"software\":{\"version\":\"1.2.3\",\"level\":1,\"certified\":false},\"stopped\":0,\"diskLow\":false"
                         + ",\"accessVersion\":0,\"watermark\":{\"confirmed\":2,\"sequence\":700}";
@@ -90,7 +90,7 @@ class HeartbeatHttpTest {
 
     /** Golden text: controllers of this release send it, and workers of the next release must read it. */
     @Test
-    void theFormatOfAnAnswerStays() {
+    void theResponseFormatIsStable() {
         String answer = new String(HeartbeatJson.write(HEARD).toArray(), StandardCharsets.UTF_8);
         assertThat(answer)
                 .startsWith("{\"version\":1,\"answer\":\"heard\",\"cluster\":\"00000000-0000-4000-8000-000000000001\","
@@ -115,7 +115,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void heartbeatsAndResponsesRoundTrip() {
         Heartbeat heartbeat = ClusterSamples.heartbeat("w1");
         assertThat(HeartbeatJson.readHeartbeat(HeartbeatJson.write(heartbeat))).contains(heartbeat);
         for (HeartbeatResponse answer : List.of(
@@ -140,7 +140,7 @@ class HeartbeatHttpTest {
 
     @ParameterizedTest
     @EnumSource(Rejected.Kind.class)
-    void aRefusalIsAProblemForPeopleAndAnAnswerForTheWorker(Rejected.Kind kind) throws IOException {
+    void aRejectionIsBothAProblemDocumentAndAHeartbeatResponse(Rejected.Kind kind) throws IOException {
         controller.answer = new Rejected(kind, "w1 is alive at http://a:1 and http://b:2");
         ReceivedResponse answer = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(answer.status()).isEqualTo(kind == Rejected.Kind.DUPLICATE_ID ? 409 : 400);
@@ -149,7 +149,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void aWorkerIsToldToWaitOrWhereToGo() throws IOException {
+    void aWorkerIsToldToRetryOrIsRedirected() throws IOException {
         controller.answer = new HeartbeatResponse.NotReady("the metadata log is not open yet");
         ReceivedResponse notYet = sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat("w1")), JSON);
         assertThat(notYet.status()).isEqualTo(503);
@@ -185,7 +185,7 @@ class HeartbeatHttpTest {
                 "\"reports\":[~\"reports\":[[",
                 "\"full\":false~\"full\":\"perhaps\"",
             })
-    void aHeartbeatThatCannotBeMeantIsRefused(String damage) throws IOException {
+    void anInvalidHeartbeatIsRejected(String damage) throws IOException {
         String[] parts = damage.split("~", -1);
         String good = json(ClusterSamples.heartbeat("w1"));
         assertThat(good).contains(parts[0]);
@@ -218,7 +218,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void theClientGoesOnToTheNextControllerWhenOneIsGone() {
+    void theClientFailsOverToTheNextController() {
         controller.answer = HEARD;
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx,
@@ -230,7 +230,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void theClientGoesWhereTheControllersAreNowAndKeepsItsFirstContacts() {
+    void theClientFollowsMembershipChangesAndKeepsItsSeedAddresses() {
         controller.answer = HEARD;
         HeartbeatClient client =
                 new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1"), 10_000);
@@ -243,7 +243,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void theClientSaysWhatEachControllerDid() {
+    void theClientReportsEachControllersFailure() {
         HeartbeatClient gone = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
         assertThat(((HeartbeatClient.Reply.Unanswered) send(gone)).detail())
@@ -260,7 +260,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void aHeartbeatUnderWayEndsWithItsClient() {
+    void closingTheClientAbortsAHeartbeatInFlight() {
         HeartbeatClient client = new HeartbeatClient(
                 fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"), 5_000);
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();
@@ -275,7 +275,7 @@ class HeartbeatHttpTest {
     }
 
     @Test
-    void oneHeartbeatIsUnderWayAtATime() {
+    void onlyOneHeartbeatIsInFlight() {
         HeartbeatClient client =
                 new HeartbeatClient(fixture.vertx, Dialer.PLAINTEXT, List.of("http://127.0.0.1:" + port), 5_000);
         CompletableFuture<HeartbeatClient.Reply> reply = new CompletableFuture<>();

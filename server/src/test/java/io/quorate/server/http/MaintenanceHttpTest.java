@@ -22,7 +22,7 @@ class MaintenanceHttpTest {
     }
 
     @Test
-    void aPlanIsAboutOneChange() throws IOException {
+    void aPlanCoversExactlyOneChange() throws IOException {
         assertThat(send(port, "GET", "/admin/plan?drain=w1,w2").text()).contains("Drain[workers=[w1, w2]]");
         assertThat(send(port, "GET", "/admin/plan?writeQuorum=3").text())
                 .contains("replicas=Optional.empty, writeQuorum=Optional[3]");
@@ -35,7 +35,7 @@ class MaintenanceHttpTest {
     }
 
     @Test
-    void bodiesOfAnotherFormAreRefused() throws IOException {
+    void malformedBodiesAreRejected() throws IOException {
         for (String body : List.of(
                 "{}",
                 "[]",
@@ -51,7 +51,7 @@ class MaintenanceHttpTest {
     }
 
     @Test
-    void aChangeThatWasNotSeenThroughHasAnUnknownOutcome() throws IOException {
+    void anIncompleteMembershipChangeHasAnUnknownOutcome() throws IOException {
         assertThat(sendBody(port, "POST", "/admin/controllers", "{\"add\":\"http://127.0.0.1:1\"}", JSON)
                         .text())
                 .contains("\"outcome\":\"unknown\"");

@@ -45,7 +45,7 @@ class QuorumDiagnosisHttpTest {
     }
 
     @Test
-    void withoutAMajorityTheMissingAreNamedWithTheWayOut() throws IOException {
+    void withoutAMajorityTheUnreachableControllersAndTheRemedyAreNamed() throws IOException {
         try (ServerSocket hung = silentPort()) {
             String c2 = member("c2", hung.getLocalPort());
             String c3 = member("c3", closedPort());
@@ -57,7 +57,7 @@ class QuorumDiagnosisHttpTest {
     }
 
     @Test
-    void theyAreNamedWhileALostControllerIsStillTakenForActive() throws IOException {
+    void theyAreNamedWhileALostControllerIsStillConsideredActive() throws IOException {
         int port = closedPort();
         String c2 = member("c2", port);
         String c3 = member("c3", fixture.controller(new FakeControllerService()));

@@ -78,7 +78,7 @@ class UiFilesHttpTest {
 
     /** htm 3.1.1 with preact, unmodified; its licences are in the same directory. */
     @Test
-    void whatIsNotOursIsAsItWasPublished() throws Exception {
+    void vendoredFilesAreUnmodified() throws Exception {
         byte[] file = resource("vendor/htm-preact-standalone.js").getBytes(StandardCharsets.UTF_8);
         assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file)))
                 .isEqualTo("72284e8e9079c87817145df1110f74e8a2aa040b2fc384922e18dfcb46fc1fd7");

@@ -64,7 +64,7 @@ class UiHttpTest {
     }
 
     @Test
-    void aReadTellsWhoAnswered() throws IOException {
+    void aReadIdentifiesTheWorker() throws IOException {
         second.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
         second.role = "follower";
         ReceivedResponse read = send(port, "GET", "/ui/api/kv/k?worker=w2&consistency=local");
@@ -78,7 +78,7 @@ class UiHttpTest {
     }
 
     @Test
-    void bytesAreAnsweredAsJsonToThePage() throws IOException {
+    void binaryValuesAreReturnedAsJson() throws IOException {
         first.store(Bytes.utf8("k"), Value.raw(Bytes.utf8("<script>"), "text/html"), new Revision(3, 7));
         ReceivedResponse read = send(port, "GET", "/ui/api/kv/k?worker=w1");
         assertThat(read.header("Content-Type")).contains("application/json");
@@ -87,7 +87,7 @@ class UiHttpTest {
     }
 
     @Test
-    void aDeleteIsPassedOn() throws IOException {
+    void aDeleteIsForwarded() throws IOException {
         first.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
         ReceivedResponse deleted = send(port, "DELETE", "/ui/api/kv/k?worker=w1", JSON);
         assertThat(deleted.status()).isEqualTo(204);
@@ -96,7 +96,7 @@ class UiHttpTest {
     }
 
     @Test
-    void theWorkersProblemIsThePages() throws IOException {
+    void aWorkersErrorIsForwarded() throws IOException {
         first.nextWrite = Optional.of(new Outcome.NotApplied(Problem.NO_QUORUM, "1 of 3 replicas is there"));
         ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
         assertThat(refused.status()).isEqualTo(503);
@@ -111,7 +111,7 @@ class UiHttpTest {
     }
 
     @Test
-    void withoutAWorkersNameOneThatIsReachedIsAsked() throws IOException {
+    void withoutANamedWorkerAnyReachableOneIsUsed() throws IOException {
         lose(0, WorkerView.Status.UP);
         ReceivedResponse written = sendBody(port, "PUT", "/ui/api/kv/k", "{\"value\":\"v\"}", JSON);
         assertThat(written.status()).isEqualTo(201);
@@ -122,7 +122,7 @@ class UiHttpTest {
     }
 
     @Test
-    void aWorkerThatIsNotReachedIsNamedAndNothingWasWritten() throws IOException {
+    void anUnreachableWorkerIsNamedAndNothingIsWritten() throws IOException {
         lose(0, WorkerView.Status.DOWN);
         ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
         assertThat(refused.status()).isEqualTo(503);
@@ -133,7 +133,7 @@ class UiHttpTest {
     }
 
     @Test
-    void aWriteThatAWorkerTookAndDidNotAnswerIsOfUnknownFate() throws IOException {
+    void aWriteWithoutAResponseHasAnUnknownOutcome() throws IOException {
         HttpSettings impatient = HttpFixture.settings().withRequestTimeoutMillis(300);
         FakeControllerService other = new FakeControllerService();
         FakeWorkerService mute = new FakeWorkerService("w1");
@@ -149,7 +149,7 @@ class UiHttpTest {
     }
 
     @Test
-    void changesNeedJsonAndAnOwnOrigin() throws IOException {
+    void changesRequireJsonAndTheSameOrigin() throws IOException {
         String body = "{\"value\":\"v\"}";
         assertThat(sendBody(port, "PUT", "/ui/api/kv/k", body).status()).isEqualTo(400);
         assertThat(sendBody(port, "PUT", "/ui/api/kv/k", body, "Content-Type: text/plain")
@@ -175,7 +175,7 @@ class UiHttpTest {
                 "/ui/api/kv/k?consistency=x",
                 "/ui/api/keys?limit=x"
             })
-    void whatCannotBeMeantIsRefused(String target) throws IOException {
+    void invalidRequestsAreRejected(String target) throws IOException {
         assertThat(send(port, "GET", target).status()).isEqualTo(400);
     }
 
@@ -212,7 +212,7 @@ class UiHttpTest {
     }
 
     @Test
-    void aListNamesWhoseKeysAreMissing() throws IOException {
+    void aListingNamesTheWorkersThatDidNotRespond() throws IOException {
         second.store(Bytes.utf8("k"), Value.json("v"), new Revision(1, 1));
         lose(0, WorkerView.Status.UP);
         ReceivedResponse partial = send(port, "GET", "/ui/api/keys");
@@ -224,7 +224,7 @@ class UiHttpTest {
     }
 
     @Test
-    void theClustersDocumentKeepsItsTagWhileNothingWorthShowingChanges() throws IOException {
+    void theClusterDocumentKeepsItsEtagWhileNothingVisibleChanges() throws IOException {
         ReceivedResponse document = send(port, "GET", "/ui/api/cluster");
         assertThat(document.json().path("summary").path("workersUp").intValue()).isEqualTo(2);
         String tag = "If-None-Match: " + document.header("ETag").orElseThrow();

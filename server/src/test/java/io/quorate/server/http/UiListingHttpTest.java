@@ -72,7 +72,7 @@ class UiListingHttpTest {
     }
 
     @Test
-    void aListingTellsTheTimeByWhichTimesToLiveAreCounted() throws IOException {
+    void aListingIncludesTheReferenceTimeForTtls() throws IOException {
         String date = send(port, "GET", "/ui/api/kv").header("Date").orElseThrow();
         Instant told =
                 ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
@@ -81,7 +81,7 @@ class UiListingHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"?limit=x", "?limit=0", "?cursor=x", "?values=some", "?count=true&limit=1", "?worker=w1"})
-    void whatCannotBeMeantIsRefused(String query) throws IOException {
+    void invalidQueriesAreRejected(String query) throws IOException {
         assertThat(send(port, "GET", "/ui/api/kv" + query).status()).isEqualTo(400);
     }
 
@@ -93,7 +93,7 @@ class UiListingHttpTest {
     }
 
     @Test
-    void nothingIsChangedThere() throws IOException {
+    void theListingIsReadOnly() throws IOException {
         assertThat(send(port, "DELETE", "/ui/api/kv?confirm=yes").header("Allow"))
                 .contains("GET, HEAD");
         assertThat(worker.records).hasSize(6);

@@ -114,7 +114,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void changesComeAsTheWorkerShowsThem() {
+    void changesAreForwardedUnmodified() {
         var answer = watch(port, WATCH + "?prefix=k");
         begin(first);
         HttpResponse<Stream<String>> response = answer.join();
@@ -136,13 +136,13 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void eachRequestBeginsWithAnotherWorker() {
+    void workersAreChosenRoundRobin() {
         begun(first);
         begun(second);
     }
 
     @Test
-    void aWorkerThatIsNotReachedIsPassedOver() {
+    void anUnreachableWorkerIsSkipped() {
         controller.workers.set(0, ClusterSamples.worker("w1", "http://127.0.0.1:1", WorkerView.Status.UP));
         begun(second);
         controller.workers.removeLast();
@@ -150,7 +150,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void whatIsRefusedIsSaid() throws IOException {
+    void errorsAreForwarded() throws IOException {
         assertThat(send(port, "GET", WATCH + "?from=nowhere").status()).isEqualTo(400);
         assertThat(send(port, "GET", WATCH + "?duration=soon").status()).isEqualTo(400);
         assertThat(send(port, "GET", WATCH + "?to=x").status()).isEqualTo(400);
@@ -175,7 +175,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void aWorkerThatDoesNotBeginInTimeIsNotWaitedFor() throws IOException {
+    void aWorkerThatSendsNoHeadersInTimeIsAbandoned() throws IOException {
         int impatient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(300));
         ReceivedResponse late = send(impatient, "GET", WATCH);
         assertThat(late.status()).isEqualTo(504);
@@ -183,14 +183,14 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void aWatchWhoseWorkerIsLostIsCutOffAndNotEnded() {
+    void aWatchWhoseWorkerIsLostIsAbortedNotCompleted() {
         Iterator<String> lines = begun(first);
         fixture.closeWorkers();
         assertThatThrownBy(lines::hasNext).isInstanceOf(UncheckedIOException.class);
     }
 
     @Test
-    void aClientThatLeavesEndsTheWatchOfItsWorker() throws IOException {
+    void aClientDisconnectClosesTheWorkersWatch() throws IOException {
         try (RawConnection connection = new RawConnection(port)) {
             connection.send(HttpFixture.head("GET", WATCH) + "\r\n");
             begin(first);
@@ -201,7 +201,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void aClientThatDoesNotReadHoldsItsWatchBackAndNothingElse() throws IOException {
+    void aSlowClientBlocksOnlyItsOwnWatch() throws IOException {
         var answer = client.sendAsync(request(port, WATCH), BodyHandlers.ofInputStream());
         begin(first);
         try (InputStream unread = answer.join().body()) {
@@ -231,7 +231,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void noMoreThanSoManyAreUnderWay() throws IOException {
+    void concurrentWatchesAreLimited() throws IOException {
         int patient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(20_000));
         List<RawConnection> connections = new ArrayList<>();
         try {
@@ -251,7 +251,7 @@ class UiWatchHttpTest {
     }
 
     @Test
-    void aControllerThatIsNotActivePassesTheWatchOfTheActiveOneOn() throws IOException {
+    void aStandbyProxiesTheWatchOfTheActiveController() throws IOException {
         FakeControllerService standby = new FakeControllerService();
         standby.active = false;
         standby.activeController = Optional.of("http://127.0.0.1:" + port);

@@ -20,7 +20,7 @@ class ClockWarningsTest {
     }
 
     @Test
-    void aWorkerThatIsUpWithAnotherClockIsNamed() {
+    void aLiveWorkerWithClockSkewIsReported() {
         String workers = """
             [{"id": "w1", "status": "up", "clockSkewMillis": -900},
              {"id": "w2", "status": "up", "clockSkewMillis": -3600002},

@@ -16,7 +16,7 @@ class PlanTextTest {
     }
 
     @Test
-    void aPlanSaysWhatMovesAndWhichKeysWait() {
+    void aPlanShowsMovesAndBlockedKeys() {
         assertThat(PlanText.of(plan(150_000)).lines())
                 .contains(
                         "2 of 8 partitions would change: 2.5 MB to copy, about 3 min.",
@@ -27,7 +27,7 @@ class PlanTextTest {
     }
 
     @Test
-    void theTimeLeftOfADrainFollowsItsPace() {
+    void theRemainingDrainTimeFollowsTheObservedRate() {
         DrainProgress progress = new DrainProgress();
 
         assertThat(progress.update(plan(4_000), 1_000)).contains("2 partitions left: 2.5 MB to copy, about 4 s");

@@ -12,7 +12,7 @@ class SettingsRolloutTest {
     }
 
     @Test
-    void whatEveryPartitionHasNeedsNoWord() {
+    void aCompletedRolloutIsNotReported() {
         JsonNode done = settings(
                 ",\"inForce\":[{\"replicas\":3,\"writeQuorum\":3,\"partitions\":64}],\"behind\":0,\"waitsFor\":\"\"");
         assertThat(SettingsRollout.describe(done)).isEmpty();
@@ -20,13 +20,13 @@ class SettingsRolloutTest {
     }
 
     @Test
-    void aControllerOfTheFirstReleaseSaysNothingOfIt() {
+    void release010ReportsNoRollout() {
         assertThat(SettingsRollout.describe(settings(""))).isEmpty();
         assertThat(SettingsRollout.isInProgress(settings(""))).isFalse();
     }
 
     @Test
-    void partitionsThatFollowAreCounted() {
+    void partitionsWithOldSettingsAreCounted() {
         JsonNode half = settings(",\"inForce\":[{\"replicas\":3,\"writeQuorum\":2,\"partitions\":32},"
                 + "{\"replicas\":3,\"writeQuorum\":3,\"partitions\":32}],\"behind\":32,\"waitsFor\":\"\"");
         assertThat(SettingsRollout.isInProgress(half)).isTrue();
@@ -36,7 +36,7 @@ class SettingsRolloutTest {
     }
 
     @Test
-    void whatIsWaitedForIsSaid() {
+    void aBlockedRolloutShowsItsCause() {
         JsonNode blocked = settings(",\"inForce\":[{\"replicas\":2,\"writeQuorum\":2,\"partitions\":64}],\"behind\":64,"
                 + "\"waitsFor\":\"1 more worker\"");
         assertThat(SettingsRollout.isInProgress(blocked)).isFalse();

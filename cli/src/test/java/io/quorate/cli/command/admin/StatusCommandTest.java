@@ -30,7 +30,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aClusterWithoutWorkersIsNeitherHealthyNorUpgraded() {
+    void aClusterWithoutWorkersIsNeitherHealthyNorUpgrading() {
         String text = text(
                 "{\"id\":\"c1\",\"clusterLevel\":0,\"controllers\":[{\"id\":\"c1\",\"version\":\"0.2.0\",\"level\":1}]}",
                 "[]",
@@ -40,7 +40,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aClusterThatOthersReachWithoutSigningInSaysSo() {
+    void aClusterReachableWithoutAuthenticationIsReported() {
         String summary = "{\"partitions\":64,\"replicas\":3,\"writeQuorum\":2}";
 
         assertThat(text("{\"id\":\"c1\",\"open\":true}", "[]", summary)).contains("nobody has to sign in");
@@ -48,7 +48,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void whoHoldsAnUpgradeBackIsNamed() {
+    void nodesThatBlockAnUpgradeAreListed() {
         String text = text(
                 "{\"id\":\"c1\",\"clusterLevel\":0,\"controllers\":[{\"id\":\"c1\",\"version\":\"0.2.0\",\"level\":1}]}",
                 "[{\"id\":\"w1\",\"version\":\"0.1.0\",\"level\":0}]",
@@ -58,7 +58,7 @@ class StatusCommandTest {
     }
 
     @Test
-    void aControllerThatNeverAnsweredIsNoUpgrade() {
+    void anUnreachableControllerIsNotReportedAsAnUpgrade() {
         String text = text("""
             {"clusterLevel":0,"controllers":[{"id":"c1","version":"0.3.0","level":4},{"id":"c3","version":""}]}
             """, "[]", "{}");

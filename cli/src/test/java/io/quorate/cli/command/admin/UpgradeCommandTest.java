@@ -31,7 +31,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void everythingInTheWayIsNamed() {
+    void everyBlockerIsListed() {
         assertThat(obstacles(CONTROLLER.replace("0.1.0", ""), WORKER, PARTITIONS))
                 .containsExactly("controller c1 does not answer: start it");
         assertThat(obstacles(CONTROLLER, WORKER.replace("up", "down"), PARTITIONS))
@@ -45,7 +45,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void theWayBackEndsWithTheLastOldProcess() {
+    void rollbackIsPossibleUntilTheLastNodeIsUpgraded() {
         assertThat(UpgradeCommand.rollbackAdvice(0, 2)).contains("until the last process is replaced");
         assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("older ones are refused");
     }

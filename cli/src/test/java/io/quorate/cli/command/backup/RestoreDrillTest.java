@@ -36,7 +36,7 @@ class RestoreDrillTest implements RunningCluster.Events {
     Path root;
 
     @Test
-    void theRestoredClusterServesNobodyButTheDrill() throws Exception {
+    void theRestoredClusterRejectsOtherClients() throws Exception {
         String target = backupUnderAFastClock();
         Catalog catalog = new Catalog(Archive.at(target, BackupSecrets.NONE), Catalog.Check.READS_BACK);
         RestorePoints.Restorable newest = new RestorePoints(catalog).at(Optional.empty(), OptionalInt.empty());

@@ -36,7 +36,7 @@ class TimestampsTest {
         2026-10-25 02:30:00 CET                   | 2026-10-25T01:30:00Z
         @1796566500.5                             | 2026-12-06T14:15:00.500Z
         """)
-    void timesAreReadAsToolsPrintThem(String text, Instant expected) throws CommandFailedException {
+    void commonFormatsAreParsed(String text, Instant expected) throws CommandFailedException {
         assertThat(Timestamps.parse("--at", text, BERLIN)).isEqualTo(expected);
     }
 
@@ -55,7 +55,7 @@ class TimestampsTest {
         2026-12-06                          | known form
         yesterday                           | known form
         """)
-    void aRefusalNamesWhatIsWrong(String text, String reason) {
+    void anErrorNamesTheCause(String text, String reason) {
         assertThatThrownBy(() -> Timestamps.parse("--at", text, BERLIN))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining(reason);

@@ -16,7 +16,7 @@ class AdminPasswordTest {
 
     @ParameterizedTest
     @CsvSource({"päss, ISO-8859-1, Save it as UTF-8", "pass, UTF-32LE, wrong encoding"})
-    void aFileInAnotherEncodingIsRefusedForThatReason(String password, String encoding, String reason)
+    void aFileInAnotherEncodingIsRejectedForThatReason(String password, String encoding, String reason)
             throws IOException {
         Path file = Files.writeString(directory.resolve("password"), password, Charset.forName(encoding));
 

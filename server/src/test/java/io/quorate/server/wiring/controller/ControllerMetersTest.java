@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the cluster metrics of a controller. */
 class ControllerMetersTest {
     @Test
-    void onlyTheActiveControllerCountsTheCluster() {
+    void onlyTheActiveControllerReportsClusterMetrics() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
             ControllerMeters meters = new ControllerMeters(telemetry.registry());
             assertThat(telemetry.scrape())
