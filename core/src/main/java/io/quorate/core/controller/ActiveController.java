@@ -2,7 +2,6 @@ package io.quorate.core.controller;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Security;
-import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
@@ -30,14 +29,12 @@ import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.ClusterCreated;
-import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse.Accepted;
 import io.quorate.core.message.HeartbeatResponse.NotReady;
 import io.quorate.core.port.ClusterEvent.Kind;
-import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,9 +86,8 @@ final class ActiveController {
     private final ReportProcessor reports;
     private final SettingRequests settingRequests;
     private final Upgrades upgrades;
-    private final AccessRequests accessRequests;
+    private final AdminRequests adminRequests;
     private final Drains drains;
-    private final RequestSlot backup = new RequestSlot();
     private final Salvage salvage;
     private final InitialPlacement firstConfigurations;
     private final Balancer balancer;
@@ -146,8 +142,8 @@ final class ActiveController {
         this.reports = new ReportProcessor(state, workers, partitions, admission);
         this.settingRequests = new SettingRequests(state);
 
-        this.accessRequests = new AccessRequests(state, upgrades);
         this.drains = new Drains(state, workers, upgrades);
+        this.adminRequests = new AdminRequests(state, settingRequests, upgrades, drains, salvage);
         this.firstConfigurations =
                 new InitialPlacement(state, workers, partitions.replacement(), settings.expectedWorkers(), now);
         this.balancer = new Balancer(
@@ -332,30 +328,8 @@ final class ActiveController {
         }
     }
 
-    void configure(long requestId, SettingChange change, Consumer<ControllerEffect> effects) {
-        settingRequests.add(requestId, change, effects);
-    }
-
-    void forget(long requestId, List<String> ids, Consumer<ControllerEffect> effects) {
-        upgrades.forget(requestId, ids, effects);
-    }
-
-    void access(long requestId, AccessRules rules, Consumer<ControllerEffect> effects) {
-        accessRequests.add(requestId, rules, effects);
-    }
-
-    void drain(long requestId, WorkersDrained wanted, Consumer<ControllerEffect> effects) {
-        drains.add(requestId, wanted, effects);
-    }
-
-    void backup(long requestId, BackupState next, Consumer<ControllerEffect> effects) {
-        Optional<String> problem = upgrades.levelProblem(BackupState.LEVEL);
-        backup.add(
-                requestId, new MetadataRecord.BackupChanged(next), problem, () -> next.equals(state.backup()), effects);
-    }
-
-    private List<RequestSlot> requests() {
-        return List.of(upgrades.request(), accessRequests.request(), drains.request(), salvage.request(), backup);
+    AdminRequests adminRequests() {
+        return adminRequests;
     }
 
     /** Updates the volatile state after a command was applied. */
@@ -400,8 +374,7 @@ final class ActiveController {
         }
         inFlight = Optional.empty();
         boolean committed = outcome instanceof ProposalOutcome.Committed && tookEffect;
-        settingRequests.proposalCompleted(committed, effects);
-        requests().forEach(request -> request.proposalCompleted(effects));
+        adminRequests.proposalCompleted(committed, effects);
         if (committed) {
             proposalBackoff.reset();
         } else {
@@ -437,10 +410,9 @@ final class ActiveController {
             registration.propose(now, batch, effects);
             settingRequests.propose(batch, effects);
             upgrades.propose(batch, effects);
-            accessRequests.request().propose(batch);
+            adminRequests.propose(batch);
             drains.propose(batch, effects);
             firstConfigurations.propose(now, batch);
-            backup.propose(batch);
             if (!state.backup().isFencing()) {
                 partitions.propose(now, batch);
                 balance(now, batch);
@@ -479,7 +451,6 @@ final class ActiveController {
     /** Replies to all pending requests, because this controller is no longer active. */
     void deactivate(Optional<String> activeController, Consumer<ControllerEffect> effects) {
         registration.close(activeController, effects);
-        settingRequests.deactivate(effects);
-        requests().forEach(request -> request.reply(effects));
+        adminRequests.deactivate(effects);
     }
 }

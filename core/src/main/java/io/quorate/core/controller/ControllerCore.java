@@ -7,19 +7,16 @@ import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerEffect.AdminReply;
 import io.quorate.core.controller.ControllerEffect.HeartbeatReply;
 import io.quorate.core.controller.ControllerEffect.Log;
-import io.quorate.core.controller.ControllerInput.AccessRequested;
 import io.quorate.core.controller.ControllerInput.ActivityChanged;
+import io.quorate.core.controller.ControllerInput.AdminRequested;
 import io.quorate.core.controller.ControllerInput.CaughtUp;
 import io.quorate.core.controller.ControllerInput.Committed;
 import io.quorate.core.controller.ControllerInput.ControllersProbed;
-import io.quorate.core.controller.ControllerInput.DrainRequested;
-import io.quorate.core.controller.ControllerInput.ForgetRequested;
 import io.quorate.core.controller.ControllerInput.HeartbeatArrived;
 import io.quorate.core.controller.ControllerInput.LinkChanged;
 import io.quorate.core.controller.ControllerInput.ProposalCompleted;
 import io.quorate.core.controller.ControllerInput.RepliesArrived;
 import io.quorate.core.controller.ControllerInput.Restored;
-import io.quorate.core.controller.ControllerInput.SettingRequested;
 import io.quorate.core.controller.ControllerInput.Tick;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.ClusterState;
@@ -132,33 +129,8 @@ public final class ControllerCore {
                 active.ifPresent(
                         current -> current.proposalCompleted(decided.proposal(), decided.outcome(), now, effects));
             case LinkChanged changed -> link(changed, now, effects);
-            case SettingRequested requested ->
-                evenWhileHearing(
-                        requested.requestId(),
-                        effects,
-                        current -> current.configure(requested.requestId(), requested.change(), effects));
-            case ForgetRequested requested ->
-                ofActive(
-                        requested.requestId(),
-                        effects,
-                        current -> current.forget(requested.requestId(), requested.workers(), effects));
-            case DrainRequested requested -> drain(requested, effects);
-            case ControllerInput.BackupRequested requested ->
-                ofActive(
-                        requested.requestId(),
-                        effects,
-                        current -> current.backup(requested.requestId(), requested.next(), effects));
-            case AccessRequested requested ->
-                ofActive(
-                        requested.requestId(),
-                        effects,
-                        current -> current.access(requested.requestId(), requested.rules(), effects));
+            case AdminRequested requested -> submit(requested, now, effects);
             case ControllerInput.Recovered survived -> recoveredMillis = OptionalLong.of(survived.atMillis());
-            case ControllerInput.SalvageRequested requested ->
-                evenWhileHearing(
-                        requested.requestId(),
-                        effects,
-                        current -> current.salvage().confirm(requested.requestId(), requested.gone(), now, effects));
             case ControllersProbed heard -> {
                 controllers.clear();
                 controllers.putAll(heard.controllers());
@@ -257,28 +229,14 @@ public final class ControllerCore {
         active.ifPresent(current -> current.linkChanged(changed, now, effects));
     }
 
-    /** A recovered controller may remember a drain that was cancelled since, and its salvage may need that worker. */
-    private void drain(DrainRequested requested, Consumer<ControllerEffect> effects) {
-        Consumer<ActiveController> request =
-                current -> current.drain(requested.requestId(), requested.wanted(), effects);
-        if (requested.wanted().draining()) {
-            ofActive(requested.requestId(), effects, request);
+    private void submit(AdminRequested requested, Now now, Consumer<ControllerEffect> effects) {
+        if (active.isEmpty()) {
+            effects.accept(new AdminReply(requested.requestId(), Optional.of(NOT_ACTIVE)));
+        } else if (awaitsSalvage() && !requested.request().allowedBeforeSalvage()) {
+            effects.accept(new AdminReply(requested.requestId(), Optional.of(AWAITS_SALVAGE)));
         } else {
-            evenWhileHearing(requested.requestId(), effects, request);
+            active.get().adminRequests().submit(requested.requestId(), requested.request(), now, effects);
         }
-    }
-
-    private void ofActive(long requestId, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
-        if (awaitsSalvage()) {
-            effects.accept(new AdminReply(requestId, Optional.of(AWAITS_SALVAGE)));
-        } else {
-            evenWhileHearing(requestId, effects, request);
-        }
-    }
-
-    private void evenWhileHearing(
-            long requestId, Consumer<ControllerEffect> effects, Consumer<ActiveController> request) {
-        active.ifPresentOrElse(request, () -> effects.accept(new AdminReply(requestId, Optional.of(NOT_ACTIVE))));
     }
 
     /** Whether all commands committed before startup have been applied. */

@@ -1,14 +1,11 @@
 package io.quorate.core.controller;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.access.AccessRules;
-import io.quorate.core.backup.BackupState;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.liveness.Link;
-import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.Heartbeat;
-import io.quorate.core.port.ControllerService.SettingChange;
+import io.quorate.core.port.AdminRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -51,11 +48,8 @@ public sealed interface ControllerInput {
     /** The state of the connection to a worker's peer port has changed. */
     record LinkChanged(String worker, Link link) implements ControllerInput {}
 
-    /** A person wants other settings; answered with the ticket. */
-    record SettingRequested(long requestId, SettingChange change) implements ControllerInput {}
-
-    /** A person wants workers to leave, or to stay after all; answered with the ticket, like a setting. */
-    record DrainRequested(long requestId, WorkersDrained wanted) implements ControllerInput {}
+    /** A request to change the metadata. It gets an {@link ControllerEffect.AdminReply} with the same ID. */
+    record AdminRequested(long requestId, AdminRequest request) implements ControllerInput {}
 
     /**
      * This controller was recovered as a single-member group, so its state may be missing committed changes. Delivered
@@ -65,26 +59,6 @@ public sealed interface ControllerInput {
      */
     record Recovered(long atMillis) implements ControllerInput {}
 
-    /** A person confirms the salvage that gives these workers up; answered with the ticket, like a setting. */
-    record SalvageRequested(long requestId, List<String> gone) implements ControllerInput {
-        public SalvageRequested {
-            gone = List.copyOf(gone);
-        }
-    }
-
-    /** A person wants workers forgotten that are gone for good; answered with the ticket, like a setting. */
-    record ForgetRequested(long requestId, List<String> workers) implements ControllerInput {
-        public ForgetRequested {
-            workers = List.copyOf(workers);
-        }
-    }
-
-    /** A person wants these rules of access in place of the present ones; answered with the ticket, like a setting. */
-    record AccessRequested(long requestId, AccessRules rules) implements ControllerInput {}
-
     /** The release of every controller, including this one, by ID; {@link Software#UNKNOWN} if it did not respond. */
     record ControllersProbed(SortedMap<String, Software> controllers) implements ControllerInput {}
-
-    /** A backup or a restore is to change; answered with the ticket, like a setting. */
-    record BackupRequested(long requestId, BackupState next) implements ControllerInput {}
 }

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 /** Holds at most one admin request until its metadata record has been applied or has failed, and then replies. */
 final class RequestSlot {
     /** The error for a request whose proposal was not confirmed. */
+    static final String UNKNOWN_OUTCOME = "The change may not have been committed. Check, and try again.";
+
     private record Pending(long requestId, MetadataRecord record, BooleanSupplier holds) {}
 
     private Optional<Pending> pending = Optional.empty();
@@ -56,9 +58,7 @@ final class RequestSlot {
     void reply(Consumer<ControllerEffect> effects) {
         pending.ifPresent(request -> effects.accept(new AdminReply(
                 request.requestId(),
-                request.holds().getAsBoolean()
-                        ? Optional.empty()
-                        : Optional.of("it may not have been decided: look, and try again"))));
+                request.holds().getAsBoolean() ? Optional.empty() : Optional.of(UNKNOWN_OUTCOME))));
         pending = Optional.empty();
         proposed = false;
     }

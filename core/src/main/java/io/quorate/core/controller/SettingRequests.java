@@ -54,8 +54,7 @@ final class SettingRequests {
     /** Replies to the proposed request. */
     void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
         proposed.ifPresent(request -> effects.accept(new ControllerEffect.AdminReply(
-                request.requestId,
-                committed ? Optional.empty() : Optional.of("it may not have been decided: look, and try again"))));
+                request.requestId, committed ? Optional.empty() : Optional.of(RequestSlot.UNKNOWN_OUTCOME))));
         proposed = Optional.empty();
     }
 

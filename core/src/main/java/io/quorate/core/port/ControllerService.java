@@ -31,33 +31,14 @@ public interface ControllerService {
 
     SettingsProgress settingsProgress();
 
-    /**
-     * Changes a setting of the cluster. The answer is empty once that is decided, otherwise it is the reason against
-     * it.
-     */
-    void configure(SettingChange change, Consumer<Optional<String>> callback);
-
-    /**
-     * Forgets workers that are gone for good. The answer is empty once that is decided, otherwise it is the reason
-     * against it.
-     */
-    void forget(List<String> workers, Consumer<Optional<String>> callback);
-
-    /**
-     * Has workers give their replicas away before they leave; answered in the same way.
-     *
-     * @param leave false if they are to stay after all
-     */
-    void drain(List<String> workers, boolean leave, Consumer<Optional<String>> callback);
+    /** Submits a request. The callback receives empty once the change is committed, or else an error message. */
+    void submit(AdminRequest request, Consumer<Optional<String>> callback);
 
     /** Returns the predicted result of a change. Active controller only. */
     ChangePlan plan(ChangePlan.Change question);
 
     /** Returns what a salvage would discard now. Active controller only. */
     SalvagePlan salvagePlan();
-
-    /** Gives up the workers that the plan names; answered like a setting. */
-    void salvage(List<String> gone, Consumer<Optional<String>> callback);
 
     Maintenance maintenance();
 
@@ -129,7 +110,7 @@ public interface ControllerService {
         public record InForce(int replicas, int writeQuorum, int partitions) {}
     }
 
-    /** A worker as the controller sees it. */
+    /** The status of a worker. */
     record WorkerView(
             String worker,
             WorkerAddress address,

@@ -8,6 +8,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.controller.backup.RestoreScheduler;
 import io.quorate.core.message.BackupMessage;
+import io.quorate.core.port.AdminRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,8 +26,8 @@ class RestoreScenarioTest {
             Restore.of("/b", new RestorePoint.Location("", 0), MARK, 1, Optional.empty(), 1_800_000_000_000L);
 
     private void decide(Restore next) {
-        cluster.input(
-                new ControllerInput.BackupRequested(0, cluster.state().backup().withRestore(next)));
+        cluster.input(new ControllerInput.AdminRequested(
+                0, new AdminRequest.SetBackup(cluster.state().backup().withRestore(next))));
         cluster.run(1_000);
     }
 

@@ -17,12 +17,12 @@ import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.MetadataCommand;
-import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.Move;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.ArrayDeque;
@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /** One controller, its metadata log and fake workers, in virtual time. */
@@ -178,26 +177,24 @@ final class TestCluster {
     }
 
     Optional<String> configure(Optional<Integer> replicas, Optional<Integer> writeQuorum) {
-        return submit(
-                requestId -> new ControllerInput.SettingRequested(requestId, new SettingChange(replicas, writeQuorum)));
+        return submit(new AdminRequest.Configure(new SettingChange(replicas, writeQuorum)));
     }
 
     Optional<String> forget(String... ids) {
-        return submit(requestId -> new ControllerInput.ForgetRequested(requestId, List.of(ids)));
+        return submit(new AdminRequest.Forget(List.of(ids)));
     }
 
     Optional<String> drain(boolean leave, String... ids) {
-        return submit(
-                requestId -> new ControllerInput.DrainRequested(requestId, new WorkersDrained(List.of(ids), leave)));
+        return submit(new AdminRequest.Drain(List.of(ids), leave));
     }
 
     Optional<String> salvage(List<String> gone) {
-        return submit(requestId -> new ControllerInput.SalvageRequested(requestId, gone));
+        return submit(new AdminRequest.Salvage(gone));
     }
 
-    private Optional<String> submit(LongFunction<ControllerInput> request) {
+    private Optional<String> submit(AdminRequest request) {
         long asked = ++lastRequestId;
-        input(request.apply(asked));
+        input(new ControllerInput.AdminRequested(asked, request));
         run(100);
         return Optional.ofNullable(adminReplies.get(asked)).orElseThrow();
     }
@@ -210,7 +207,7 @@ final class TestCluster {
     }
 
     Optional<String> access(AccessRules rules) {
-        return submit(requestId -> new ControllerInput.AccessRequested(requestId, rules));
+        return submit(new AdminRequest.SetAccess(rules));
     }
 
     void link(String worker, Link link) {

@@ -8,10 +8,10 @@ import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.state.ControllerSettings;
-import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.simulation.machine.Event;
 import io.quorate.simulation.machine.SimulatedNetwork;
@@ -157,17 +157,21 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     public void configure(SettingChange change) {
-        handle(new ControllerInput.SettingRequested(++lastRequestId, change));
+        submit(new AdminRequest.Configure(change));
     }
 
     /** Starts or cancels a drain. */
     public void drain(String worker, boolean leave) {
-        handle(new ControllerInput.DrainRequested(++lastRequestId, new WorkersDrained(List.of(worker), leave)));
+        submit(new AdminRequest.Drain(List.of(worker), leave));
     }
 
     /** Confirms a salvage. */
     public void salvage(List<String> gone) {
-        handle(new ControllerInput.SalvageRequested(++lastRequestId, gone));
+        submit(new AdminRequest.Salvage(gone));
+    }
+
+    private void submit(AdminRequest request) {
+        handle(new ControllerInput.AdminRequested(++lastRequestId, request));
     }
 
     private void catchUpNow() {

@@ -6,13 +6,13 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.controller.ControllerCore;
-import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.backup.BackupScheduler;
 import io.quorate.core.controller.backup.RestoreScheduler;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.Message;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.BackupService;
 import io.quorate.core.port.ControllerService;
 import io.quorate.server.backup.Archive;
@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.rocksdb.Status;
 
 /**
  * Starts and stops backups and restores, and drives their rounds on the active controller. Confined to its event loop.
@@ -118,13 +119,12 @@ final class BackupCoordinator implements BackupService {
     }
 
     private void propose(BackupState next, Consumer<Optional<String>> callback) {
-        long requestId = loop.setting(problem -> loop.run(() -> {
+        loop.submit(new AdminRequest.SetBackup(next), problem -> {
             if (problem.isEmpty()) {
                 round();
             }
             callback.accept(problem);
-        }));
-        loop.input(new ControllerInput.BackupRequested(requestId, next));
+        });
     }
 
     /** Runs blocking work on a target, provided that the cluster has partitions and the required feature level. */

@@ -10,6 +10,7 @@ import io.quorate.core.controller.ControllerInput;
 import io.quorate.core.controller.MetadataLog;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.server.metadata.RatisMetadataLog;
 import io.quorate.server.peer.HostPort;
@@ -151,9 +152,10 @@ final class ControllerLoop {
         return lastRequestId;
     }
 
-    long setting(Consumer<Optional<String>> callback) {
-        adminRequests.put(++lastRequestId, callback);
-        return lastRequestId;
+    /** The callback runs as a separate task, because it may submit another request and the core is not reentrant. */
+    void submit(AdminRequest request, Consumer<Optional<String>> callback) {
+        adminRequests.put(++lastRequestId, problem -> run(() -> callback.accept(problem)));
+        input(new ControllerInput.AdminRequested(lastRequestId, request));
     }
 
     private void execute(ControllerEffect effect) {

@@ -5,17 +5,16 @@ import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerInput;
-import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.Message;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.Maintenance;
-import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.SalvagePlan;
@@ -54,8 +53,7 @@ final class LocalControllerService implements ControllerService {
         this.activeController = activeController;
         this.software = software;
         this.accessChanges = new AccessChangeQueue(
-                this::access,
-                (rules, callback) -> loop.input(new ControllerInput.AccessRequested(loop.setting(callback), rules)));
+                this::access, (rules, callback) -> submit(new AdminRequest.SetAccess(rules), callback));
         this.idleWorkers = new IdleHeartbeats(this::accept, loop::send);
     }
 
@@ -102,18 +100,8 @@ final class LocalControllerService implements ControllerService {
     }
 
     @Override
-    public void configure(SettingChange change, Consumer<Optional<String>> callback) {
-        loop.input(new ControllerInput.SettingRequested(loop.setting(callback), change));
-    }
-
-    @Override
-    public void forget(List<String> workers, Consumer<Optional<String>> callback) {
-        loop.input(new ControllerInput.ForgetRequested(loop.setting(callback), workers));
-    }
-
-    @Override
-    public void drain(List<String> workers, boolean leave, Consumer<Optional<String>> callback) {
-        loop.input(new ControllerInput.DrainRequested(loop.setting(callback), new WorkersDrained(workers, leave)));
+    public void submit(AdminRequest request, Consumer<Optional<String>> callback) {
+        loop.submit(request, callback);
     }
 
     @Override
@@ -124,11 +112,6 @@ final class LocalControllerService implements ControllerService {
     @Override
     public SalvagePlan salvagePlan() {
         return loop.core().salvagePlan(loop.now()).orElseThrow();
-    }
-
-    @Override
-    public void salvage(List<String> gone, Consumer<Optional<String>> callback) {
-        loop.input(new ControllerInput.SalvageRequested(loop.setting(callback), gone));
     }
 
     @Override

@@ -1,0 +1,56 @@
+package io.quorate.core.port;
+
+import io.quorate.core.access.AccessRules;
+import io.quorate.core.backup.BackupState;
+import java.util.List;
+
+/**
+ * A request to change the cluster's metadata. It travels unchanged from an HTTP handler, through {@link
+ * ControllerService#submit}, to the active controller, which validates it and proposes a metadata record.
+ */
+public sealed interface AdminRequest {
+    /** Whether a controller that awaits a salvage accepts the request. */
+    default boolean allowedBeforeSalvage() {
+        return false;
+    }
+
+    /** Changes REPLICAS or WRITE_QUORUM. A salvage may need a lower quorum. */
+    record Configure(ControllerService.SettingChange change) implements AdminRequest {
+        @Override
+        public boolean allowedBeforeSalvage() {
+            return true;
+        }
+    }
+
+    /** Starts a drain, or cancels it if {@code leave} is false. */
+    record Drain(List<String> workers, boolean leave) implements AdminRequest {
+        /** A recovered controller may still have a drain that was cancelled since, and its salvage may need that worker. */
+        @Override
+        public boolean allowedBeforeSalvage() {
+            return !leave;
+        }
+    }
+
+    /** Removes permanently lost workers. */
+    record Forget(List<String> workers) implements AdminRequest {
+        public Forget {
+            if (workers.isEmpty()) {
+                throw new IllegalArgumentException("no workers");
+            }
+        }
+    }
+
+    /** Confirms the salvage plan that abandons exactly these workers. */
+    record Salvage(List<String> gone) implements AdminRequest {
+        @Override
+        public boolean allowedBeforeSalvage() {
+            return true;
+        }
+    }
+
+    /** Replaces the access rules with their next version. */
+    record SetAccess(AccessRules rules) implements AdminRequest {}
+
+    /** Replaces the backup and restore state with its next version. */
+    record SetBackup(BackupState next) implements AdminRequest {}
+}
