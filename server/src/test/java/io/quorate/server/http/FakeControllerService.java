@@ -5,6 +5,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
@@ -67,25 +68,17 @@ final class FakeControllerService implements ControllerService {
     }
 
     @Override
-    public void configure(SettingChange change, Consumer<Optional<String>> callback) {
-        changes.add(change);
-        callback.accept(rejection);
-    }
-
-    @Override
-    public void forget(List<String> ids, Consumer<Optional<String>> callback) {
-        callback.accept(rejection);
+    public void submit(AdminRequest request, Consumer<Optional<String>> callback) {
+        if (request instanceof AdminRequest.Configure(SettingChange change)) {
+            changes.add(change);
+        }
+        callback.accept(request instanceof AdminRequest.Salvage ? salvagePlan().problem() : rejection);
     }
 
     AccessRules rules = AccessRules.NONE;
 
     /** Reports the result of each change of the rules. */
     volatile Executor decisions = Runnable::run;
-
-    @Override
-    public void drain(List<String> ids, boolean leave, Consumer<Optional<String>> callback) {
-        callback.accept(rejection);
-    }
 
     @Override
     public AccessRules access() {
@@ -140,11 +133,6 @@ final class FakeControllerService implements ControllerService {
     public SalvagePlan salvagePlan() {
         return new SalvagePlan(
                 SalvageRecord.Kind.REPLICAS, Optional.of("nothing is lost"), List.of(), List.of(), List.of());
-    }
-
-    @Override
-    public void salvage(List<String> gone, Consumer<Optional<String>> callback) {
-        callback.accept(salvagePlan().problem());
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class BackupCommands extends CommandGroup {
 
     private static String checked(String flag, String text, SettingType form) throws CommandFailedException {
         if (!form.accepts(text)) {
-            throw CommandFailedException.usage(flag + " is '" + text + "', but must be " + form.description() + ".");
+            throw CommandFailedException.usage(flag + " is '" + text + "', but must be " + form.expected() + ".");
         }
         return text;
     }

@@ -135,8 +135,8 @@ public final class RestoreCommand extends ClientCommand {
             throw new CommandFailedException(
                     ending.exitCode(),
                     ending.stopped()
-                            .map(why ->
-                                    "The restore stopped at " + Sentence.ended(why) + " It is safe to run it again.")
+                            .map(why -> "The restore stopped at " + Sentence.terminated(why)
+                                    + " It is safe to run it again.")
                             .orElse("The cluster rejected the keys listed above."));
         }
     }

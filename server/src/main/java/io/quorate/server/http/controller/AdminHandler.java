@@ -1,36 +1,46 @@
 package io.quorate.server.http.controller;
 
-import io.quorate.api.Bytes;
+import static io.quorate.server.http.controller.JsonBody.onSuccess;
+import static io.quorate.server.http.controller.JsonBody.respond;
+
 import io.quorate.api.Limits;
+import io.quorate.api.Problem;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.port.AdminRequest;
+import io.quorate.core.port.ChangePlan;
+import io.quorate.core.port.ChangePlan.Change;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.SettingChange;
 import io.quorate.core.port.ControllerService.SettingsProgress;
+import io.quorate.core.port.SalvagePlan;
+import io.quorate.server.http.controller.AdminApi.Plan;
+import io.quorate.server.http.controller.AdminApi.Salvage;
+import io.quorate.server.http.controller.AdminApi.SettingsUpdate;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.ProblemException;
-import io.quorate.server.http.exchange.ResponseJson;
-import io.quorate.server.http.exchange.Routes;
+import io.quorate.server.http.exchange.Query;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** {@code /admin}: reads and changes the settings of the cluster, and removes workers that are gone for good. */
+/** Handles settings, drains, plans, salvages, and every route whose body is an {@link AdminRequest}. */
 final class AdminHandler {
-    private static final int MAX_SETTINGS_BYTES = 4_096;
-    private static final int MAX_WORKERS_BYTES = 1 << 16;
-    private static final String SECURITY = "security";
-    private static final Set<String> SETTINGS = Set.of("replicas", "writeQuorum", SECURITY);
-    private static final String SETTINGS_FORM = "The body is {\"replicas\": 3, \"writeQuorum\": 2, \"security\":"
-            + " \"off\"}. Any may be left out; the first two are whole numbers from 1 to " + Limits.MAX_REPLICAS
-            + ", and the last is off, optional or required.";
-    private static final String WORKERS_FORM =
-            "The body is {\"workers\": [\"w5\"]}, with the ids of one worker or more.";
-    private static final JsonMapper MAPPER = new JsonMapper();
+    private static final List<String> PLAN_PARAMETERS = List.of("drain", "replicas", "writeQuorum", "lostZone");
+    private static final JsonBody<SettingsUpdate> SETTINGS = new JsonBody<>(
+            SettingsUpdate.class,
+            JsonBody.SMALL,
+            "one or more members of {\"replicas\": 3, \"writeQuorum\": 2, \"security\": \"off\"}, with integers from 1 to "
+                    + Limits.MAX_REPLICAS + " and security off, optional or required");
+    private static final JsonBody<AdminApi.Drain> DRAIN = new JsonBody<>(
+            AdminApi.Drain.class, JsonBody.LARGE, "{\"workers\": [\"w5\"]}, with one or more worker IDs");
+    private static final JsonBody<AdminRequest.Salvage> SALVAGE = new JsonBody<>(
+            AdminRequest.Salvage.class,
+            JsonBody.LARGE,
+            "{\"gone\": [\"w2\", \"w3\"]}, with the workers that GET /admin/salvage lists");
 
     private final ControllerService service;
 
@@ -38,140 +48,132 @@ final class AdminHandler {
         this.service = service;
     }
 
+    /** Returns a handler that parses the body as a request, submits it, and responds once it is committed. */
+    <R extends AdminRequest> Consumer<Exchange> submit(
+            Class<R> type, String expected, Function<R, ?> auditDetail, Function<R, ?> response) {
+        JsonBody<R> body = new JsonBody<>(type, JsonBody.LARGE, expected);
+        return exchange -> body.read(exchange, (request, _) -> {
+            exchange.auditDetail(auditDetail.apply(request));
+            service.submit(request, onSuccess(exchange, () -> respond(exchange, response.apply(request))));
+        });
+    }
+
     void settings(Exchange exchange) {
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> answer(exchange);
-            case "POST" -> readJson(exchange, MAX_SETTINGS_BYTES, body -> change(exchange, body));
-            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, POST");
-        }
-    }
-
-    /** Reads a body that is an object; hands on an empty one if it is something else. */
-    static void readJson(Exchange exchange, int limitBytes, Consumer<JsonNode> whenRead) {
-        Routes.jsonOnly(exchange);
-        exchange.query(List.of());
-        exchange.readBody(limitBytes, body -> whenRead.accept(object(body)));
-    }
-
-    private static JsonNode object(Bytes body) {
-        try {
-            JsonNode document = MAPPER.readTree(body.toArray());
-            return document.isObject() ? document : MAPPER.createObjectNode();
-        } catch (JacksonException malformed) {
-            return MAPPER.createObjectNode();
-        }
-    }
-
-    private void answer(Exchange exchange) {
         ClusterMap map = service.map();
-        SettingsProgress progress = service.settingsProgress();
-        exchange.json(200, json -> {
-            json.writeNumberProperty("partitions", map.partitions());
-            json.writeNumberProperty("replicas", map.replicas());
-            json.writeNumberProperty("writeQuorum", map.writeQuorum());
-            json.writeStringProperty(
-                    SECURITY, AccessHandler.name(service.access().security()));
-            json.writeNumberProperty("mapVersion", map.version());
-            ClusterHandler.progress(json, progress);
+        SettingsProgress rollout = service.settingsProgress();
+        AdminApi.Settings settings = new AdminApi.Settings(
+                map.partitions(),
+                map.replicas(),
+                map.writeQuorum(),
+                Optional.of(AdminJson.name(service.access().security())),
+                map.version(),
+                Optional.of(rollout.inForce()),
+                Optional.of(rollout.behind()),
+                Optional.of(rollout.waitsFor()));
+        respond(exchange, settings);
+    }
+
+    /** The security mode is part of the access rules, so it is committed first, in a separate command. */
+    void updateSettings(Exchange exchange) {
+        SETTINGS.read(exchange, (update, json) -> {
+            List<Integer> counts = Stream.concat(update.replicas().stream(), update.writeQuorum().stream())
+                    .toList();
+            Optional<Security> security = update.security().map(AdminHandler::security);
+            SETTINGS.require(counts.stream().allMatch(count -> count >= 1 && count <= Limits.MAX_REPLICAS));
+            SETTINGS.require(!counts.isEmpty() || security.isPresent());
+            exchange.auditDetail(json);
+            AdminRequest request =
+                    new AdminRequest.Configure(new SettingChange(update.replicas(), update.writeQuorum()));
+            Runnable done = () -> settings(exchange);
+            Runnable configure = counts.isEmpty() ? done : () -> service.submit(request, onSuccess(exchange, done));
+            security.ifPresentOrElse(
+                    mode -> service.access(rules -> rules.with(mode), onSuccess(exchange, configure)), configure);
         });
     }
 
-    private void change(Exchange exchange, JsonNode document) {
-        SettingChange change = changeIn(document);
-        exchange.auditDetail(document);
-        Consumer<Optional<String>> answer = exchange.guarded(reason -> {
-            if (reason.isPresent()) {
-                throw ProblemException.badRequest(reason.get());
-            }
-            answer(exchange);
-        });
-        Runnable configure = () -> {
-            if (change.replicas().isPresent() || change.writeQuorum().isPresent()) {
-                service.configure(change, answer);
-            } else {
-                answer.accept(Optional.empty());
-            }
-        };
-        if (document.has(SECURITY)) {
-            Security wanted = security(document.path(SECURITY));
-            service.access(rules -> rules.with(wanted), reason -> {
-                if (reason.isPresent()) {
-                    answer.accept(reason);
-                } else {
-                    configure.run();
-                }
-            });
-        } else {
-            configure.run();
-        }
+    private static Security security(String name) {
+        return Stream.of(Security.values())
+                .filter(mode -> AdminJson.name(mode).equals(name))
+                .findFirst()
+                .orElseThrow(SETTINGS::invalid);
     }
 
-    private static Security security(JsonNode value) {
-        for (Security each : Security.values()) {
-            if (value.asString("").equals(AccessHandler.name(each))) {
-                return each;
-            }
-        }
-        throw ProblemException.badRequest(SETTINGS_FORM);
-    }
-
-    private static SettingChange changeIn(JsonNode document) {
-        if (document.isEmpty() || !SETTINGS.containsAll(document.propertyNames())) {
-            throw ProblemException.badRequest(SETTINGS_FORM);
-        }
-        return new SettingChange(number(document.path("replicas")), number(document.path("writeQuorum")));
-    }
-
-    private static Optional<Integer> number(JsonNode value) {
-        if (value.isMissingNode()) {
-            return Optional.empty();
-        }
-        if (!value.isInt() || value.intValue() < 1 || value.intValue() > Limits.MAX_REPLICAS) {
-            throw ProblemException.badRequest(SETTINGS_FORM);
-        }
-        return Optional.of(value.intValue());
-    }
-
-    /** Removes workers that are gone for good. */
-    void forget(Exchange exchange) {
-        readJson(exchange, MAX_WORKERS_BYTES, body -> {
-            List<String> workers = workersIn(body);
-            exchange.auditDetail(workers);
-            service.forget(workers, exchange.guarded(reason -> {
-                if (reason.isPresent()) {
-                    throw ProblemException.badRequest(reason.get() + ".");
-                }
-                exchange.json(200, json -> ResponseJson.strings(json, "forgotten", workers));
-            }));
-        });
-    }
-
-    /** Has workers give their replicas away, or stay after all. */
     void drain(Exchange exchange) {
-        readJson(exchange, MAX_WORKERS_BYTES, body -> {
-            List<String> workers = workersIn(body);
-            boolean leave = body.path("leave").asBoolean(true);
-            exchange.auditDetail(body);
-            service.drain(workers, leave, exchange.guarded(reason -> {
-                if (reason.isPresent()) {
-                    throw ProblemException.badRequest(reason.get() + ".");
-                }
-                exchange.json(200, json -> {
-                    ResponseJson.strings(json, "workers", workers);
-                    json.writeBooleanProperty("leave", leave);
-                });
-            }));
+        DRAIN.read(exchange, (body, json) -> {
+            DRAIN.require(!body.workers().isEmpty());
+            AdminRequest.Drain drain =
+                    new AdminRequest.Drain(body.workers(), body.leave().orElse(true));
+            exchange.auditDetail(json);
+            service.submit(drain, onSuccess(exchange, () -> respond(exchange, drain)));
         });
     }
 
-    private static List<String> workersIn(JsonNode document) {
-        JsonNode workers = document.path("workers");
-        boolean fits = workers.isArray()
-                && !workers.isEmpty()
-                && workers.values().stream().allMatch(JsonNode::isString);
-        if (!fits) {
-            throw ProblemException.badRequest(WORKERS_FORM);
+    void plan(Exchange exchange) {
+        ChangePlan plan = service.plan(change(exchange.query(PLAN_PARAMETERS)));
+        if (plan.problem().isPresent()) {
+            throw ProblemException.badRequest(JsonBody.sentence(plan.problem().get()));
         }
-        return workers.values().stream().map(JsonNode::stringValue).toList();
+        List<Plan.Step> steps = plan.steps().stream()
+                .map(step -> new Plan.Step(
+                        step.partition(),
+                        step.from(),
+                        step.to(),
+                        step.bytes(),
+                        AdminJson.name(step.writes()),
+                        step.missingReplicas()))
+                .toList();
+        respond(exchange, new Plan(service.map().partitions(), plan.bytes(), plan.millis(), steps));
+    }
+
+    private static Change change(Query query) {
+        List<Change> changes = new ArrayList<>();
+        query.text("drain").ifPresent(ids -> changes.add(new Change.Drain(List.of(ids.split(",", -1)))));
+        query.text("lostZone").ifPresent(zone -> changes.add(new Change.LoseZone(zone)));
+        SettingChange settings = new SettingChange(count(query, "replicas"), count(query, "writeQuorum"));
+        if (settings.replicas().isPresent() || settings.writeQuorum().isPresent()) {
+            changes.add(new Change.Configure(settings));
+        }
+        if (changes.size() != 1) {
+            throw ProblemException.badRequest(
+                    "Specify exactly one change: ?drain=w2,w3, ?replicas=4&writeQuorum=3 or ?lostZone=rack-1.");
+        }
+        return changes.getFirst();
+    }
+
+    private static Optional<Integer> count(Query query, String name) {
+        return query.text(name).map(_ -> query.number(name, 1, Limits.MAX_REPLICAS, 1));
+    }
+
+    void salvagePlan(Exchange exchange) {
+        respond(exchange, response(service.salvagePlan()));
+    }
+
+    void salvage(Exchange exchange) {
+        SALVAGE.read(exchange, (request, _) -> {
+            // The controller may have been deactivated while the body arrived.
+            if (!service.status().active()) {
+                throw ProblemException.of(
+                        Problem.NOT_READY,
+                        ActiveControllerProxy.notActive(service.status().activeController()));
+            }
+            Salvage plan = response(service.salvagePlan());
+            exchange.auditDetail("lost " + plan.lost() + ", gone " + request.gone() + ", partitions "
+                    + plan.losses().stream().map(Salvage.Loss::partition).toList());
+            service.submit(request, onSuccess(exchange, () -> respond(exchange, plan)));
+        });
+    }
+
+    private static Salvage response(SalvagePlan plan) {
+        List<Salvage.Loss> losses =
+                plan.losses().stream().map(AdminHandler::loss).toList();
+        return new Salvage(AdminJson.name(plan.kind()), plan.problem(), plan.gone(), plan.warnings(), losses);
+    }
+
+    private static Salvage.Loss loss(SalvagePlan.Loss loss) {
+        List<Salvage.Survivor> survivors = loss.survivors().stream()
+                .map(each -> new Salvage.Survivor(
+                        each.worker(), each.last().term(), each.last().index(), each.damaged()))
+                .toList();
+        return new Salvage.Loss(loss.partition(), loss.committedIndex(), survivors);
     }
 }

@@ -1,29 +1,32 @@
 package io.quorate.server.http.controller;
 
+import static io.quorate.server.http.controller.JsonBody.onSuccess;
+import static io.quorate.server.http.controller.JsonBody.respond;
+
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.port.BackupService;
+import io.quorate.server.http.controller.AdminApi.StartBackup;
+import io.quorate.server.http.controller.AdminApi.StartRestore;
 import io.quorate.server.http.exchange.Exchange;
-import io.quorate.server.http.exchange.ProblemException;
-import io.quorate.server.http.exchange.ResponseJson;
-import io.quorate.server.http.exchange.Routes;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /admin/backup} and {@code /admin/restore}. Every answer says how both stand. */
+/** Handles {@code /admin/backup} and {@code /admin/restore}. Every response has the status of both. */
 final class BackupHandler {
-    private static final int MAX_BODY_BYTES = 4_096;
-    private static final long EVERY_SECONDS = 6 * 3_600;
-    private static final long BYTES_PER_SECOND = 32 << 20;
-    private static final String START_FORM =
-            "The body is {\"target\": \"/mnt/backup\", \"everySeconds\": 21600, \"bytesPerSecond\": 33554432}."
-                    + " The numbers are positive, and may be left out.";
-    private static final String RESTORE_FORM =
-            "The body is {\"target\": \"/mnt/backup\"} with either \"page\" and \"mark\", as 'quorate backup list -o"
-                    + " json' shows them, or \"users\": true.";
+    private static final int DEFAULT_EVERY_SECONDS = 6 * 3_600;
+    private static final int DEFAULT_BYTES_PER_SECOND = 32 << 20;
+    private static final JsonBody<StartBackup> BACKUP = new JsonBody<>(
+            StartBackup.class,
+            JsonBody.SMALL,
+            "{\"target\": \"/mnt/backup\", \"everySeconds\": 21600, \"bytesPerSecond\": 33554432}; the numbers are"
+                    + " positive and optional");
+    private static final JsonBody<StartRestore> RESTORE = new JsonBody<>(
+            StartRestore.class,
+            JsonBody.SMALL,
+            "{\"target\": \"/mnt/backup\"} with either \"page\" and \"mark\" from 'quorate backup list -o json', or"
+                    + " \"users\": true");
 
     private final BackupService service;
 
@@ -31,97 +34,72 @@ final class BackupHandler {
         this.service = service;
     }
 
-    void backup(Exchange exchange) {
-        switch (exchange.method()) {
-            case "GET", "HEAD" -> service.flush(() -> answering(exchange).accept(Optional.empty()));
-            case "POST" -> AdminHandler.readJson(exchange, MAX_BODY_BYTES, body -> start(exchange, body));
-            case "DELETE" -> service.stop(answering(exchange));
-            default -> Routes.methodNotAllowed(exchange, "GET, HEAD, POST, DELETE");
-        }
+    void status(Exchange exchange) {
+        service.flush(() -> respondWithStatus(exchange).accept(Optional.empty()));
     }
 
-    private void start(Exchange exchange, JsonNode body) {
-        String target = target(exchange, body, Set.of("target", "everySeconds", "bytesPerSecond"), START_FORM);
-        service.start(
-                target,
-                positive(body.path("everySeconds"), EVERY_SECONDS) * 1_000,
-                positive(body.path("bytesPerSecond"), BYTES_PER_SECOND),
-                answering(exchange));
+    void start(Exchange exchange) {
+        BACKUP.read(exchange, (request, json) -> {
+            audit(exchange, request.target(), json);
+            int everySeconds = request.everySeconds().orElse(DEFAULT_EVERY_SECONDS);
+            int bytesPerSecond = request.bytesPerSecond().orElse(DEFAULT_BYTES_PER_SECOND);
+            BACKUP.require(everySeconds > 0 && bytesPerSecond > 0);
+            service.start(request.target(), everySeconds * 1_000L, bytesPerSecond, respondWithStatus(exchange));
+        });
     }
 
-    private static long positive(JsonNode number, long fallback) {
-        if (!number.isMissingNode() && (!number.isInt() || number.intValue() < 1)) {
-            throw ProblemException.badRequest(START_FORM);
-        }
-        return number.asLong(fallback);
+    void stop(Exchange exchange) {
+        service.stop(respondWithStatus(exchange));
     }
 
     void restore(Exchange exchange) {
-        AdminHandler.readJson(exchange, MAX_BODY_BYTES, body -> {
-            JsonNode mark = body.path("mark");
-            if (body.path("users").booleanValue(false)) {
-                service.restoreUsers(
-                        target(exchange, body, Set.of("target", "users"), RESTORE_FORM), answering(exchange));
-            } else if (body.path("page").isString() && mark.isInt() && mark.intValue() >= 0) {
-                String target = target(exchange, body, Set.of("target", "page", "mark"), RESTORE_FORM);
-                service.restore(
-                        target,
-                        new RestorePoint.Location(body.path("page").stringValue(), mark.intValue()),
-                        answering(exchange));
+        RESTORE.read(exchange, (request, json) -> {
+            audit(exchange, request.target(), json);
+            if (request.users().isPresent()) {
+                RESTORE.require(request.users().get()
+                        && request.page().isEmpty()
+                        && request.mark().isEmpty());
+                service.restoreUsers(request.target(), respondWithStatus(exchange));
             } else {
-                throw ProblemException.badRequest(RESTORE_FORM);
+                RestorePoint.Location place = new RestorePoint.Location(
+                        request.page().orElseThrow(RESTORE::invalid),
+                        request.mark().filter(mark -> mark >= 0).orElseThrow(RESTORE::invalid));
+                service.restore(request.target(), place, respondWithStatus(exchange));
             }
         });
     }
 
-    private static String target(Exchange exchange, JsonNode body, Set<String> members, String form) {
-        if (!body.path("target").isString() || !members.containsAll(body.propertyNames())) {
-            throw ProblemException.badRequest(form);
-        }
-        String target = body.path("target").stringValue();
-        // An address with credentials is refused, and must not get into the audit log on the way.
-        exchange.auditDetail(target.matches("(?s)[^/].*[@?].*") ? "" : body);
-        return target;
+    /** A URL with embedded credentials is rejected later, and must not reach the audit log. */
+    private static void audit(Exchange exchange, String target, JsonNode json) {
+        exchange.auditDetail(target.matches("(?s)[^/].*[@?].*") ? "" : json);
     }
 
-    private Consumer<Optional<String>> answering(Exchange exchange) {
-        return exchange.guarded(reason -> {
-            if (reason.isPresent()) {
-                throw ProblemException.badRequest(reason.get() + ".");
-            }
-            answer(exchange);
-        });
+    private Consumer<Optional<String>> respondWithStatus(Exchange exchange) {
+        return onSuccess(exchange, () -> respond(exchange, response(service.status())));
     }
 
-    private void answer(Exchange exchange) {
-        BackupService.Status status = service.status();
-        exchange.json(200, json -> {
-            status.state().plan().ifPresent(plan -> {
-                json.writeObjectPropertyStart("backup");
-                json.writeStringProperty("target", plan.target());
-                json.writeNumberProperty("everySeconds", plan.everyMillis() / 1_000);
-                json.writeNumberProperty("bytesPerSecond", plan.bytesPerSecond());
-                json.writeStringProperty(
-                        "started", Instant.ofEpochMilli(plan.startedMillis()).toString());
-                status.newest()
-                        .ifPresent(mark -> json.writeStringProperty(
-                                "newest",
-                                Instant.ofEpochMilli(mark.endedMillis()).toString()));
-                json.writeNumberProperty("lagMillis", status.lagMillis());
-                json.writeNumberProperty("copiesDue", status.copiesDue());
-                json.writeNumberProperty("spooledBytes", status.spooledBytes());
-                json.writeEndObject();
-            });
-            status.state().restore().ifPresent(restore -> {
-                json.writeObjectPropertyStart("restore");
-                json.writeStringProperty("target", restore.target());
-                json.writeNumberProperty("term", restore.position().term());
-                json.writeStringProperty("stage", restore.stage().name().toLowerCase(Locale.ROOT));
-                json.writeNumberProperty("replicasLeft", status.replicasLeft());
-                json.writeStringProperty("refusal", restore.rejection());
-                json.writeEndObject();
-            });
-            ResponseJson.strings(json, "problems", status.problems());
-        });
+    private static AdminApi.BackupStatus response(BackupService.Status status) {
+        Optional<AdminApi.Backup> backup = status.state()
+                .plan()
+                .map(plan -> new AdminApi.Backup(
+                        plan.target(),
+                        plan.everyMillis() / 1_000,
+                        plan.bytesPerSecond(),
+                        Instant.ofEpochMilli(plan.startedMillis()).toString(),
+                        status.newest()
+                                .map(point -> Instant.ofEpochMilli(point.endedMillis())
+                                        .toString()),
+                        status.lagMillis(),
+                        status.copiesDue(),
+                        status.spooledBytes()));
+        Optional<AdminApi.Restore> restore = status.state()
+                .restore()
+                .map(last -> new AdminApi.Restore(
+                        last.target(),
+                        last.position().term(),
+                        AdminJson.name(last.stage()),
+                        status.replicasLeft(),
+                        last.rejection()));
+        return new AdminApi.BackupStatus(backup, restore, status.problems());
     }
 }

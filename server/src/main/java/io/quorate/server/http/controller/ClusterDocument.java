@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * {@code GET /ui/api/cluster}: all that the page shows of the cluster, in one document that keeps its tag while nothing
- * worth showing changes.
+ * {@code GET /ui/api/cluster}: the cluster status that the web UI shows, in one document whose ETag changes only with its
+ * visible content.
  *
- * <p>Ages and clock differences are rounded for that. Partitions are arrays, because there may be thousands: {@code
+ * <p>Ages and clock skews are rounded to keep the ETag stable. Partitions are arrays, because there may be thousands: {@code
  * [partition, term, leader, established, state, detail, replicas]}, a replica is {@code [worker, learner, lag, healthy,
  * snapshotPercent]}; workers are positions in {@code workers}, -1 for none, and flags are 0 or 1.
  */
@@ -81,7 +81,14 @@ final class ClusterDocument {
         json.writeObjectPropertyStart("summary");
         json.writeNumberProperty("workersUp", status.workersUp());
         json.writeNumberProperty("workersRegistered", status.workersRegistered());
-        ClusterHandler.summary(json, view);
+        json.writeNumberProperty("partitions", view.partitions().size());
+        json.writeNumberProperty("replicas", view.replicas());
+        json.writeNumberProperty("writeQuorum", view.writeQuorum());
+        json.writeNumberProperty("underReplicated", view.underReplicated());
+        json.writeNumberProperty("leaderless", view.leaderless());
+        json.writeNumberProperty("moving", view.moving());
+        json.writeNumberProperty("mapVersion", view.mapVersion());
+
         json.writeEndObject();
         ResponseJson.objects(json, "workers", workers, worker -> worker(json, worker));
         partitions(json, view.partitions(), positions(workers));
@@ -99,7 +106,7 @@ final class ClusterDocument {
         json.writeStringProperty("id", worker.worker());
         json.writeStringProperty("address", worker.address().http());
         json.writeStringProperty("zone", worker.zone());
-        json.writeStringProperty("status", ClusterHandler.statusName(worker));
+        json.writeStringProperty("status", AdminJson.name(worker.status()));
         json.writeNumberProperty(
                 "heartbeatSecondsAgo", TimeUnit.MILLISECONDS.toSeconds(worker.lastHeartbeatMillisAgo()));
         json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis() / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS);

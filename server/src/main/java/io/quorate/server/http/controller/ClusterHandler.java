@@ -1,23 +1,36 @@
 package io.quorate.server.http.controller;
 
+import static io.quorate.server.http.controller.JsonBody.respond;
+
 import io.quorate.core.cluster.Incarnation;
+import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.port.AccessService;
+import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
+import io.quorate.core.port.ControllerService.Maintenance;
 import io.quorate.core.port.ControllerService.PartitionView;
-import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
+import io.quorate.server.http.controller.AdminApi.Health;
 import io.quorate.server.http.exchange.ClientAddresses;
 import io.quorate.server.http.exchange.Exchange;
-import io.quorate.server.http.exchange.ResponseJson;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
-import tools.jackson.core.JsonGenerator;
 
-/** The controller's {@code /health}, {@code /workers} and {@code /partitions}. */
+/** Handles the read-only views of the cluster: health, workers, partitions and events. */
 final class ClusterHandler {
+    private static final DateTimeFormatter WITH_MILLIS =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
     private final ControllerService service;
     private final GroupService group;
     private final ClientAddresses addresses;
@@ -30,113 +43,122 @@ final class ClusterHandler {
 
     void health(Exchange exchange) {
         ControllerStatus status = service.status();
-        exchange.json(200, json -> {
-            json.writeStringProperty("status", "controller up");
-            json.writeNumberProperty("workers_count", status.workersUp());
-            json.writeNumberProperty("workers_registered", status.workersRegistered());
-            json.writeStringProperty("id", status.controller());
-            json.writeStringProperty("address", group.self().address());
-            json.writeStringProperty("peer", group.self().peer());
-            json.writeBooleanProperty("member", group.members().contains(group.self()));
-            json.writeBooleanProperty("active", status.active());
-            ResponseJson.orNull(json, "activeController", status.activeController());
-            ResponseJson.orNull(json, "cluster", status.cluster());
-            json.writeBooleanProperty("ready", status.ready());
-            ResponseJson.software(json, status.software());
-            json.writeNumberProperty("clusterLevel", status.clusterLevel());
-            ResponseJson.strings(json, "rollbacks", service.maintenance().rollbacks());
-            json.writeNumberProperty("wallMillis", System.currentTimeMillis());
-            json.writeBooleanProperty("open", status.open());
-            ResponseJson.objects(json, "controllers", status.controllers().entrySet(), controller -> {
-                json.writeStringProperty("id", controller.getKey());
-                ResponseJson.software(json, controller.getValue());
-            });
-        });
+        List<Health.Release> controllers = new ArrayList<>();
+        status.controllers()
+                .forEach((id, software) -> controllers.add(new Health.Release(
+                        id, Optional.of(software.version()), Optional.of(software.level()), software.certified())));
+        Health health = new Health(
+                "controller up",
+                status.workersUp(),
+                status.workersRegistered(),
+                status.controller(),
+                Optional.of(group.self().address()),
+                Optional.of(group.self().peer()),
+                Optional.of(group.members().contains(group.self())),
+                status.active(),
+                status.activeController(),
+                status.cluster().map(UUID::toString),
+                status.ready(),
+                Optional.of(status.software().version()),
+                Optional.of(status.software().level()),
+                Optional.of(status.software().certified()),
+                Optional.of(status.clusterLevel()),
+                Optional.of(service.maintenance().rollbacks()),
+                Optional.of(System.currentTimeMillis()),
+                Optional.of(status.open()),
+                Optional.of(controllers));
+        respond(exchange, health);
     }
 
     void workers(Exchange exchange) {
-        UnaryOperator<String> usable = addresses.of(exchange);
-        exchange.json(
-                200, json -> ResponseJson.objects(json, "workers", service.workers(), w -> worker(json, w, usable)));
+        UnaryOperator<String> forClient = addresses.of(exchange);
+        respond(
+                exchange,
+                new AdminApi.Workers(service.workers().stream()
+                        .map(view -> worker(view, forClient))
+                        .toList()));
     }
 
-    private static void worker(JsonGenerator json, WorkerView worker, UnaryOperator<String> usable) {
-        json.writeStringProperty("id", worker.worker());
-        json.writeStringProperty("address", usable.apply(worker.address().http()));
-        json.writeStringProperty("status", statusName(worker));
-        json.writeNumberProperty("lastHeartbeatMillisAgo", worker.lastHeartbeatMillisAgo());
-        json.writeStringProperty("peer", worker.address().peer());
-        json.writeStringProperty("zone", worker.zone());
-        json.writeStringProperty("disk", worker.disk().toString());
-        json.writeNumberProperty("incarnation", Incarnation.starts(worker.incarnation()));
-        json.writeNumberProperty("phi", finite(worker.phi()));
-        json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis());
-        json.writeNumberProperty("leads", worker.leads());
-        json.writeNumberProperty("holds", worker.holds());
-        json.writeBooleanProperty("diskLow", worker.diskLow());
-        ResponseJson.software(json, worker.software());
-    }
-
-    static String statusName(WorkerView worker) {
-        return worker.status().name().toLowerCase(Locale.ROOT);
-    }
-
-    /** JSON has no infinity, which the suspicion of a worker that is long gone reaches. */
-    private static double finite(double phi) {
-        return Double.isFinite(phi) ? phi : Double.MAX_VALUE;
+    private static AdminApi.Worker worker(WorkerView view, UnaryOperator<String> forClient) {
+        return new AdminApi.Worker(
+                view.worker(),
+                forClient.apply(view.address().http()),
+                AdminJson.name(view.status()),
+                view.lastHeartbeatMillisAgo(),
+                view.address().peer(),
+                view.zone(),
+                view.disk().toString(),
+                Incarnation.starts(view.incarnation()),
+                // JSON cannot represent infinity.
+                Double.isFinite(view.phi()) ? view.phi() : Double.MAX_VALUE,
+                view.clockSkewMillis(),
+                view.leads(),
+                view.holds(),
+                Optional.of(view.diskLow()),
+                Optional.of(view.software().version()),
+                Optional.of(view.software().level()),
+                Optional.of(view.software().certified()));
     }
 
     void partitions(Exchange exchange) {
         ClusterView view = service.partitions();
-        SettingsProgress progress = service.settingsProgress();
-        exchange.json(200, json -> {
-            json.writeObjectPropertyStart("summary");
-            summary(json, view);
-            progress(json, progress);
-            MaintenanceHandler.write(json, service.maintenance());
-            json.writeEndObject();
-            ResponseJson.objects(json, "partitions", view.partitions(), p -> partition(json, p));
-        });
+        SettingsProgress rollout = service.settingsProgress();
+        Maintenance maintenance = service.maintenance();
+        AdminApi.Summary summary = new AdminApi.Summary(
+                view.partitions().size(),
+                view.replicas(),
+                view.writeQuorum(),
+                view.underReplicated(),
+                view.leaderless(),
+                view.moving(),
+                view.mapVersion(),
+                Optional.of(rollout.inForce()),
+                Optional.of(rollout.behind()),
+                Optional.of(rollout.waitsFor()),
+                Optional.of(maintenance.draining()),
+                Optional.of(maintenance.drained()),
+                Optional.of(maintenance.warnings()),
+                Optional.of(maintenance.awaitsSalvage()),
+                Optional.of(maintenance.salvages().stream()
+                        .map(ClusterHandler::salvage)
+                        .toList()));
+        respond(
+                exchange,
+                new AdminApi.Partitions(
+                        summary,
+                        view.partitions().stream()
+                                .map(ClusterHandler::partition)
+                                .toList()));
     }
 
-    /** Writes the figures of all partitions together. */
-    static void summary(JsonGenerator json, ClusterView view) {
-        json.writeNumberProperty("partitions", view.partitions().size());
-        json.writeNumberProperty("replicas", view.replicas());
-        json.writeNumberProperty("writeQuorum", view.writeQuorum());
-        json.writeNumberProperty("underReplicated", view.underReplicated());
-        json.writeNumberProperty("leaderless", view.leaderless());
-        json.writeNumberProperty("moving", view.moving());
-        json.writeNumberProperty("mapVersion", view.mapVersion());
+    private static AdminApi.Partition partition(PartitionView view) {
+        return new AdminApi.Partition(
+                view.partition(),
+                view.term(),
+                view.leader(),
+                view.established(),
+                view.state(),
+                view.detail(),
+                view.replicas(),
+                view.learners());
     }
 
-    /** Writes how far the settings are in force, as partitions take them over one by one. */
-    static void progress(JsonGenerator json, SettingsProgress progress) {
-        ResponseJson.objects(json, "inForce", progress.inForce(), each -> {
-            json.writeNumberProperty("replicas", each.replicas());
-            json.writeNumberProperty("writeQuorum", each.writeQuorum());
-            json.writeNumberProperty("partitions", each.partitions());
-        });
-        json.writeNumberProperty("behind", progress.behind());
-        json.writeStringProperty("waitsFor", progress.waitsFor());
+    private static AdminApi.PastSalvage salvage(SalvageRecord salvage) {
+        String time = Instant.ofEpochSecond(salvage.atMillis() / 1_000).toString();
+        return new AdminApi.PastSalvage(
+                AdminJson.name(salvage.kind()), time, salvage.lostWorkers(), salvage.partitions());
     }
 
-    private static void partition(JsonGenerator json, PartitionView partition) {
-        json.writeNumberProperty("partition", partition.partition());
-        json.writeNumberProperty("term", partition.term());
-        ResponseJson.orNull(json, "leader", partition.leader());
-        json.writeBooleanProperty("established", partition.established());
-        json.writeStringProperty("state", partition.state());
-        json.writeStringProperty("detail", partition.detail());
-        ResponseJson.objects(json, "replicas", partition.replicas(), r -> replica(json, r));
-        ResponseJson.objects(json, "learners", partition.learners(), r -> replica(json, r));
+    void events(Exchange exchange) {
+        respond(
+                exchange,
+                new AdminApi.Events(
+                        service.events().stream().map(ClusterHandler::event).toList()));
     }
 
-    private static void replica(JsonGenerator json, ReplicaView replica) {
-        json.writeStringProperty("worker", replica.worker());
-        json.writeNumberProperty("commitIndex", replica.commitIndex());
-        json.writeNumberProperty("lag", replica.lag());
-        json.writeBooleanProperty("healthy", replica.healthy());
-        json.writeNumberProperty("snapshotPercent", replica.snapshotPercent());
+    private static AdminApi.Event event(ClusterEvent event) {
+        String time = WITH_MILLIS.format(Instant.ofEpochMilli(event.atMillis()));
+        return new AdminApi.Event(
+                time, AdminJson.name(event.kind()), event.who(), event.partitions(), event.what(), event.why());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.server.http.controller;
 import io.quorate.api.Bytes;
 import io.quorate.server.http.exchange.EntityTags;
 import io.quorate.server.http.exchange.Exchange;
+import io.quorate.server.http.exchange.Routes;
 import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ final class StaticFiles {
     StaticFiles() {
         String list = new String(read("files.txt").toArray(), java.nio.charset.StandardCharsets.UTF_8);
         list.lines().filter(name -> !name.isBlank()).forEach(name -> files.put(DIRECTORY + name, file(name)));
+        files.put("/", file("index.html"));
     }
 
     private static StaticFile file(String name) {
@@ -60,8 +62,12 @@ final class StaticFiles {
         return files.containsKey(path);
     }
 
-    void serve(Exchange exchange, String path) {
-        StaticFile file = Objects.requireNonNull(files.get(path), path);
+    void serve(Exchange exchange) {
+        if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
+            Routes.methodNotAllowed(exchange, "GET, HEAD");
+            return;
+        }
+        StaticFile file = Objects.requireNonNull(files.get(exchange.path()));
         exchange.with(HttpHeaders.ETAG, file.tag())
                 .with(HttpHeaders.CACHE_CONTROL, "no-cache")
                 .with("Content-Security-Policy", CONTENT_SECURITY_POLICY)

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * worker, or to any worker that is up. Requests go only to registered workers.
  */
 final class UiKvHandler {
-    static final String KV_PREFIX = "/ui/api/kv/";
+    private static final String KV_PREFIX = "/ui/api/kv/";
 
     private static final List<String> FORWARDED_PARAMETERS = List.of("consistency", WriteParameters.EXPLAIN);
 
@@ -48,20 +48,16 @@ final class UiKvHandler {
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
     }
 
-    void kv(Exchange exchange) {
-        exchange.route("/ui/api/kv");
-        switch (exchange.method()) {
-            case "GET" -> forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
-            case "PUT" -> put(exchange);
-            case "DELETE" -> {
-                Routes.jsonOnly(exchange);
-                forward(exchange, List.of("worker"), Bytes.EMPTY);
-            }
-            default -> Routes.methodNotAllowed(exchange, "GET, PUT, DELETE");
-        }
+    void get(Exchange exchange) {
+        forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
     }
 
-    private void put(Exchange exchange) {
+    void delete(Exchange exchange) {
+        Routes.jsonOnly(exchange);
+        forward(exchange, List.of("worker"), Bytes.EMPTY);
+    }
+
+    void put(Exchange exchange) {
         Routes.jsonOnly(exchange);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
@@ -95,7 +91,7 @@ final class UiKvHandler {
                 .toList();
         if (chosen.isEmpty()) {
             throw named.map(name -> ProblemException.badRequest(
-                            "Worker '" + ProblemException.shown(name) + "' is not registered."))
+                            "Worker '" + ProblemException.abbreviate(name) + "' is not registered."))
                     .orElseGet(() -> ProblemException.of(
                             Problem.NOT_READY, "No worker is up, so the request was not executed. Start a worker."));
         }

@@ -14,7 +14,8 @@ import java.time.Duration;
 
 /** Handles login and logout for the web UI. The session token is stored in an HttpOnly, SameSite cookie. */
 final class UiLoginHandler {
-    private static final int MAX_BYTES = 1 << 12;
+    private static final JsonBody<AdminApi.Login> LOGIN =
+            new JsonBody<>(AdminApi.Login.class, JsonBody.SMALL, "{\"name\": \"…\", \"password\": \"…\"}");
     private static final Duration LIFETIME = Duration.ofHours(12);
     private static final String COOKIE =
             Exchange.SESSION_COOKIE + "=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s";
@@ -28,12 +29,10 @@ final class UiLoginHandler {
     }
 
     void signIn(Exchange exchange) {
-        AdminHandler.readJson(exchange, MAX_BYTES, body -> {
-            Credentials credentials = new Credentials(
-                    body.path("name").asString(""), body.path("password").asString(""));
-            if (credentials.user().isEmpty()) {
-                throw ProblemException.badRequest("The body is {\"name\": \"…\", \"password\": \"…\"}.");
-            }
+        LOGIN.read(exchange, (login, _) -> {
+            LOGIN.require(!login.name().isEmpty());
+            Credentials credentials =
+                    new Credentials(login.name(), login.password().orElse(""));
             access.authenticate(credentials, exchange.caller().source(), exchange.guarded(result -> {
                 if (result instanceof AuthResult.Authenticated(Caller caller) && hasPassword(caller)) {
                     startSession(exchange, caller.user());
@@ -54,8 +53,7 @@ final class UiLoginHandler {
         NewToken made = service.newToken();
         long nowMillis = System.currentTimeMillis();
         Token token = new Token(user, made.hash(), nowMillis + LIFETIME.toMillis());
-        service.access(rules -> rules.withWebSession(made.id(), token, nowMillis), exchange.guarded(problem -> {
-            AccessHandler.refuse(problem);
+        service.access(rules -> rules.withWebSession(made.id(), token, nowMillis), JsonBody.onSuccess(exchange, () -> {
             cookie(exchange, made.secret(), LIFETIME.toSeconds());
             exchange.json(200, json -> json.writeStringProperty("user", user));
         }));
@@ -63,8 +61,8 @@ final class UiLoginHandler {
 
     void signOut(Exchange exchange) {
         service.access(
-                rules -> rules.withoutWebSession(exchange.caller().credentialHash()), exchange.guarded(problem -> {
-                    AccessHandler.refuse(problem);
+                rules -> rules.withoutWebSession(exchange.caller().credentialHash()),
+                JsonBody.onSuccess(exchange, () -> {
                     cookie(exchange, "", 0);
                     exchange.json(200, json -> json.writeNullProperty("user"));
                 }));

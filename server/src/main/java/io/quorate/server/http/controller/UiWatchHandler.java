@@ -6,7 +6,6 @@ import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.server.http.exchange.Exchange;
 import io.quorate.server.http.exchange.HttpSettings;
 import io.quorate.server.http.exchange.RequestKeys;
-import io.quorate.server.http.exchange.Routes;
 import io.quorate.server.http.outgoing.NodeHttpClient;
 import io.quorate.server.http.watch.WatchHandler;
 import java.util.ArrayList;
@@ -36,11 +35,6 @@ final class UiWatchHandler {
     }
 
     void handle(Exchange exchange) {
-        exchange.route("/ui/api/watch");
-        if (!exchange.method().equals("GET")) {
-            Routes.methodNotAllowed(exchange, "GET");
-            return;
-        }
         relay.admit();
         active.activeStream(exchange, relay, this::forwardToWorker);
     }
