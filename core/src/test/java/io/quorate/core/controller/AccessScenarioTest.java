@@ -55,7 +55,7 @@ class AccessScenarioTest {
         cluster.access(FIRST);
 
         assertThat(cluster.access(FIRST))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("somebody else"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("Another change to users or roles"));
         assertThat(cluster.access(FIRST.with(Security.REQUIRED).succeeding(FIRST)))
                 .isEmpty();
         assertThat(cluster.access(FIRST.with(Security.REQUIRED)

@@ -68,7 +68,7 @@ class ChangePlannerTest {
     void aRejectedChangeHasNoPlan() {
         TestCluster cluster = TestCluster.of(3, 3, 2).upgraded();
         assertThat(plan(cluster, new Change.Drain(List.of("w1"))).problem().orElseThrow())
-                .contains("2 workers would be left");
-        assertThat(plan(cluster, new Change.LoseZone("x")).problem()).contains("no worker is in zone x");
+                .contains("2 workers would remain");
+        assertThat(plan(cluster, new Change.LoseZone("x")).problem()).contains("No worker is in zone x.");
     }
 }

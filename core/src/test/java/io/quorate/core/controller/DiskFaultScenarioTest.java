@@ -74,7 +74,7 @@ class DiskFaultScenarioTest {
         cluster.run(20_000);
         assertThat(cluster.leader(0).orElseThrow()).isNotEqualTo(leader);
         assertThat(cluster.view(0).state()).isEqualTo("under-replicated");
-        assertThat(cluster.view(0).detail()).startsWith("part of the replica on " + leader + " does not read back");
+        assertThat(cluster.view(0).detail()).startsWith("the replica on " + leader + " is partly unreadable");
 
         replica.damaged = false;
         cluster.until(20_000, all -> all.leader(0).orElseThrow().equals(leader));

@@ -92,7 +92,7 @@ class DrainScenarioTest {
         TestCluster cluster = cluster(3);
 
         assertThat(cluster.drain(true, "w2"))
-                .hasValueSatisfying(why -> assertThat(why).contains("2 workers would be left"));
+                .hasValueSatisfying(why -> assertThat(why).contains("2 workers would remain"));
         assertThat(cluster.drain(true, "w9"))
                 .hasValueSatisfying(why -> assertThat(why).contains("no worker w9"));
         assertThat(TestCluster.of(4, 3, 2).drain(true, "w2"))
@@ -151,7 +151,7 @@ class DrainScenarioTest {
 
         assertThat(List.of(cluster.drain(true, "w2"), cluster.controller.levelProblem(BackupState.LEVEL)))
                 .allSatisfy(why -> assertThat(why.orElseThrow())
-                        .contains("controller c3 does not answer", "quorate controller remove c3")
+                        .contains("controller c3 is not responding", "quorate controller remove c3")
                         .doesNotContain("older release"));
         GroupChange removal = new GroupChange(heard.keySet(), Set.of("c1", "c2"));
         assertThat(cluster.controller.groupProblem(removal, heard)).isEmpty();

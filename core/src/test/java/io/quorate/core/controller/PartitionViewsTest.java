@@ -20,7 +20,8 @@ class PartitionViewsTest {
         cluster.run(20_000);
 
         assertThat(cluster.view(0).detail())
-                .isEqualTo(followers.getFirst() + " is unreachable. Start it, or add a worker if there is no spare.");
+                .isEqualTo(followers.getFirst()
+                        + " is unreachable. Start it, or add a worker if there is no replacement.");
     }
 
     @Test

@@ -104,7 +104,7 @@ class SalvageScenarioTest {
         assertThat(cluster.sent)
                 .noneMatch(order -> order instanceof Directive.Fence || order instanceof Directive.Drop);
         assertThat(cluster.logLines)
-                .filteredOn(note -> note.contains("old copy of its folder"))
+                .filteredOn(note -> note.contains("this data directory is stale"))
                 .hasSize(1);
         assertThat(cluster.salvage(plan().gone())).isEmpty();
         cluster.until(10_000, TestCluster::allWritable);
@@ -121,7 +121,7 @@ class SalvageScenarioTest {
         assertThat(plan().losses())
                 .containsExactly(new SalvagePlan.Loss(
                         0, 50, List.of(new SalvagePlan.Survivor(first.get(2), new LogPosition(1, 40), false))));
-        assertThat(cluster.salvage(first.subList(0, 1)).orElseThrow()).contains("look again");
+        assertThat(cluster.salvage(first.subList(0, 1)).orElseThrow()).contains("Review the salvage plan again");
         assertThat(cluster.allWritable()).isFalse();
 
         assertThat(cluster.salvage(first.subList(0, 2))).isEmpty();
@@ -167,7 +167,7 @@ class SalvageScenarioTest {
                 .filter(id -> !id.equals(first.get(2)))
                 .toList());
         assertThat(cluster.salvage(plan().gone()).orElseThrow())
-                .contains("too few workers", "start 1 more", "config set write-quorum 1");
+                .contains("Too few workers", "Start 1 more", "config set write-quorum 1");
         cluster.configure(Optional.empty(), Optional.of(1));
         assertThat(cluster.controller.settingsProgress().waitsFor()).contains("quorate salvage");
         assertThat(cluster.salvage(plan().gone())).isEmpty();
@@ -215,7 +215,7 @@ class SalvageScenarioTest {
         long mapVersion = cluster.state().mapVersion();
 
         recover(stale);
-        assertThat(plan().problem().orElseThrow()).contains("may still be heard");
+        assertThat(plan().problem().orElseThrow()).contains("Still waiting for workers");
         assertThat(cluster.run(30_000).sent).isEmpty();
         assertThat(cluster.drain(true, "w1")).contains(ControllerCore.AWAITS_SALVAGE);
         assertThat(cluster.worker("w6").access.roles()).containsKey("app");

@@ -143,7 +143,8 @@ class StaleDiskScenarioTest {
 
         assertHeld(follower);
         assertThat(cluster.allWritable()).isFalse();
-        assertThat(cluster.view(0).detail()).contains(follower.id + " with its original disk (it runs on an old copy)");
+        assertThat(cluster.view(0).detail())
+                .contains(follower.id + " with its original disk (it is running on a stale disk)");
         assertThat(cluster.logLines)
                 .filteredOn(note -> note.contains("is an old copy"))
                 .hasSize(1);

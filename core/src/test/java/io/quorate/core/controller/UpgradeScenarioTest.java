@@ -95,7 +95,7 @@ class UpgradeScenarioTest {
         cluster.kill("w3");
         cluster.run(10_000);
         assertThat(cluster.forget("w3"))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("not copied"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("not been re-replicated"));
 
         cluster.add("w4");
         cluster.run(1_000).until(20_000, TestCluster::allHealthy);

@@ -54,7 +54,7 @@ class HeartbeatHttpTest {
         ReceivedResponse refused =
                 sendBody(port, "POST", "/heartbeat", json(ClusterSamples.heartbeat(HttpFixture.STRANGER)), JSON);
         assertThat(refused.status()).isEqualTo(403);
-        assertThat(refused.json().path("detail").stringValue()).contains("Only worker stranger itself");
+        assertThat(refused.json().path("detail").stringValue()).contains("Only worker stranger may send");
         assertThat(controller.heartbeats).isEmpty();
     }
 

@@ -45,9 +45,36 @@ class MaintenanceHttpTest {
                 "{\"gone\":[1]}",
                 "{\"add\":\"http://127.0.0.1:1\",\"remove\":\"c1\"}")) {
             for (String path : List.of("/admin/controllers", "/admin/salvage")) {
-                assertThat(sendBody(port, "POST", path, body, JSON).text()).contains("bad-request", "The body is");
+                assertThat(sendBody(port, "POST", path, body, JSON).text())
+                        .contains("bad-request", "Invalid request body");
             }
         }
+    }
+
+    @Test
+    void aMalformedBodyCreatesNoUser() throws IOException {
+        for (String body : List.of("{\"password\": \"correct horse\"", "[]", "")) {
+            assertThat(sendBody(port, "PUT", "/admin/users/bob", body, JSON).text())
+                    .contains("Invalid request body");
+        }
+        assertThat(send(port, "GET", "/admin/access").text()).contains("\"users\":{}");
+    }
+
+    @Test
+    void aBodyWithoutGrantsLeavesTheRoleUnchanged() throws IOException {
+        sendBody(port, "PUT", "/admin/roles/app", "{\"grants\":[\"monitor\"]}", JSON);
+        for (String body : List.of("{\"grant\":[\"admin\"]}", "{\"grants\":\"admin\"}", "{\"grants\":null}")) {
+            assertThat(sendBody(port, "PUT", "/admin/roles/app", body, JSON).text())
+                    .contains("Invalid request body");
+        }
+        assertThat(send(port, "GET", "/admin/access").text()).contains("\"app\":[\"monitor\"]");
+    }
+
+    @Test
+    void aDrainAcceptsUnknownMembersAndAQuotedBoolean() throws IOException {
+        String body = "{\"workers\":[\"w1\"],\"leave\":\"false\",\"comment\":null}";
+        assertThat(sendBody(port, "POST", "/admin/drain", body, JSON).text())
+                .isEqualTo("{\"workers\":[\"w1\"],\"leave\":false}");
     }
 
     @Test

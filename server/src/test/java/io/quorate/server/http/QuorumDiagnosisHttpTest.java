@@ -52,7 +52,7 @@ class QuorumDiagnosisHttpTest {
 
             assertThat(refusal())
                     .contains("2 of the 3", c2 + " (timeout)", c3, "'quorate controller recover DATA_DIR'")
-                    .doesNotContain("try again");
+                    .doesNotContain("Try again");
         }
     }
 
@@ -63,7 +63,7 @@ class QuorumDiagnosisHttpTest {
         String c3 = member("c3", fixture.controller(new FakeControllerService()));
         survivor.activeController = Optional.of("http://127.0.0.1:" + port);
 
-        assertThat(refusal()).contains(c2, c3 + " (the process there is not a member", "controller recover");
+        assertThat(refusal()).contains(c2, c3 + " (that process is not a member", "controller recover");
     }
 
     @Test
@@ -75,6 +75,6 @@ class QuorumDiagnosisHttpTest {
         String c2 = member("c2", standby.actualPort());
         String c3 = member("c3", closedPort());
 
-        assertThat(refusal()).contains("try again", c3, "c2:9000").doesNotContain(c2, "recover");
+        assertThat(refusal()).contains("Try again", c3, "c2:9000").doesNotContain(c2, "recover");
     }
 }

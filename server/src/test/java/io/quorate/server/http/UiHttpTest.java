@@ -127,7 +127,7 @@ class UiHttpTest {
         ReceivedResponse refused = sendBody(port, "PUT", "/ui/api/kv/k?worker=w1", "{\"value\":\"v\"}", JSON);
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.json().path("outcome").stringValue()).isEqualTo("not_applied");
-        assertThat(refused.json().path("detail").stringValue()).contains("w1", "choose another worker");
+        assertThat(refused.json().path("detail").stringValue()).contains("w1", "Choose another worker");
         ReceivedResponse unknown = send(port, "GET", "/ui/api/kv/k?worker=http://evil.example");
         assertThat(unknown.status()).isEqualTo(400);
     }
