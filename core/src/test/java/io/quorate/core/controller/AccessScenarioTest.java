@@ -61,7 +61,7 @@ class AccessScenarioTest {
         assertThat(cluster.access(FIRST.with(Security.REQUIRED)
                         .withoutUser("root")
                         .succeeding(cluster.state().access())))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("nobody could run"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("no administrator would remain"));
     }
 
     @Test

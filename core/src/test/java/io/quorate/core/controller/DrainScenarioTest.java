@@ -94,7 +94,7 @@ class DrainScenarioTest {
         assertThat(cluster.drain(true, "w2"))
                 .hasValueSatisfying(why -> assertThat(why).contains("2 workers would remain"));
         assertThat(cluster.drain(true, "w9"))
-                .hasValueSatisfying(why -> assertThat(why).contains("no worker w9"));
+                .hasValueSatisfying(why -> assertThat(why).contains("Worker w9 is not registered"));
         assertThat(TestCluster.of(4, 3, 2).drain(true, "w2"))
                 .hasValueSatisfying(why -> assertThat(why).contains("older release"));
     }

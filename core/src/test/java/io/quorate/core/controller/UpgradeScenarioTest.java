@@ -105,7 +105,7 @@ class UpgradeScenarioTest {
                 .hasValueSatisfying(reason -> assertThat(reason).contains("controller c2"));
         assertThat(cluster.state().workers()).containsKey("w3");
         assertThat(cluster.forget("w9"))
-                .hasValueSatisfying(reason -> assertThat(reason).contains("no worker w9"));
+                .hasValueSatisfying(reason -> assertThat(reason).contains("Worker w9 is not registered"));
     }
 
     /** The cluster may have moved on without the forgotten worker, so its disk counts only as a new one. */

@@ -83,7 +83,7 @@ final class Dispatcher {
             }
         }
         if (!allowed.isEmpty()) {
-            allowed.sort(Comparator.comparing(METHODS::indexOf));
+            allowed.sort(Comparator.comparingInt(METHODS::indexOf));
             Routes.methodNotAllowed(exchange, String.join(", ", allowed));
         } else if (files.has(exchange.path())) {
             files.serve(exchange.route("/ui"));
